@@ -7,17 +7,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// What somebody asked of a catalog, with the answers: what was made from them holds as long as a
-/// later catalog would answer the same. So a plan outlives the changes of relations that it never
-/// looked at, and a new table that hides one of its own on the search path ends it.
+/// The catalog lookups made for a plan, with their results. The plan stays valid while a later
+/// catalog gives the same results. So it survives changes to unrelated relations, but not a new
+/// table that shadows one of its own on the search path.
 ///
-/// Filled by {@link CatalogSnapshot#noting} on one thread; read only afterwards.
+/// Filled by [CatalogSnapshot#trackingDependencies] on one thread; read-only afterwards.
 public final class CatalogDependencies {
   private final Map<Question, Optional<?>> answers = new LinkedHashMap<>();
   private boolean everything;
 
-  /// A question about one object. Descriptors are compared as a whole: that needs no faith in
-  /// version numbers.
+  /// A lookup of one object. Whole descriptors are compared, so version numbers need not be
+  /// trusted.
   public sealed interface Question {
     Optional<?> ask(CatalogSnapshot catalog);
 
@@ -83,7 +83,7 @@ public final class CatalogDependencies {
     return answer;
   }
 
-  /// An enumeration was asked for: any change may matter.
+  /// Records an enumeration, after which any change invalidates the plan.
   public void noteEverything() {
     everything = true;
   }

@@ -26,7 +26,7 @@ public final class CatalogReads {
     }
   }
 
-  /// A statement begins that may be undone before anybody learns what it found.
+  /// Starts a statement attempt, which may be undone before the client sees its results.
   public void beginAttempt() {
     recent.clear();
     newNames.clear();
@@ -49,7 +49,7 @@ public final class CatalogReads {
     return taken;
   }
 
-  /// Gives each name, with the id of the object within which it is unique.
+  /// Visits each name with the id of the scope in which it is unique.
   public void forEachName(BiConsumer<Long, String> action) {
     new TreeSet<>(names).forEach(it -> action.accept(it.scope(), it.name()));
   }
@@ -80,7 +80,6 @@ public final class CatalogReads {
     addName(new LookupKey(LookupKey.Kind.INDEX_NAME, schemaId, name));
   }
 
-  /// The ids of the objects that were read.
   public SortedSet<Long> objects() {
     return new TreeSet<>(objects);
   }

@@ -134,12 +134,10 @@ public final class CatalogSnapshot implements Owner.Roles {
     return PersistentMap.empty(Long::longValue);
   }
 
-  /// A snapshot of version 0 with nothing in it.
   public static CatalogSnapshot empty() {
     return EMPTY;
   }
 
-  /// A snapshot of these objects.
   public static CatalogSnapshot of(
       long version,
       Collection<DatabaseDescriptor> databases,
@@ -155,13 +153,13 @@ public final class CatalogSnapshot implements Owner.Roles {
     return new CatalogSnapshot(version, contents, null, null);
   }
 
-  /// The same catalog, which notes what a plan depends on.
+  /// Returns the same catalog, recording the lookups that a plan depends on.
   public CatalogSnapshot noting(CatalogDependencies dependencies) {
     return new CatalogSnapshot(version, contents, dependencies, reads, derivations);
   }
 
-  /// The same catalog, which records what DDL reads. So do the snapshots that are made from it, but
-  /// for [#withVersion].
+  /// Returns the same catalog, recording what DDL reads. Derived snapshots also record, except
+  /// those from [#withVersion].
   public CatalogSnapshot recording(CatalogReads into) {
     return new CatalogSnapshot(version, contents, asked, into, derivations);
   }
@@ -171,11 +169,11 @@ public final class CatalogSnapshot implements Owner.Roles {
     return version;
   }
 
-  /// The value of this class that was computed for a database of this snapshot, or else a new one.
-  /// All sessions share it, so it must be thread-safe and depend on nothing but the catalog. A
-  /// snapshot with any change, committed or not, starts without values.
+  /// Returns the cached value of this class for a database, computing it if absent. All sessions
+  /// share it, so it must be thread-safe and depend only on the catalog. Any change, committed or
+  /// not, yields a snapshot with an empty cache.
   ///
-  /// @param make is given a snapshot that notes and records nothing
+  /// @param make gets a snapshot that records no reads or dependencies
   public <T> T derived(Class<T> kind, long databaseId, Function<CatalogSnapshot, T> make) {
     noteEverything();
     return derivations.get(
@@ -250,7 +248,7 @@ public final class CatalogSnapshot implements Owner.Roles {
     return indexed(Kind.TYPE, databaseId, TypeDescriptor.class);
   }
 
-  /// Those that are stored.
+  /// Returns only the stored roles.
   public Collection<RoleDescriptor> roles() {
     noteEverything();
     return contents.roles.values();
@@ -293,7 +291,7 @@ public final class CatalogSnapshot implements Owner.Roles {
     return indexed(Kind.OWNED_SEQUENCE, tableId, SequenceDescriptor.class);
   }
 
-  /// Those of a serial or identity column, and those that OWNED BY gave it.
+  /// Returns the sequences of a serial or identity column, and those assigned by OWNED BY.
   public List<SequenceDescriptor> ownedSequences(long tableId, int columnId) {
     return ownedSequences(tableId).stream().filter(it -> it.ownerColumnId() == columnId).toList();
   }
@@ -370,7 +368,7 @@ public final class CatalogSnapshot implements Owner.Roles {
         .toList();
   }
 
-  /// The objects of a database with definitions that an earlier release kept as written.
+  /// Returns the objects whose definitions an earlier release stored without id references.
   public List<Relation> unresolved(long databaseId) {
     noteEverything();
     return indexed(Kind.UNRESOLVED, databaseId, Relation.class);
@@ -443,7 +441,6 @@ public final class CatalogSnapshot implements Owner.Roles {
         .map(RoutineDescriptor.class::cast);
   }
 
-  /// The routines of this name in this schema.
   public List<RoutineDescriptor> routines(long databaseId, String schemaName, String name) {
     List<RoutineDescriptor> found = new ArrayList<>();
     for (long schemaId :
@@ -458,7 +455,6 @@ public final class CatalogSnapshot implements Owner.Roles {
     return found;
   }
 
-  /// The relation of this name in this schema.
   public Optional<Relation> relation(long databaseId, String schemaName, String name) {
     Optional<Relation> found =
         named(contents.schemas, Kind.SCHEMA_NAME, databaseId, schemaName)
@@ -582,7 +578,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   // ---- changes
 
-  /// It records nothing.
+  /// The result records no reads or dependencies.
   public CatalogSnapshot withVersion(long newVersion) {
     return new CatalogSnapshot(newVersion, contents, null, null);
   }
@@ -607,7 +603,7 @@ public final class CatalogSnapshot implements Owner.Roles {
     return changed(role, true);
   }
 
-  /// With the predefined roles among the stored ones.
+  /// Adds the predefined roles to the stored ones.
   public CatalogSnapshot withPredefinedRoles() {
     CatalogSnapshot catalog = this;
     for (RoleDescriptor role : unstoredRoles().toList()) {
@@ -616,12 +612,12 @@ public final class CatalogSnapshot implements Owner.Roles {
     return catalog;
   }
 
-  /// With the outcome of a change, whatever the object is here.
+  /// Applies the change, regardless of the object's state in this snapshot.
   public CatalogSnapshot with(DescriptorChange change) {
     return changed(change.descriptor(), change.after() != null);
   }
 
-  /// Without the database of this id and everything in it.
+  /// Removes the database and everything in it.
   public CatalogSnapshot withoutDatabase(long id) {
     CatalogSnapshot rest = changed(contents.databases.get(id), false);
     for (long schema : contents.lookups.ids(Kind.SCHEMA_NAME, id)) {

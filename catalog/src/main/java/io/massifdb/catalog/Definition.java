@@ -29,22 +29,21 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param number the id of the column, or the place of the check or the trigger from 0; else 0
 public record Definition(Relation owner, Kind kind, int number, String text) {
-  /// What the text defines.
   public enum Kind {
-    /// Of a view or a materialized view, or the standard body of a routine.
+    /// The query of a view or materialized view, or the standard body of a routine.
     QUERY,
     DEFAULT,
     GENERATED,
     /// A key or the predicate of an index, which a hidden column computes.
     INDEXED,
     CHECK,
-    /// The number of these two is the place of the policy.
+    /// For this and the next kind, `number` is the policy's position.
     POLICY_USING,
     POLICY_CHECK,
     /// A query whose WHERE is the trigger's WHEN. It also refers to the trigger's function and
     /// columns.
     TRIGGER,
-    /// The default of the parameter of a routine whose place from 0 is the number.
+    /// The default of a routine's parameter; `number` is its position from 0.
     PARAMETER_DEFAULT,
     /// No SQL: only the references to what a routine's signature and body need.
     ROUTINE,
@@ -52,7 +51,6 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     DOMAIN_CHECK
   }
 
-  /// All that a relation or a type has.
   public static List<Definition> of(Relation owner) {
     List<Definition> all = new ArrayList<>();
     if (owner instanceof TableDescriptor table) {
@@ -96,7 +94,6 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return all;
   }
 
-  /// The conditions that a policy has.
   public static List<Definition> of(TableDescriptor table, Policy policy) {
     int place = table.properties().security().policies().indexOf(policy);
     List<Definition> all = new ArrayList<>();
@@ -111,7 +108,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return kind == Kind.POLICY_USING || kind == Kind.POLICY_CHECK;
   }
 
-  /// Whose condition it is.
+  /// Requires [#isOfPolicy].
   public Policy policy() {
     return ((TableDescriptor) owner).properties().security().policies().get(number);
   }
@@ -131,7 +128,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         condition == null ? StoredText.resolved("SELECT") : condition);
   }
 
-  /// Of a definition of that kind.
+  /// Requires the kind `TRIGGER`.
   public Trigger trigger() {
     return ((TableDescriptor) owner).triggers().list().get(number);
   }
@@ -149,7 +146,6 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
         : null;
   }
 
-  /// The standard body of a routine.
   public static Definition bodyOf(RoutineDescriptor routine) {
     return new Definition(routine, Kind.QUERY, 0, routine.body().source());
   }
@@ -158,7 +154,6 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return kind == Kind.QUERY && owner instanceof RoutineDescriptor;
   }
 
-  /// Of a view or a materialized view.
   public static Definition queryOf(TableDescriptor view) {
     return new Definition(view, Kind.QUERY, 0, requireNonNull(view.viewSql()));
   }
@@ -167,7 +162,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return !column.isGenerated() ? Kind.DEFAULT : column.hidden() ? Kind.INDEXED : Kind.GENERATED;
   }
 
-  /// The owner, of the same version, with the text that the function gives for each definition.
+  /// Applies `change` to each of the owner's definitions, keeping its version.
   public static Relation rewritten(Relation owner, Function<Definition, String> change) {
     Relation result = owner;
     for (Definition definition : of(owner)) {
@@ -250,7 +245,7 @@ public record Definition(Relation owner, Kind kind, int number, String text) {
     return new Definition(owner, kind, number, other);
   }
 
-  /// Without repetitions; the owner's own columns have its id.
+  /// Returns distinct references. Those to the owner's own columns carry the owner's id.
   public List<StoredText.Reference> references() {
     List<StoredText.Reference> all = new ArrayList<>(StoredText.references(text));
     if (kind == Kind.TRIGGER) {

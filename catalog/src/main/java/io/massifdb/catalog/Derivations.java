@@ -7,10 +7,10 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What was computed from one snapshot and is kept with it. Thread-safe.
+/// Caches values computed from one snapshot. Thread-safe.
 ///
-/// Idle sessions and cached plans can each hold on to another old snapshot, so the values are
-/// softly reachable: the collector takes them before memory runs out.
+/// Idle sessions and cached plans can each retain a different old snapshot, so the values are
+/// softly reachable and are collected before memory runs out.
 final class Derivations {
   private record Key(Class<?> kind, long databaseId) {}
 

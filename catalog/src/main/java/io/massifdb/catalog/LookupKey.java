@@ -19,10 +19,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Something other than its id by which a descriptor is found.
+/// A secondary key by which a descriptor is found.
 ///
-/// @param scope the id that the kind says; 0 for what is named in the whole cluster
-/// @param name empty for the kinds that are no names
+/// @param scope the id of the enclosing object, which depends on the kind; 0 for cluster-wide names
+/// @param name empty for kinds that are not names
 record LookupKey(Kind kind, long scope, String name) implements Comparable<LookupKey> {
   enum Kind {
     DATABASE_NAME,
@@ -35,28 +35,29 @@ record LookupKey(Kind kind, long scope, String name) implements Comparable<Looku
     INDEX_NAME,
     /// In a schema.
     ROUTINE_NAME,
-    /// Of a database.
+    /// The types of a database.
     TYPE,
     /// The tables with a foreign key to a table.
     REFERENCING,
     /// The table that has the index, foreign key, trigger or policy of an oid, or the type whose
     /// arrays have it.
     PART,
-    /// In a database: who has a name, or a part of that name. The key holds the name's [#stem].
+    /// The relations of a database that have the name, or an index, constraint, trigger or policy
+    /// with it. The key holds the name's [#stem].
     ANY_NAME,
     /// In a schema: the relations whose names begin with an underscore, by their [#stem].
     UNDERSCORED,
     /// The partitions of a table, including one whose detach is pending.
     PARTITION,
-    /// Of a table.
+    /// The sequences that a table owns.
     OWNED_SEQUENCE,
-    /// The others whose definitions refer to a relation or a type.
+    /// The other objects whose definitions refer to a relation or a type.
     DEPENDENT,
     /// The tables with a column of a table's row type.
     ROW_TYPE_USER,
     /// The types that are made of a table's row type.
     ROW_TYPE_IN_TYPE,
-    /// Of a database: who has a definition that is still as it was written.
+    /// The objects of a database whose definitions are still stored without id references.
     UNRESOLVED
   }
 

@@ -33,7 +33,7 @@ final class Lookups {
     this.entries = entries;
   }
 
-  /// After the descriptor of an id was replaced; null stands for none.
+  /// Returns the index after replacing a descriptor; null stands for none.
   Lookups changed(long id, @Nullable Descriptor before, @Nullable Descriptor after) {
     Set<LookupKey> old = LookupKey.of(before);
     PersistentMap<Entry, Long> changed = entries;

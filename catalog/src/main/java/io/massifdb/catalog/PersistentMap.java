@@ -53,7 +53,6 @@ final class PersistentMap<K extends Comparable<K>, V> {
     return null;
   }
 
-  /// Null if the map is empty.
   @Nullable K lastKey() {
     K last = null;
     for (Node<K, V> node = root; node != null; node = node.right) {

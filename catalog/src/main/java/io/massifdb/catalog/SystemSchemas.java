@@ -14,7 +14,7 @@ public final class SystemSchemas {
   /// PostgreSQL's own fixed oid.
   public static final long PG_CATALOG_OID = 11;
 
-  /// What `initdb` of PostgreSQL 15 gives.
+  /// The oid that PostgreSQL 15's `initdb` assigns.
   public static final long INFORMATION_SCHEMA_OID = 13183;
 
   public static final long MASSIF_INTERNAL_OID = 15000;

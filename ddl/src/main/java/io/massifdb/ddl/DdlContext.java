@@ -36,12 +36,11 @@ import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who defines, where names without schema go, and where ids come from.
- *
- * @param searchPath the path of a {@link SearchOrder}; it also holds {@code pg_temp} itself if new
- *     objects go there
- */
+/// The environment of a DDL statement: the catalog, the user, the search path and the source of new
+/// ids.
+///
+/// @param searchPath the path of a [SearchOrder]; it also holds `pg_temp` itself if new objects go
+///   there
 public record DdlContext(
     CatalogSnapshot catalog,
     long databaseId,
@@ -53,15 +52,15 @@ public record DdlContext(
     Supplier<String> temporaryName,
     boolean temporary,
     boolean trusted) {
-  /** Computes an expression without columns. */
+  /// The session's services for evaluating and binding expressions.
   public interface ValueReader {
-    /** Its value as text of the type; null for NULL. */
+    /// Evaluates an expression without columns, and returns its value as text, or null for NULL.
     @Nullable String text(String sql, SqlType type);
 
     /** The type of an expression over a row of the table, as the transaction sees it now. */
     SqlType type(String sql, TableDescriptor table);
 
-    /** A condition over a value of the type, which it calls VALUE; the value is column 0. */
+    /// Binds a domain's condition, in which VALUE becomes column 0.
     Expression condition(String sql, SqlType type);
 
     /** Binds and prints definitions as the session would under this catalog. */
@@ -85,15 +84,14 @@ public record DdlContext(
         trusted);
   }
 
-  /**
-   * For CREATE TEMPORARY: the session's own schema, which is made here if need be, takes new
-   * objects.
-   */
+  /// Returns a context that creates objects in the session's temporary schema, which it adds if
+  /// necessary.
   public DdlContext forTemporary() {
     return forTemporary(temporaryName.get());
   }
 
-  /** For the creation of a relation, which TEMPORARY or a name in `pg_temp` makes temporary. */
+  /// Returns the context for creating a relation. TEMPORARY or a name in `pg_temp` makes it
+  /// temporary.
   public DdlContext forCreating(SqlIdentifier name, boolean saysTemporary) {
     int parts = name.names.size();
     boolean named =
@@ -107,7 +105,7 @@ public record DdlContext(
     return new SearchOrder(catalog, databaseId, searchPath);
   }
 
-  /** The first permanent schema of users on the search path. */
+  /// Returns the first schema on the search path that is neither temporary nor a system schema.
   public Optional<String> currentSchema() {
     return searchPath.stream()
         .filter(it ->
@@ -121,7 +119,6 @@ public record DdlContext(
     return values.deparser(catalog);
   }
 
-  /** What the user may do. */
   public Rights rights() {
     return Rights.of(catalog, user, trusted).in(databaseId);
   }
@@ -132,7 +129,7 @@ public record DdlContext(
         .orElseThrow(() -> new AssertionError("the database of the session is gone"));
   }
 
-  /** CREATE on the database, say, for CREATE SCHEMA. */
+  /// Requires a privilege on the database, such as CREATE for CREATE SCHEMA.
   public void requireOnDatabase(String privilege) {
     if (!rights().may(privilege, database())) {
       throw Rights.denied("database", database().name());
@@ -145,7 +142,8 @@ public record DdlContext(
     }
   }
 
-  /** The right to make something in a schema; that of temporary tables is the session's own. */
+  /// Requires the right to create objects in the schema. A session always has it for its own
+  /// temporary schema.
   private SchemaDescriptor creatable(SchemaDescriptor schema) {
     if (isForeignTemporary(schema)) {
       requireUsable(schema);
@@ -166,7 +164,8 @@ public record DdlContext(
     }
   }
 
-  /** Whom a statement may make an owner: oneself, or a role that one is a member of. */
+  /// Requires that the user is the role or a member of it, as it must be to make that role an
+  /// owner.
   public void requireMember(String role) {
     if (!role.equals(user()) && !rights().isMember(role(role))) {
       throw new SqlException(
@@ -204,7 +203,7 @@ public record DdlContext(
     }
   }
 
-  /** A table, view or sequence that must exist. */
+  /// Returns a table, view or sequence, and throws if it does not exist.
   public Relation existing(SqlIdentifier name) {
     return findRelation(name).orElseThrow(() -> undefinedTable(name));
   }
@@ -237,7 +236,7 @@ public record DdlContext(
     return name.names.getLast();
   }
 
-  /** The schema in which an object of this name is created. */
+  /// Returns the schema in which an object of this name is created.
   public SchemaDescriptor targetSchema(SqlIdentifier name) {
     List<String> parts = CatalogNames.withoutDatabase(name.names, catalog, databaseId);
     if (parts.size() == 1) {
@@ -294,7 +293,8 @@ public record DdlContext(
     }
   }
 
-  /** The name of a role that must exist, or of the user whom a key word means. */
+  /// Returns the name of an existing role, or the user that a keyword such as CURRENT_USER stands
+  /// for.
   public String roleName(SqlIdentifier role) {
     if (role instanceof RoleKeyword keyword) {
       return keyword.isSessionUser() ? sessionUser : user;
@@ -317,7 +317,7 @@ public record DdlContext(
                 SqlState.INVALID_SCHEMA_NAME, "schema \"" + schemaName + "\" does not exist"));
   }
 
-  /** A table, view or sequence. */
+  /// Looks up a table, view or sequence.
   public Optional<Relation> findRelation(SqlIdentifier name) {
     order().requireUsage(name.names, rights());
     Optional<Relation> found =
@@ -341,7 +341,7 @@ public record DdlContext(
             found -> found instanceof TypeDescriptor type ? Optional.of(type) : Optional.empty());
   }
 
-  /** The type that a name of the parser's means. */
+  /// Resolves a type name from the parser.
   public SqlType resolve(SqlType type) {
     return resolveForColumn(type).withoutTableNames();
   }
@@ -359,7 +359,7 @@ public record DdlContext(
     return CatalogTypes.resolve(type, order(), rights());
   }
 
-  /** A table (not a view) that must exist. */
+  /// Returns a table, and throws if the name is undefined or belongs to a view or sequence.
   public TableDescriptor table(SqlIdentifier name) {
     Relation relation = findRelation(name).orElseThrow(() -> undefinedTable(name));
     if (relation instanceof TableDescriptor table && !table.isView()) {
@@ -368,7 +368,6 @@ public record DdlContext(
     throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not a table");
   }
 
-  /** The table that REFERENCES names. */
   public TableDescriptor referencedTable(SqlIdentifier name) {
     Relation relation = findRelation(name).orElseThrow(() -> undefinedTable(name));
     if (relation instanceof TableDescriptor table && table.kind() == TableDescriptor.Kind.TABLE) {
@@ -384,7 +383,6 @@ public record DdlContext(
         "relation \"" + String.join(".", name.names) + "\" does not exist");
   }
 
-  /** The table and index of this index name. */
   public Optional<FoundIndex> findIndex(SqlIdentifier name) {
     order().requireUsage(name.names, rights());
     for (String schemaName : order().schemas(name.names)) {
@@ -401,7 +399,6 @@ public record DdlContext(
     return Optional.empty();
   }
 
-  /** An index with its table. */
   public record FoundIndex(TableDescriptor table, IndexDescriptor index) {}
 
   /** Tables, views, sequences and indexes share one name space in a schema. */
@@ -423,7 +420,7 @@ public record DdlContext(
     }
   }
 
-  /** A name for an index or a sequence of the table that no relation has. */
+  /// Generates an unused name for an index or a sequence of the table.
   public String freeName(
       long schemaId, String table, List<String> columns, String label, List<String> alsoTaken) {
     return GeneratedNames.choose(
@@ -452,14 +449,14 @@ public record DdlContext(
         "this form of ALTER is not supported yet: " + action.getClass().getSimpleName());
   }
 
-  /** Whom ALTER ... OWNER TO may name: oneself, or a role that one is a member of. */
+  /// Resolves the role of ALTER ... OWNER TO, which must be the user or a role that it is a member
+  /// of.
   public Owner newOwner(SqlIdentifier name) {
     String owner = roleName(name);
     requireMember(owner);
     return Owner.named(owner);
   }
 
-  /// The id under which the current user owns objects.
   public long userId() {
     return ownerId(user);
   }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// Names the indexes, constraints and sequences that a statement leaves unnamed. Migration tools
-/// refer to them later, so the names are PostgreSQL's, also where they must be cut.
+/// refer to them later, so the names match PostgreSQL's, including its truncation.
 public final class GeneratedNames {
   private GeneratedNames() {}
 
-  /// `owner_columns_label`, with the first number after the label that makes it free.
+  /// Returns `owner_columns_label`, with the smallest numeric suffix that makes it unused.
   public static String choose(
       String owner, List<String> columns, String label, Predicate<String> isTaken) {
     for (int i = 0; ; i++) {
@@ -22,7 +22,7 @@ public final class GeneratedNames {
     }
   }
 
-  /// The longer of the two parts gives way; the label stays whole.
+  /// Shortens the longer of the first two parts until the name fits. The label is never cut.
   private static String join(String owner, String columns, String label) {
     int separators = columns.isEmpty() ? 1 : 2;
     int room = Lexer.IDENTIFIER_BYTES_MAX - bytes(label) - separators;
@@ -39,7 +39,7 @@ public final class GeneratedNames {
     return prefix(owner, ownerBytes) + middle + "_" + label;
   }
 
-  /// The whole characters that fit.
+  /// Returns the longest prefix of whole characters that fits.
   private static String prefix(String text, int bytesMax) {
     int end = 0;
     while (end < text.length()) {

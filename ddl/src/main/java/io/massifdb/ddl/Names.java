@@ -3,7 +3,7 @@ package io.massifdb.ddl;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 
-/** Identifiers in the statements that definitions run: always in quotes. */
+/// Quotes identifiers for the SQL that DDL runs internally.
 public final class Names {
   private Names() {}
 
@@ -11,7 +11,6 @@ public final class Names {
     return "\"" + identifier.replace("\"", "\"\"") + "\"";
   }
 
-  /** With its schema. */
   public static String qualified(TableDescriptor table, CatalogSnapshot catalog) {
     String schema = catalog.schema(table.schemaId()).orElseThrow().name();
     return quoted(schema) + "." + quoted(table.name());

@@ -25,20 +25,16 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
 
   public record NewIndex(long tableId, int indexId) implements Effect {}
 
-  /**
-   * @param stale SQL condition over the rows that do not have their value yet
-   */
+  /// @param stale an SQL condition that selects the rows which still lack the value
   public record NewDefault(long tableId, String column, String stale) implements Effect {}
 
-  /** By what name the condition of a {@link NewCheck} may call the row. */
+  /// The alias by which the condition of a [NewCheck] can refer to the row.
   public static final String ROW = "child_row";
 
-  /**
-   * Existing rows for which {@code violated} is true make the statement fail.
-   *
-   * @param detail SQL expression over such a row, which gives the error's detail
-   * @param definerId the table or domain whose owner wrote the condition
-   */
+  /// Fails the statement if `violated` is true for any existing row.
+  ///
+  /// @param detail an SQL expression over such a row, which gives the error's detail
+  /// @param definerId the table or domain whose owner wrote the condition
   public record NewCheck(
       long tableId, String violated, SqlException error, @Nullable String detail, long definerId)
       implements Effect {
@@ -51,32 +47,28 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
     }
   }
 
-  /**
-   * A column that was replaced by one of another type.
-   *
-   * @param columnId of the new column
-   * @param old the column as it was; its values are still there under its id
-   * @param value SQL expression over the old row
-   */
+  /// A column that replaces one of another type.
+  ///
+  /// @param columnId the new column
+  /// @param old the replaced column, whose values are still stored under its id
+  /// @param value an SQL expression over the old row
   public record NewValue(long tableId, int columnId, ColumnDescriptor old, String value)
       implements Effect {}
 
-  /**
-   * A table whose rows are written again, because the key under which they lie changes.
-   *
-   * @param old the table as it was
-   * @param values by column id, SQL expressions over the old row; other columns are copied
-   */
+  /// A table whose rows must be rewritten because their key changes.
+  ///
+  /// @param old the table before the change
+  /// @param values SQL expressions over the old row, by column id; other columns are copied
   public record Rewrite(TableDescriptor old, Map<Integer, String> values) implements Effect {
     public Rewrite {
       values = Map.copyOf(values);
     }
   }
 
-  /** A sequence that goes on at another value. */
+  /// A sequence that restarts at the value.
   public record Restart(SequenceDescriptor sequence, long value) implements Effect {}
 
-  /** What the client is told. */
+  /// A message for the client.
   public record Notice(String sqlState, String message, @Nullable String detail) implements Effect {
     public Notice(String sqlState, String message) {
       this(sqlState, message, null);
@@ -91,7 +83,7 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
     return of(catalog).with(new Notice(sqlState, message));
   }
 
-  /** This change, then another that was computed upon it. */
+  /// Combines this change with a later one that was computed from its catalog.
   public SchemaChange then(SchemaChange next) {
     List<Effect> all = new ArrayList<>(effects);
     all.addAll(next.effects);
@@ -137,7 +129,8 @@ public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
     return effects.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
-  /** A later action of the same statement may have dropped or replaced it. */
+  /// Whether the index still exists. A later action of the same statement may have dropped or
+  /// replaced it.
   private boolean has(NewIndex index) {
     return catalog
         .table(index.tableId())

@@ -63,8 +63,8 @@ public final class BatchInserter {
     return plan;
   }
 
-  /// Inserts one row for each row of the batch, whose columns are the parameters. Returns how many
-  /// no trigger has skipped.
+  /// Inserts one row per row of the batch, whose columns are the parameters. Returns the number of
+  /// rows that no trigger skipped.
   public long insert(Batch parameters, ExecutionContext context) {
     Operator given = new OneBatch(parameters);
     SingleRows single = new SingleRows(given);

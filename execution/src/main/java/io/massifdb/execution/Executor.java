@@ -12,18 +12,18 @@ import java.util.Map;
 public final class Executor {
   private Executor() {}
 
-  /// Makes the plan ready; the work starts with the first batch that is asked for.
+  /// Prepares the plan. Work starts when the first batch is requested.
   public static ResultCursor execute(PhysicalPlan plan, ExecutionContext context) {
     return execute(plan, new OperatorFactory(context), context);
   }
 
-  /// Runs a plan that reads the keys as stored rows of that name. The caller still holds them.
+  /// Runs a plan that reads `keys` as the stored rows called `name`. The caller still owns them.
   public static ResultCursor execute(
       PhysicalPlan plan, ExecutionContext context, String name, KeyEvents keys) {
     return execute(plan, context, name, keys.spooled());
   }
 
-  /// Runs a plan that reads the rows as stored rows of that name. The caller still holds them.
+  /// Runs a plan that reads `rows` as the stored rows called `name`. The caller still owns them.
   public static ResultCursor execute(
       PhysicalPlan plan, ExecutionContext context, String name, RowSpool rows) {
     OperatorFactory factory = new OperatorFactory(context);
@@ -31,8 +31,8 @@ public final class Executor {
     return execute(plan, factory, context);
   }
 
-  /// Whether a query over the rows finds any. It runs inside the statement of the context, whose
-  /// queued triggers, key events and bulk load a [ResultCursor] would end when it closes.
+  /// Whether a query over `rows` returns any row. It uses no [ResultCursor], because closing one
+  /// would end the queued triggers, key events and bulk load of the enclosing statement.
   public static boolean findsRow(
       PhysicalPlan query, ExecutionContext context, String name, RowSpool rows) {
     OperatorFactory factory = new OperatorFactory(context);
@@ -45,7 +45,7 @@ public final class Executor {
     }
   }
 
-  /// Runs a plan that reads these rows by their names. The caller still holds them.
+  /// Runs a plan that reads these rows by name. The caller still owns them.
   public static ResultCursor execute(
       PhysicalPlan plan, ExecutionContext context, Map<String, RowSpool> rows) {
     OperatorFactory factory = new OperatorFactory(context);

@@ -116,14 +116,14 @@ public final class OperatorFactory implements OperatorBuilder {
   private Map<String, StepRows> stored = new TreeMap<>();
   private final ChangedRows changed;
 
-  /// The rows of steps that the part under construction reads.
+  /// The step results that the subtree being built reads.
   private Set<StepRows> read = new HashSet<>();
 
-  /// The innermost statement in steps around the node under construction.
+  /// The innermost [WithSteps] around the node being built.
   private @Nullable WithSteps enclosing;
 
-  /// The operators of partitions are made while the statement runs, when [#enclosing] is null
-  /// again.
+  /// The partitions that a row-by-row MERGE writes. Their operators are created at run time, when
+  /// [#enclosing] is null again.
   private Set<Long> mergedLeaves = Set.of();
 
   /// The CTEs whose rows the operators of a trial may read, but not compute.
@@ -143,7 +143,7 @@ public final class OperatorFactory implements OperatorBuilder {
     return evaluation;
   }
 
-  /// Whoever runs a plan that writes closes them.
+  /// The caller that runs a writing plan must close the result.
   ChangedRows changedRows() {
     return changed;
   }
@@ -272,7 +272,7 @@ public final class OperatorFactory implements OperatorBuilder {
     }
     DataAccess data = BatchedReads.over(context);
     OperatorFactory inner = nested(context.withData(data), outer);
-    // As it is now: a name means another recursion once its step is made.
+    // Copy the bindings now: the name of a recursion is rebound once its step has been built.
     OperatorFactory original = nested(context.withProfile(null), outer);
     return new ApplyOperator(
         plan,
@@ -291,7 +291,7 @@ public final class OperatorFactory implements OperatorBuilder {
     return trial.create(plan);
   }
 
-  /// For a sub-query, which may read what is defined around it.
+  /// Returns a factory for a subquery, which can read the CTEs and recursions in scope.
   private OperatorFactory nested(ExecutionContext within, ScopedEvaluation scope) {
     OperatorFactory nested = new OperatorFactory(within, scope);
     nested.recursions.putAll(recursions);
@@ -338,7 +338,7 @@ public final class OperatorFactory implements OperatorBuilder {
   private TargetRows targets(PhysicalPlan.Mutation plan) {
     addWriter(plan);
     if (context.isRowByRow(plan)) {
-      changed.track(plan.table()); // A join may name a row again later.
+      changed.track(plan.table()); // A join may produce the same target row again.
     }
     return new TargetRows(
         plan.table(),
@@ -406,8 +406,8 @@ public final class OperatorFactory implements OperatorBuilder {
     };
   }
 
-  /// A query that is read in several places runs in each of them, maybe at the same time: the rows
-  /// belong to the step beneath, not to the name.
+  /// A recursive query that is referenced in several places runs once for each, possibly
+  /// interleaved. So each instance gets its own working rows, although they share a name.
   private Operator recursion(Recursion plan) {
     Operator seed = create(plan.left());
     RecursionOperator.WorkingRows own = new RecursionOperator.WorkingRows();
@@ -461,7 +461,6 @@ public final class OperatorFactory implements OperatorBuilder {
         context);
   }
 
-  /// The rows that a [StoredScan] of the name reads.
   StepRows stored(String name) {
     return stored.computeIfAbsent(name, _ -> new StepRows());
   }

@@ -34,7 +34,6 @@ public final class RejectedRows {
   private final RowConstraints constraints;
   private final EvaluationContext evaluation;
 
-  /// @param values the input row of the plan, over the columns of a batch
   RejectedRows(PhysicalPlan.Insert plan, List<Expression> values, ExecutionContext context) {
     this.table = plan.table();
     this.evaluation = context.evaluation();
@@ -47,7 +46,7 @@ public final class RejectedRows {
     this.constraints = new RowConstraints(table, plan.checks(), Executor::findsRow, context);
   }
 
-  /// Null when no row causes this failure again.
+  /// Returns null if no row reproduces the failure.
   @Nullable Place find(Batch batch, SqlException failure) {
     Place duplicate = null;
     for (int i = 0; i < batch.size(); i++) {
@@ -64,7 +63,7 @@ public final class RejectedRows {
         Batch row = generated.fill(new Batch(1, values));
         constraints.test(row);
         if (hasDuplicateKey(indexValues.ofNew(row), failure)) {
-          // Of two rows with the key, the second is surely at fault.
+          // If two rows have the key, the second is certainly a duplicate.
           if (duplicate != null) {
             return new Place(i, null);
           }
@@ -79,13 +78,13 @@ public final class RejectedRows {
     return duplicate;
   }
 
-  /// The row of the batch that has the key of a duplicate found later, by the commit or the
-  /// ingestion. It evaluates nothing, so it finds no key with a default or a computed part.
+  /// Finds the row whose key the commit or the ingestion later reported as a duplicate. It
+  /// evaluates nothing, so it cannot find a key with a default or computed part.
   ///
-  /// @param names of the batch's columns
+  /// @param names the names of the batch's columns
   public static @Nullable Place withKey(
       TableLayout table, List<String> names, Batch batch, SqlException failure) {
-    // Of several rows with the key, the last is surely at fault.
+    // If several rows have the key, the last is certainly a duplicate.
     for (int i = batch.size() - 1; i >= 0; i--) {
       @Nullable Object[] row = new @Nullable Object[table.columns().size()];
       for (int c = 0; c < row.length; c++) {
@@ -127,7 +126,7 @@ public final class RejectedRows {
         .anyMatch(index -> isShown(table, index, values, failure, evaluation));
   }
 
-  /// Whether the failure shows the row's key in this index as a duplicate.
+  /// Whether the failure reports the row's key in this index as a duplicate.
   private static boolean isShown(
       TableLayout table,
       IndexLayout index,

@@ -68,7 +68,7 @@ public final class ResultCursor implements AutoCloseable {
   }
 
   private @Nullable Batch pull() {
-    // An operator that has failed would go on behind the rows that it had under way.
+    // A failed operator would resume after the rows that it was processing, and skip them.
     if (failed) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -86,8 +86,8 @@ public final class ResultCursor implements AutoCloseable {
     }
   }
 
-  /// Runs the same operators for the next statement. This run must have succeeded and be closed.
-  /// All of its context but the evaluation stays.
+  /// Reuses the operators for the next statement, with the same context except for `evaluation`.
+  /// This run must have succeeded and been closed.
   public ResultCursor again(EvaluationContext evaluation) {
     if (open || failed) {
       throw new AssertionError("the operators are not at rest");
@@ -96,7 +96,6 @@ public final class ResultCursor implements AutoCloseable {
     return new ResultCursor(plan, root, changed, scope, context);
   }
 
-  /// Runs to the end, dropping rows.
   public void drain() {
     while (next() != null) {
       scope.checkCancelled();
@@ -110,7 +109,8 @@ public final class ResultCursor implements AutoCloseable {
         : rows;
   }
 
-  /// What the statement did to keys of foreign keys so far. [#close] discards it.
+  /// Returns the statement's changes so far to keys that take part in foreign keys. [#close]
+  /// discards them.
   public ReferenceEvents references() {
     return context.references();
   }

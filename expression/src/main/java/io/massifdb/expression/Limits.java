@@ -2,7 +2,7 @@ package io.massifdb.expression;
 
 /// The limits of size, nesting and count that SQL meets; `docs/sql/limits.md` lists them.
 public final class Limits {
-  /// Nodes that the copies of the CTEs and views of a statement, may have.
+  /// The most nodes that expanding the CTEs and views of one statement may produce.
   public static final int COPIED_NODES = 200_000;
 
   /// Parentheses and brackets inside each other.

@@ -3,7 +3,7 @@ package io.massifdb.expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The columns whose values stand in the detail of an error.
+/// The columns whose values appear in the detail of an error.
 ///
 /// @param otherwise the detail for a role that may not read them; null for none
 public record ShownValues(long tableId, List<Integer> columnIds, @Nullable String otherwise) {

@@ -109,7 +109,6 @@ public final class SqlException extends RuntimeException {
         state, message(), detail, hint, position, subject, name, context, shown);
   }
 
-  /// Says where the error arose, such as the line of a COPY.
   public SqlException withContext(String text) {
     return new SqlException(
         state, message(), detail, hint, position, subject, routine, text, shown);
@@ -150,7 +149,7 @@ public final class SqlException extends RuntimeException {
     return hint;
   }
 
-  /// 1-based position in the statement; 0 = none.
+  /// 1-based position in the statement, or 0 for none.
   public int position() {
     return position;
   }

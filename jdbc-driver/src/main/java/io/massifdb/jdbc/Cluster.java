@@ -95,17 +95,17 @@ final class Cluster {
       return Objects.requireNonNullElse(connection.getParameterStatus("massif.nodes"), "");
     }
 
-    /** For a session that nobody needs any more. */
+    /// Closes a session that is no longer needed, ignoring errors.
     void discard() {
       try {
         connection.close();
       } catch (SQLException e) {
-        // Then it is gone already.
+        // The session is already gone.
       }
     }
   }
 
-  /** The first session of the logical connection. */
+  /// Opens the first session of the logical connection.
   Physical open() throws SQLException {
     Physical first;
     try {
@@ -133,7 +133,7 @@ final class Cluster {
     return better;
   }
 
-  /** A session at whichever node answers, the best first. */
+  /// Opens a session at the best node that answers.
   Physical connect() throws SQLException {
     List<HostAddress> hosts = selector.order();
     return connect(topology == null ? hosts : selector.upFirst(topology.order(seat, hosts)));
@@ -193,7 +193,7 @@ final class Cluster {
     }
   }
 
-  /** Takes note of what the server has said of its nodes; only right after an answer. */
+  /// Records the node list that the server reported. Call it only right after a response.
   void heardFrom(Physical physical) {
     if (topology != null && physical.node() != null) {
       topology.heard(physical.node(), physical.nodes(), url.properties());
@@ -201,7 +201,7 @@ final class Cluster {
     }
   }
 
-  /** Makes a new session like the one that it replaces. */
+  /// Restores the state of the old session on its replacement.
   interface Restorer {
     void restore(BaseConnection fresh) throws SQLException;
   }
@@ -237,7 +237,7 @@ final class Cluster {
     return null;
   }
 
-  /** The present one stays in the list: it may be a load balancer. */
+  /// The current host stays in the list, because it may be a load balancer.
   private List<HostAddress> otherHostsFirst(HostAddress present) {
     selector.failed(present);
     return selector.order();
@@ -247,12 +247,12 @@ final class Cluster {
     return embedded;
   }
 
-  /** Whether the node of the present session has asked its clients to go. */
+  /// Whether the current session's node has asked its clients to leave.
   boolean isLeaving() {
     return topology != null && topology.isLeaving(seat);
   }
 
-  /** The logical connection has ended. */
+  /// Called when the logical connection ends.
   void leave() {
     if (topology != null) {
       topology.leave(seat);

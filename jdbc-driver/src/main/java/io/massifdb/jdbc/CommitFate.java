@@ -6,22 +6,20 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What became of a transaction whose connection was lost in COMMIT. The server tells the token of a
- * transaction block as soon as it has written; with it any other host can say, and makes the
- * outcome definite if it was open.
- */
+/// The outcome of a transaction whose connection was lost during COMMIT. The server reports a token
+/// as soon as a transaction block has written. Given that token, any other host can report the
+/// outcome, and decides it if it was still open.
 enum CommitFate {
   COMMITTED,
   ABORTED,
   UNKNOWN;
 
-  /** A server that does not know these settings takes the first and never sends the second. */
+  /// A server that lacks these settings accepts the first and never sends the second.
   static final String REPORT = "massif.report_transaction_token";
 
   private static final String TOKEN = "massif.transaction_token";
 
-  /** The token told last; null when there is none. */
+  /// Returns the last token that the server reported, or null.
   static @Nullable String token(Cluster.Physical physical) {
     try {
       String token = physical.connection().getParameterStatus(TOKEN);
@@ -31,7 +29,7 @@ enum CommitFate {
     }
   }
 
-  /** Asks over a connection of its own, which may lead to any host. */
+  /// Asks for the outcome over a new connection, which may go to any host.
   static CommitFate ask(Cluster cluster, String token, SQLException loss) {
     try {
       try (Connection connection = cluster.connect().connection();

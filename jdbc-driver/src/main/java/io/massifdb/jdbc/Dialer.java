@@ -15,7 +15,7 @@ import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 import org.postgresql.core.BaseConnection;
 
-/** Has PgJDBC open a session at one given host. Immutable. */
+/// Opens a PgJDBC session at one given host. Immutable.
 final class Dialer {
   private static final Driver PGJDBC = new Driver();
 

@@ -29,7 +29,7 @@ final class EmbeddedServers {
   private static final ReentrantLock LOCK = new ReentrantLock();
   private static final Map<MassifUrl.Embedded, Shared> OPEN = new HashMap<>();
 
-  /** Apart from the lock, so that a cancel request does not wait while another server starts. */
+  /// Not guarded by the lock, so that a cancel request does not wait while another server starts.
   private static final Map<String, EmbeddedInstance> BY_ID = new ConcurrentHashMap<>();
 
   private EmbeddedServers() {}
@@ -41,7 +41,6 @@ final class EmbeddedServers {
    * @param shutDown stops the server whoever else uses it
    */
   record Lease(EmbeddedInstance instance, String route, Runnable release, Runnable shutDown) {
-    /** The properties with which the server was started. */
     Properties atStart() {
       return instance.atStart;
     }
@@ -108,7 +107,8 @@ final class EmbeddedServers {
     }
   }
 
-  /** What a failed script has made is removed, so that a folder is initialised at the next try. */
+  /// If a script fails, its changes are removed, so that the next attempt initialises the folder
+  /// again.
   private static void initialise(EmbeddedInstance instance, List<EmbeddedScript> scripts)
       throws SQLException {
     ClusterControl control = instance.control();

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class Execution<T> {
   /** Something that the application has seen of the results. */
   interface Observation {
-    /** Takes the same look at a statement that was executed again. */
+    /// Whether a re-executed statement gives the same observation.
     boolean holdsFor(Statement statement) throws SQLException;
   }
 
@@ -46,14 +46,14 @@ final class Execution<T> {
     this.call = call;
   }
 
-  /** It has succeeded and is in the log from now on. */
+  /// Records a successful execution, which is in the log from now on.
   void answered(T given) {
     // Rows are compared as far as they are read.
     answer = given instanceof ResultSet ? null : given;
     recording = true;
   }
 
-  /** The transaction has ended or will not be replayed. */
+  /// Stops recording, because the transaction has ended or will not be replayed.
   void forget() {
     recording = false;
     seen.clear();

@@ -11,9 +11,9 @@ import java.sql.SQLXML;
 import java.sql.Struct;
 import java.util.Map;
 
-/** The calls of a connection that need nothing but a living physical connection. */
+/// The connection methods that only need a live physical connection.
 abstract class ForwardingConnection implements Connection {
-  /** The physical connection; replaced first when it died and nothing is lost by that. */
+  /// Returns the physical connection, first replacing a dead one if no state is lost by that.
   abstract Connection physical() throws SQLException;
 
   @Override

@@ -7,7 +7,6 @@ import java.sql.SQLException;
 
 /** Metadata calls; each is a read that may be asked again on another host. */
 abstract class ForwardingDatabaseMetaData implements DatabaseMetaData {
-  /** Asks the metadata of the living physical connection. */
   abstract <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException;
 
   @Override

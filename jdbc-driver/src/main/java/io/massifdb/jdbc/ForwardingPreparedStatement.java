@@ -30,13 +30,12 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
     super(connection, opener);
   }
 
-  /** Sets one parameter now and, if the statement has to be prepared again, then. */
+  /// Sets a parameter now, and again if the statement has to be prepared on another connection.
   abstract void set(int index, Setter<PreparedStatement> setter) throws SQLException;
 
-  /** The same for an object, of which a replay needs a copy. */
+  /// Sets an object parameter, keeping a copy for a replay.
   abstract <V> void set(int index, V value, Binder<V> binder) throws SQLException;
 
-  /** Gives a statement one value. */
   interface Binder<V> {
     void bind(PreparedStatement statement, V value) throws SQLException;
   }

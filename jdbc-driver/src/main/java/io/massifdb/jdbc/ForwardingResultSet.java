@@ -22,7 +22,7 @@ import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Map;
 
-/** A result set that hands every call on. */
+/// A result set that forwards every call.
 @SuppressWarnings("deprecation")
 abstract class ForwardingResultSet implements ResultSet {
   ResultSet rows;

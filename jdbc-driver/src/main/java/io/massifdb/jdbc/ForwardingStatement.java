@@ -6,7 +6,7 @@ import java.sql.Statement;
 
 /** The calls of a statement that go straight to the statement of the physical connection. */
 abstract class ForwardingStatement implements Statement {
-  /** The statement of the physical connection that lives now. */
+  /// Returns the statement on the current physical connection.
   abstract Statement delegate() throws SQLException;
 
   @Override

@@ -72,7 +72,6 @@ final class MassifConnection extends ForwardingConnection {
     this.replay = new Replay(link, state, settings);
   }
 
-  /** Where this connection leads at the moment. */
   HostAddress host() {
     return link.host();
   }
@@ -88,7 +87,7 @@ final class MassifConnection extends ForwardingConnection {
     return physical();
   }
 
-  /** A statement that is kept open can move as well, if no other has results to lose. */
+  /// A statement that stays open can move too, if no other statement has results to lose.
   void beforeExecution() {
     if (openStatements.get() == 1) {
       link.moveIfNodeLeaves();
@@ -108,7 +107,8 @@ final class MassifConnection extends ForwardingConnection {
     openStatements.decrementAndGet();
   }
 
-  /** The application gets an object of PgJDBC, through which it may use the session unseen. */
+  /// Records that the application holds a PgJDBC object, through which it can use the session
+  /// without the driver knowing.
   void unwrapped() {
     state.unwrapped = true;
   }
@@ -402,7 +402,7 @@ final class MassifConnection extends ForwardingConnection {
     return new MassifDatabaseMetaData(this, url.text());
   }
 
-  // Life and death
+  // Closing and validation
 
   @Override
   public void close() throws SQLException {

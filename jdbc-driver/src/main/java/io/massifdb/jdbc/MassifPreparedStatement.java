@@ -14,7 +14,8 @@ import java.util.TreeMap;
 import org.postgresql.jdbc.PgArray;
 import org.postgresql.util.PGobject;
 
-/** A prepared statement that prepares itself again, with its parameters, after an exchange. */
+/// A prepared statement that prepares itself again, with its parameters, when the physical
+/// connection is replaced.
 class MassifPreparedStatement extends ForwardingPreparedStatement {
   private final String sql;
   private final StatementTraits traits;

@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** The result set of PgJDBC that names our statement as its own. */
+/// Wraps a PgJDBC result set so that it reports this driver's statement as its own.
 class MassifResultSet extends ForwardingResultSet {
   private final MassifStatement statement;
 

@@ -10,10 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A statement that outlives its physical connection: it keeps how it was opened and how it was set
- * up, and opens itself again after an exchange. Result sets do not survive one.
- */
+/// A statement that outlives its physical connection. It remembers how it was opened and
+/// configured, and reopens itself when the connection is replaced. Result sets do not survive that.
 class MassifStatement extends ForwardingStatement {
   private static final String CLOSE_ON_COMPLETION = "closeOnCompletion";
 
@@ -52,7 +50,7 @@ class MassifStatement extends ForwardingStatement {
     return current;
   }
 
-  @SuppressWarnings("ReferenceEquality") // this very connection, not an equal one
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   private boolean isOpenedOn(Connection physical) {
     return physical == openedOn;
   }
@@ -123,7 +121,7 @@ class MassifStatement extends ForwardingStatement {
   void addParameters(Recipe recipe) {}
 
   /** Takes over the results of a replay if they replace those that this statement shows. */
-  @SuppressWarnings("ReferenceEquality") // this very execution
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   final boolean adopt(Execution<?> execution, Statement fresh) throws SQLException {
     if (closed || execution != latest) {
       return false;
@@ -156,7 +154,6 @@ class MassifStatement extends ForwardingStatement {
     return answer;
   }
 
-  /** An execution, given the statement to run it on. */
   interface SqlCall<T> {
     T on(Statement statement) throws SQLException;
   }

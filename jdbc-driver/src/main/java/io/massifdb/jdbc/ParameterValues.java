@@ -75,7 +75,7 @@ final class ParameterValues {
     return literal;
   }
 
-  /** Of a value whose size is known. */
+  /// Copies a value whose size is known.
   @SuppressWarnings("JavaUtilDate") // JDBC's own types extend it.
   static Object copy(Object value) {
     if (value instanceof Date date) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #end} may come from another.
  */
 final class PhysicalLink {
-  /** A draining node ends a session of this driver that has rested for 600 ms. */
+  /// A draining node ends this driver's sessions once they have been idle for 600 ms.
   private static final long RESTED_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
 
   private final Cluster cluster;
@@ -30,7 +30,7 @@ final class PhysicalLink {
   private boolean transactionLost;
   private long usedNanos = System.nanoTime();
 
-  /** Somebody has been told, or need not be told, that the physical connection died. */
+  /// Whether the loss of the physical connection has been reported, or needs no report.
   private boolean lossReported;
 
   PhysicalLink(Cluster cluster, MassifUrl url, SessionState state) throws SQLException {
@@ -74,7 +74,7 @@ final class PhysicalLink {
     return physical.connection();
   }
 
-  /** The living physical connection; replaced first when it died and nothing is lost by that. */
+  /// Returns the physical connection, first replacing a dead one if no state is lost by that.
   Connection physical() throws SQLException {
     requireOpen();
     if (transactionLost) {
@@ -145,10 +145,8 @@ final class PhysicalLink {
     }
   }
 
-  /**
-   * Before a call that could not be repeated: a session that has rested may have been ended, which
-   * a round trip finds out while nothing is at stake.
-   */
+  /// Called before a call that cannot be retried. The server may have ended an idle session, and a
+  /// round trip detects that while nothing is at stake.
   void checkIfRested() {
     Cluster.Physical current = physical;
     if (System.nanoTime() - usedNanos < RESTED_NANOS
@@ -174,7 +172,7 @@ final class PhysicalLink {
         return true;
       }
     } catch (SQLException e) {
-      // As good as no answer.
+      // Treated as no answer.
     }
     return false;
   }
@@ -306,7 +304,7 @@ final class PhysicalLink {
     try {
       physical.connection().abort(Runnable::run);
     } catch (SQLException e) {
-      // It is dead already; there is nothing to save.
+      // The connection is already dead.
     }
   }
 

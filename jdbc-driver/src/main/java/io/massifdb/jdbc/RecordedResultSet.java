@@ -43,12 +43,12 @@ final class RecordedResultSet extends MassifResultSet implements Execution.Obser
     this.digest = new RowDigest(rows);
   }
 
-  /** What it adds to the log. */
+  /// The bytes that this result set adds to the replay log.
   int bytes() {
     return DIGEST_BYTES + digest.columns() * 2 * Recipe.OVERHEAD_BYTES;
   }
 
-  @SuppressWarnings("ReferenceEquality") // these very rows
+  @SuppressWarnings("ReferenceEquality") // Identity is intended.
   boolean shows(ResultSet others) {
     return rows == others;
   }
@@ -122,7 +122,7 @@ final class RecordedResultSet extends MassifResultSet implements Execution.Obser
     original.close(); // which closeOnCompletion() waits for
   }
 
-  // Large objects are read and written behind the statements' back.
+  // Large objects are read and written outside of statements, so the log misses them.
 
   @Override
   public Blob getBlob(int index) throws SQLException {

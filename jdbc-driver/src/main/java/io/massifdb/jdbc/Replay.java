@@ -190,7 +190,7 @@ final class Replay {
     }
   }
 
-  /** Returns when a new transaction stands where the old one did. */
+  /// Replays the log, and returns once a new transaction has reached the point of the conflict.
   private void recover(SQLException conflict, boolean commits) throws SQLException {
     if (state.unwrapped) {
       setRefusal("the application has unwrapped PgJDBC's connection or one of its statements");
@@ -269,7 +269,7 @@ final class Replay {
     }
   }
 
-  /** A random pause, so that two transactions that met do not meet again. */
+  /// Pauses for a random time, so that two conflicting transactions do not collide again.
   private static void pause(int attempt) throws InterruptedException {
     long longest = Math.min(PAUSE_MAX_MILLIS, 2L << Math.min(attempt, 16));
     Thread.sleep(ThreadLocalRandom.current().nextLong(longest));

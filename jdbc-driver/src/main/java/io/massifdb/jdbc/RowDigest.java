@@ -87,7 +87,7 @@ final class RowDigest {
     digest.update(ByteBuffer.allocate(Integer.BYTES).putInt(length).array());
   }
 
-  /** Both can take more rows afterwards. */
+  /// Compares the digests so far. Both can take more rows afterwards.
   boolean isSame(RowDigest other) {
     return MessageDigest.isEqual(soFar(), other.soFar());
   }

@@ -11,7 +11,7 @@ final class ServerTransaction {
     return physical.connection().getTransactionState() == TransactionState.FAILED;
   }
 
-  /** Also right after the connection died: it was open when last heard of. */
+  /// Right after the connection died, this reports the last known state.
   static boolean isOpen(Cluster.Physical physical) {
     return physical.connection().getTransactionState() != TransactionState.IDLE;
   }

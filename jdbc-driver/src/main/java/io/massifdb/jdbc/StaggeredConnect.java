@@ -30,7 +30,6 @@ final class StaggeredConnect {
     this.attempt = attempt;
   }
 
-  /** How one host is tried. */
   interface Attempt {
     Cluster.Physical connect(HostAddress host) throws SQLException;
   }
@@ -41,7 +40,6 @@ final class StaggeredConnect {
   /** The hosts that failed, in the order of their failure. */
   final List<HostAddress> failedHosts = new ArrayList<>();
 
-  /** Why they failed. */
   final List<SQLException> failures = new ArrayList<>();
 
   /** Null when no host accepts; {@link #failures} tells why then. */

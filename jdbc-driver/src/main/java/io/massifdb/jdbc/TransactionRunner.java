@@ -39,12 +39,10 @@ public final class TransactionRunner {
     void apply(Connection connection) throws SQLException;
   }
 
-  /**
-   * How long to try.
-   *
-   * @param attempts at most so many, the first included
-   * @param deadline no attempt starts later than this after the first
-   */
+  /// Limits on retries.
+  ///
+  /// @param attempts the maximum number of attempts, including the first
+  /// @param deadline no attempt starts later than this after the first
   public record Options(int attempts, Duration deadline) {
     /** Ten attempts within 30 seconds. */
     public static final Options DEFAULT = new Options(10, Duration.ofSeconds(30));
@@ -73,7 +71,7 @@ public final class TransactionRunner {
         });
   }
 
-  /** Runs the work until it commits or the options say that it is enough. */
+  /// Runs the work until it commits or a limit of the options is reached.
   public static <T> T run(DataSource dataSource, Options options, Work<T> work)
       throws SQLException {
     long start = System.nanoTime();
@@ -152,7 +150,7 @@ public final class TransactionRunner {
         || SqlStates.DEADLOCK.equals(e.getSQLState());
   }
 
-  /** Twice as long each time, and half of it by chance, so that rivals part. */
+  /// Exponential backoff with jitter, so that conflicting transactions drift apart.
   private static void pause(int attempt, SQLException reason) throws SQLException {
     long ceiling =
         Math.min(LONGEST_PAUSE.toNanos(), FIRST_PAUSE.toNanos() << Math.min(attempt - 1, 20));

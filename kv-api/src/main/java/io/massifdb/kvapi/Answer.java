@@ -3,23 +3,21 @@ package io.massifdb.kvapi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The outcome of one {@link Request}. Values, not exceptions: the caller must handle each case. */
+/// The outcome of one [Request]. Failures are values too, so the caller must handle each case.
 public sealed interface Answer {
-  /**
-   * Of Get: {@code value} null when absent; {@code version} its commit timestamp (ZERO when
-   * absent).
-   */
+  /// Answers a Get. `version` is the value's commit timestamp. For an absent key, `value` is null
+  /// and `version` is ZERO.
   record Value(byte @Nullable [] value, Timestamp version) implements Answer {}
 
-  /** Of Scan without a program; {@code resume} null when the span is exhausted. */
+  /// Answers a Scan without a program. `resume` is null when the span is exhausted.
   record Pairs(List<KeyValue> pairs, @Nullable Key resume) implements Answer {}
 
-  /**
-   * Of Scan with a program: its encoded output; {@code rows} how many rows passed its filter,
-   * {@code visited} how many were looked at for it. The outputs of neighbouring parts, one behind
-   * the other, are an output of both. {@code locked}: the keys of those rows, if the scan locks.
-   * {@code rowsBehind}: some of the rows that {@link Request.Scan#rowKeys} names.
-   */
+  /// Answers a Scan with a program. The outputs of adjacent spans can be concatenated.
+  ///
+  /// @param rows how many rows passed the filter
+  /// @param visited how many rows were examined
+  /// @param locked the keys of the rows that passed, if the scan locks
+  /// @param rowsBehind some of the table rows that [Request.Scan#rowKeys] refers to
   record Output(
       byte[] output,
       long rows,
@@ -37,11 +35,10 @@ public sealed interface Answer {
     }
   }
 
-  /**
-   * Of a request that follows rows: some of those that match at S have changed since.
-   *
-   * @param rows all that match at S, in the order of the read. They are locked unless they departed
-   */
+  /// Answers a read that follows rows, when some rows that match at S have changed since.
+  ///
+  /// @param rows all rows that match at S, in read order. They are locked unless they left their
+  ///   key
   record Outdated(List<Key> rows, List<Departure> departures, long visited, @Nullable Key resume)
       implements Answer {
     public Outdated(Departure departure) {
@@ -49,98 +46,84 @@ public sealed interface Answer {
     }
   }
 
-  /** The program failed on a row; {@code error} is opaque to the store. */
+  /// The program failed on a row. The store does not interpret `error`.
   record ProgramFailed(byte[] error) implements Answer {}
 
-  /** Of a write: the intent sits at {@code at} (possibly above S: a push). */
+  /// Answers a write: the intent is at `at`, which is above S if the write was pushed.
   record Placed(Timestamp at) implements Answer {}
 
-  /**
-   * Of PointWrite: {@code rows} rows (none or one) were written at {@code at}; {@code output} is
-   * what the program tells of them. The same for a request that was done before (R9).
-   */
+  /// Answers a PointWrite: `rows` rows (0 or 1) were written at `at`, and `output` is the program's
+  /// result. A retry of a completed request gets the same answer (R9).
   record Rewritten(Timestamp at, long rows, byte[] output) implements Answer {}
 
-  /** Of a write or commit that was sent before: this attempt is committed at {@code at} (R9). */
+  /// Answers a retried write or commit: this attempt has already committed at `at` (R9).
   record AlreadyCommitted(Timestamp at) implements Answer {}
 
-  /**
-   * Of ConditionalPut: a live value exists, read at S (or at the fresh F when pushed). {@code
-   * existing} is empty if an earlier request of the batch has failed too.
-   */
+  /// Answers a ConditionalPut when a live value exists at S, or at the fresh timestamp if the write
+  /// was pushed. `existing` is empty if an earlier request of the batch also failed.
   record ConditionFailed(byte[] existing) implements Answer {}
 
-  /** Definite: not done and never will be by this request. */
+  /// The request was not executed and never will be.
   record Refused(Reason reason, String message) implements Answer {}
 
-  /** Was perhaps done. Form, attempt or statement may not change before a definite answer (R9). */
+  /// The request may have been executed. The sender must not change the commit form, the attempt or
+  /// the statement until it gets a definite answer (R9).
   record Unknown(String message) implements Answer {}
 
-  /** Of EndTransaction: committed at {@code at}. */
+  /// Answers an EndTransaction that committed at `at`.
   record Committed(Timestamp at) implements Answer {}
 
-  /** Of EndTransaction(Stage): the record stands; committed once all writes are proven in place. */
+  /// The STAGING record is written. The transaction is committed once all its writes are in place.
   record Staged() implements Answer {}
 
-  /**
-   * Of EndTransaction: could not commit at S; record PENDING (finishing), intents laid; use {@code
-   * at} or more.
-   */
+  /// The transaction could not commit at S and must commit at or above `at`. Its intents are
+  /// written, and its record is PENDING and finishing.
   record Pushed(Timestamp at) implements Answer {}
 
   record Aborted() implements Answer {}
 
-  /** Of PushTransaction and RecoverTransaction. */
+  /// Answers PushTransaction and RecoverTransaction.
   record State(RecordState state) implements Answer {}
 
-  /** Of QueryIntent. */
+  /// Answers QueryIntent.
   record InPlace(boolean inPlace) implements Answer {}
 
-  /** Refresh, ResolveIntent, RemoveRecord, HeartbeatTransaction, ReleaseLocks, Split ...: done. */
+  /// A request that has no result succeeded.
   record Done() implements Answer {}
 
-  /**
-   * Of Refresh, ResolveIntent and TrimIntents: done for the keys before {@code resume}. The batch
-   * has used up its page of work; the rest of the span must be sent again. Of Get and Scan: not
-   * read, because the answers before it have filled the page.
-   */
+  /// The batch reached its page limit, and the sender must resend the span from `resume` on.
+  /// Refresh, ResolveIntent and TrimIntents are done for the keys before it. A Get or Scan has read
+  /// nothing, because earlier answers filled the page.
   record Partial(Key resume) implements Answer {}
 
-  /**
-   * Of MeasureSpan. The counts are -1 from a node of an older release.
-   *
-   * @param bytes uncompressed, of all versions and intents
-   * @param deadVersions superseded versions and deletions
-   */
+  /// Answers MeasureSpan. A node of an older release reports the counts as -1.
+  ///
+  /// @param bytes the uncompressed size of all versions and intents
+  /// @param deadVersions superseded versions and deletions
   record Size(long bytes, long liveKeys, long deadVersions) implements Answer {
     public static Size of(RangeStatistics held) {
       return new Size(held.totalBytes(), held.liveKeys(), held.versions() - held.liveKeys());
     }
   }
 
-  /** Of ReadChanges. */
+  /// Answers ReadChanges.
   record Changes(ChangePage page) implements Answer {}
 
-  /** Of MetaPut: refused, this is the present value. */
+  /// A MetaPut was refused because the entry holds `present`.
   record MetaConflict(byte @Nullable [] present) implements Answer {}
 
-  /** Why a request was refused. */
   enum Reason {
-    /**
-     * A newer foreign version of a row that was read (write-write conflict), or a failed refresh.
-     */
+    /// Another transaction wrote a newer version of a row that was read, or a refresh failed.
     CONFLICT,
-    /**
-     * With a lock: the newest version is above S; draw a fresh S and repeat, keeping the lock
-     * (F33).
-     */
+    /// A locking read found a version above S. The sender keeps the lock and retries at a fresh S
+    /// (scenario F33).
     NEWER_VERSION,
     DEADLOCK,
     LOCK_NOT_AVAILABLE,
     LOCK_TIMEOUT,
-    /** The transaction's record is ABORTED or below the threshold. */
+    /// The transaction's record is ABORTED, or the transaction is below the record threshold.
     ABORTED,
-    /** S lies below the garbage collection threshold. */
+    /// S is below the garbage collection threshold.
     TOO_OLD,
     /** C would reach the expiry of a descriptor lease. */
     DESCRIPTOR_EXPIRED,

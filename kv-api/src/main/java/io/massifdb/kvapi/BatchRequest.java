@@ -3,11 +3,10 @@ package io.massifdb.kvapi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Requests to one range. {@code budgetMillis}: how long the range may keep it waiting before it
- * answers Refused(DEADLINE). {@code transaction} is null for meta, push, resolve and administrative
- * requests.
- */
+/// Requests to one range.
+///
+/// @param transaction null for meta, push, resolve and administrative requests
+/// @param budgetMillis how long the batch may wait before the range refuses it with DEADLINE
 public record BatchRequest(
     RangeId range,
     RangeEpoch epoch,

@@ -3,13 +3,13 @@ package io.massifdb.kvapi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a node says to a {@link BatchRequest}. */
+/// A node's response to a [BatchRequest].
 public sealed interface BatchResult {
-  /**
-   * One answer per request, in their order. {@code begin}: what was drawn for a transaction that
-   * began with the batch, or whose S the range has moved. {@code contention}: who was in its way,
-   * in the order of time.
-   */
+  /// One answer per request, in request order.
+  ///
+  /// @param begin the timestamp that the range allocated, if the batch began its transaction or the
+  ///   range advanced its S
+  /// @param contention the conflicts with other transactions, in chronological order
   record Answers(
       List<Answer> answers, @Nullable Timestamp begin, Waits waits, List<Contention> contention)
       implements BatchResult {
@@ -30,9 +30,8 @@ public sealed interface BatchResult {
   record NotLeaseholder(@Nullable NodeId leaseholder, @Nullable RangeDescriptor descriptor)
       implements BatchResult {}
 
-  /**
-   * Not executed: the epoch or a key does not fit; {@code current} are the descriptors known here.
-   */
+  /// Not executed: the epoch or a key does not match the range. `current` lists the descriptors
+  /// that this node knows.
   record RangeMismatch(List<RangeDescriptor> current) implements BatchResult {}
 
   /** Not executed: no such replica here. */
@@ -41,7 +40,7 @@ public sealed interface BatchResult {
   /** Not executed: try again after a moment (overload, no quorum yet, shutting down). */
   record Unavailable(String message) implements BatchResult {}
 
-  /** Perhaps executed: the proposal's fate or the connection was lost. */
+  /// Possibly executed: the connection was lost, or the outcome of the proposal is unknown.
   record Ambiguous(String message) implements BatchResult {}
 
   /// The result of a batch of one request.

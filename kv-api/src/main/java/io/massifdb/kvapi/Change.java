@@ -15,7 +15,7 @@ public record Change(
     TransactionId writer,
     byte @Nullable [] value,
     byte @Nullable [] before) {
-  /** About what it takes in a message. */
+  /// Returns the approximate encoded size.
   public long bytes() {
     return 24L
         + key.length()

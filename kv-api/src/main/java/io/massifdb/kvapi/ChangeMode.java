@@ -2,11 +2,10 @@ package io.massifdb.kvapi;
 
 /** Which versions of a key a {@link ChangeQuery} wants. */
 public enum ChangeMode {
-  /**
-   * Every version in (from, to], deletions too. The value before is that of the version beneath.
-   */
+  /// Every version in (from, to], including deletions. `before` is the value of the preceding
+  /// version.
   ALL,
-  /** The newest version in (from, to], a deletion too. The value before is that at {@code from}. */
+  /// The newest version in (from, to], even if it is a deletion. `before` is the value at `from`.
   NEWEST,
   /** The rows as of {@code to}, however old they are. */
   LIVE

@@ -1,4 +1,4 @@
 package io.massifdb.kvapi;
 
-/** Where a query goes on: at {@code key}, with its versions at or below {@code newest}. */
+/// Where a query resumes: at `key`, with its versions at or below `newest`.
 public record ChangePosition(Key key, Timestamp newest) {}

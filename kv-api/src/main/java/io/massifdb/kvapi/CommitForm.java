@@ -2,32 +2,31 @@ package io.massifdb.kvapi;
 
 import java.util.List;
 
-/** The ways to end a transaction. All carry what the record's leaseholder needs to decide alone. */
+/// The ways to end a transaction. Each carries all that the record's leaseholder needs to decide.
 public sealed interface CommitForm {
-  /**
-   * All writes are in this batch and range: evaluate, check and commit in place at S, without
-   * record or intent. {@code reads}: the read spans lying in this range; {@code readsElsewhere}:
-   * there are others. If S is not possible: with no reads elsewhere the reads are refreshed under
-   * the latch and the commit happens at a fresh F; otherwise PENDING (finishing) record and intents
-   * at F, answered {@link Answer.Pushed}.
-   */
+  /// Commits at S without a record or intents, when all writes are in this batch and range.
+  ///
+  /// If the transaction cannot commit at S and read only this range, the leaseholder refreshes the
+  /// reads under the latches and commits at a fresh timestamp. If it also read other ranges, the
+  /// leaseholder writes intents at that timestamp and a finishing PENDING record, and answers
+  /// [Answer.Pushed].
+  ///
+  /// @param reads the spans that the transaction read in this range
   record OnePhase(List<KeySpan> reads, boolean readsElsewhere, Timestamp expiry)
       implements CommitForm {}
 
-  /** Record STAGING(S): implicitly committed when all {@code writes} are in place at or below S. */
+  /// Writes a STAGING record at S. The transaction is implicitly committed once all `writes` are in
+  /// place at or below S.
   record Stage(List<StagedWrite> writes, List<KeySpan> flushed, Timestamp expiry)
       implements CommitForm {}
 
-  /** Record PENDING with the intents of this batch: the first round of a large transaction. */
+  /// Writes a PENDING record with this batch's intents. A large transaction starts with it.
   record Prepare() implements CommitForm {}
 
-  /**
-   * PENDING or STAGING to COMMITTED({@code at}); {@code writes}: what was written, for resolution.
-   */
+  /// Changes a PENDING or STAGING record to COMMITTED at `at`. `writes` are the spans to resolve.
   record Commit(Timestamp at, List<KeySpan> writes, Timestamp expiry) implements CommitForm {}
 
-  /**
-   * To ABORTED; the coordinator knows that one write is not in place at C and never will be (R10).
-   */
+  /// Changes the record to ABORTED. The coordinator must know that some write is not in place at C
+  /// and never will be (R10).
   record Abort(List<KeySpan> writes) implements CommitForm {}
 }

@@ -2,14 +2,12 @@ package io.massifdb.kvapi;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Another transaction was in the way of a request. It is for people: nothing is decided by it.
- *
- * @param other the holder of the lock, or the writer of the change; null if unknown
- * @param speculative the other's lock was a speculative one
- * @param shared the request wanted no exclusive lock
- * @param nanos how long the request waited
- */
+/// A conflict between a request and another transaction. It is used for diagnostics only.
+///
+/// @param other the lock holder, or the writer of the change; null if unknown
+/// @param speculative the other transaction's lock was speculative
+/// @param shared the request did not want an exclusive lock
+/// @param nanos how long the request waited
 public record Contention(
     Kind kind,
     Key key,
@@ -20,7 +18,7 @@ public record Contention(
   public enum Kind {
     /** The request waited for a lock, and went on. */
     WAITED,
-    /** It was refused while it waited: by a deadline, a deadlock or NOWAIT. */
+    /// The request was refused while it waited, because of a deadline, a deadlock or NOWAIT.
     GAVE_UP,
     /** The row was changed after the transaction's snapshot, or is being changed. */
     CHANGED

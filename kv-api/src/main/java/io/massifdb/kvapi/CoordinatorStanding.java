@@ -1,13 +1,13 @@
 package io.massifdb.kvapi;
 
-/** What is known of a transaction's gateway, as far as the transaction is concerned. */
+/// The result of asking a gateway whether one of its transactions is still running.
 public enum CoordinatorStanding {
-  /** It said so. */
+  /// The gateway confirmed that the transaction is running.
   ALIVE,
-  /** It did not answer in time: in doubt it is alive. */
+  /// The gateway did not answer in time. The transaction is presumed alive.
   SILENT,
-  /** Nobody listens at its address. Perhaps a way is cut; perhaps the process is gone. */
+  /// The gateway's address is unreachable. The network may be partitioned, or the process dead.
   UNREACHABLE,
-  /** It does not know the transaction (any more): it will neither commit nor read for it. */
+  /// The gateway does not know the transaction, so it will neither commit it nor read for it.
   ENDED
 }

@@ -1,4 +1,4 @@
 package io.massifdb.kvapi;
 
-/** The row that a read found under the key has left it, by a commit at {@code at}. */
+/// A row that a read found at `key` was deleted or moved by a commit at `at`.
 public record Departure(Key key, Timestamp at, RowFate fate) {}

@@ -3,11 +3,11 @@ package io.massifdb.kvapi;
 /// Everything that nodes of an older format version cannot read, with the version that added it.
 ///
 /// A node stores or sends a feature only once its version is active in the cluster, so that the
-/// previous release can run beside it and take over again. Every gate names a feature; version
-/// numbers stand here alone. The constants are in the order of their versions, and the last one
-/// sets the newest version of this build.
+/// previous release can run beside it and a rollback stays possible. Code checks for features;
+/// version numbers appear only here. The constants are ordered by version, and the last one sets
+/// the newest version of this build.
 public enum FormatFeature {
-  /// The formats that every node which this build can talk to understands.
+  /// The formats that every node compatible with this build understands.
   BASE(2),
   /// Descriptors as Protocol Buffers messages, and the log of DDL commits.
   CATALOG_LOG(3),
@@ -64,8 +64,7 @@ public enum FormatFeature {
   /// A new leaseholder asks the gateways for their row locks, and commits confirm theirs.
   RECLAIMED_ROW_LOCKS(9),
 
-  /// Lock queues alone guard tables and advisory locks, without the fences and key locks that older
-  /// nodes heed.
+  /// Only lock queues guard tables and advisory locks. Older nodes also need fences and key locks.
   LOCK_QUEUES(9),
 
   /// A transaction with many row locks turns them into intents without values.
@@ -86,7 +85,7 @@ public enum FormatFeature {
   /// A gateway announces its commits to the leaseholders, whose writers leave receipts.
   ANNOUNCED_COMMITS(11),
 
-  /// Every session holds a weak lock on its database, by which a COPY knows that it is alone.
+  /// Every session holds a weak lock on its database, so a COPY can tell that it is the only user.
   SESSION_PRESENCE(11),
 
   /// Index jobs have the same records as other jobs, so users can pause and cancel them.
@@ -108,7 +107,6 @@ public enum FormatFeature {
     return all[all.length - 1];
   }
 
-  /// Returns the one that needs the later version.
   public static FormatFeature later(FormatFeature first, FormatFeature second) {
     return second.version > first.version ? second : first;
   }

@@ -12,8 +12,8 @@ import java.util.Arrays;
 /// Change streams read these keys from history and nobody reads them in the present. The store
 /// therefore counts their versions as dead from the start, and collects them like any old version.
 public final class JournalKeys {
-  /// No index can have this id. It puts the journal behind the table's last rows and its indexes,
-  /// so that it often shares a range with the other writes of a transaction.
+  /// No index can have this id. It sorts the journal after the table's rows and indexes, so that it
+  /// often shares a range with the other writes of a transaction.
   private static final byte[] INDEX_ID = {(byte) 0xF3, -1, -1, -1, -1};
 
   private static final int SUFFIX_BYTES = 17;

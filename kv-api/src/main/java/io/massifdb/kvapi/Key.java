@@ -12,7 +12,7 @@ public record Key(byte[] bytes) implements Comparable<Key> {
   /** The smallest key; no data lives at it. */
   public static final Key MIN = new Key(new byte[0]);
 
-  /** Above every key of the store: all real keys start with a byte below 0xFF. */
+  /// Sorts after every key of the store, because all real keys start with a byte below 0xFF.
   public static final Key MAX = new Key(new byte[] {(byte) 0xFF, (byte) 0xFF});
 
   private static final int GUESS_BYTES = 8;
@@ -42,17 +42,15 @@ public record Key(byte[] bytes) implements Comparable<Key> {
     return MAX;
   }
 
-  /**
-   * An end for a span that is taken from no key of the store. Unlike other ends it may extend the
-   * key of any row; it carries a mark by which a store knows to look for that row.
-   */
+  /// Returns a span end that is not derived from a stored key. Unlike other ends, it may have the
+  /// key of a row as its prefix, so it carries a marker that tells the store to look for that row.
   public static Key guessedEnd(byte[] bytes) {
     byte[] marked = Arrays.copyOf(bytes, bytes.length + GUESS_BYTES);
     Arrays.fill(marked, bytes.length, marked.length, (byte) 0xFF);
     return new Key(marked);
   }
 
-  /** May be true of another key too: to look is never wrong. */
+  /// May also return true for an ordinary key. That is safe, and only costs a lookup.
   public boolean isGuessedEnd() {
     for (int i = bytes.length - GUESS_BYTES; i < bytes.length; i++) {
       if (i < 0 || bytes[i] != (byte) 0xFF) {

@@ -12,12 +12,10 @@ public record KeySpan(Key start, Key end) {
     }
   }
 
-  /** The span that holds exactly one key. */
   public static KeySpan of(Key key) {
     return new KeySpan(key, key.next());
   }
 
-  /** All keys that start with {@code prefix}. */
   public static KeySpan prefix(Key prefix) {
     return new KeySpan(prefix, prefix.prefixEnd());
   }
@@ -64,7 +62,6 @@ public record KeySpan(Key start, Key end) {
     return start.compareTo(key) < 0 ? new KeySpan(start, key) : null;
   }
 
-  /** True when the span holds one key only. */
   public boolean isPoint() {
     return end.length() == start.length() + 1
         && end.bytes()[start.length()] == 0

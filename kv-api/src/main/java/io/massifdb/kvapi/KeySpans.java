@@ -42,7 +42,7 @@ public record KeySpans(List<KeySpan> all) {
     return all.size() == 1;
   }
 
-  /** From the first key to the last, what lies between the spans included. */
+  /// Returns the span from the first key to the last, including the gaps.
   public KeySpan hull() {
     return isSingle() ? all.getFirst() : new KeySpan(all.getFirst().start(), all.getLast().end());
   }
@@ -61,7 +61,7 @@ public record KeySpans(List<KeySpan> all) {
     return all.get(low).contains(key);
   }
 
-  /** What of the spans lies in another; null when nothing does. */
+  /// Returns the parts of the spans inside `bounds`, or null if there are none.
   public @Nullable KeySpans within(KeySpan bounds) {
     if (bounds.contains(hull())) {
       return this;

@@ -28,15 +28,15 @@ public final class Keys {
   /** Prefix of the node registry: + 4 bytes node id -> encoded {@link NodeDescriptor}. */
   public static final Key NODE_REGISTRY = Key.of(0x01, 0x20);
 
-  /** + 4 bytes node id -> 1 byte, what the cluster makes of the node; absent: it never started. */
+  /// Prefix + node id (4 bytes) -> the node's membership status (1 byte). Absent if it never
+  /// started.
   public static final Key NODE_STANDING = Key.of(0x01, 0x21);
 
-  /** + 4 bytes node id -> the oldest and the newest format version it speaks, 4 bytes each. */
+  /// Prefix + node id (4 bytes) -> the oldest and newest format version it supports (4 bytes each).
   public static final Key NODE_VERSIONS = Key.of(0x01, 0x22);
 
-  /**
-   * + 4 bytes node id -> 8 bytes: its transactions that began up to then may have lost row locks.
-   */
+  /// Prefix + node id (4 bytes) -> a timestamp (8 bytes). The node's transactions that began at or
+  /// before it may have lost row locks.
   public static final Key LOCK_LOSSES = Key.of(0x01, 0x23);
 
   /** The last range id given out; 8 bytes big-endian. */
@@ -71,7 +71,7 @@ public final class Keys {
     return append(SETTINGS, (name + "\0").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Where the descriptor of the range that starts at {@code start} is listed. */
+  /// Returns the directory key for the descriptor of the range that starts at `start`.
   public static Key directoryEntry(Key start) {
     boolean firstLevel = start.compareTo(CATALOG_START) < 0;
     return append(firstLevel ? DIRECTORY_ROOT : DIRECTORY_START, start.bytes());

@@ -7,13 +7,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * Where a node stands. Nodes of one zone may fail together, and so may the zones of one region. A
- * zone is known by its region and its name, so two regions may each have a zone {@code a}.
- *
- * @param region empty for none
- * @param zone empty for none
- */
+/// The region and zone of a node. Nodes of one zone may fail together, and so may the zones of one
+/// region. Zone names are local to their region, so two regions may each have a zone `a`.
+///
+/// @param region empty for none
+/// @param zone empty for none
 public record Locality(String region, String zone) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{0,63}");
   public static final Locality NONE = new Locality("", "");
@@ -57,11 +55,9 @@ public record Locality(String region, String zone) {
     return new Locality(tiers.getOrDefault("region", ""), tiers.getOrDefault("zone", ""));
   }
 
-  /**
-   * Reads {@code zone=a:zone=b:zone=c} and deals them to so many nodes in turn.
-   *
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// Parses `zone=a:zone=b:zone=c` and assigns the localities to `nodes` nodes, round robin.
+  ///
+  /// @throws IllegalArgumentException with a message for the user
   public static List<Locality> dealt(String text, int nodes) {
     List<Locality> given = Stream.of(text.split(":", -1)).map(Locality::parse).toList();
     if (given.size() > nodes) {
@@ -71,7 +67,7 @@ public record Locality(String region, String zone) {
     return IntStream.range(0, nodes).mapToObj(node -> given.get(node % given.size())).toList();
   }
 
-  /** As {@link #parse} reads it. */
+  /// Returns the form that [#parse] accepts.
   @Override
   public String toString() {
     String first = region.isEmpty() ? "" : "region=" + region;

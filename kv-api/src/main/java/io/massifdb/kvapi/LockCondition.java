@@ -3,16 +3,13 @@ package io.massifdb.kvapi;
 /** When a read by key takes its lock. */
 public enum LockCondition {
   ALWAYS,
-  /** A key without a row at S is read as without a lock. */
+  /// Locks only a key that has a row at S.
   IF_PRESENT,
-  /**
-   * As {@link #IF_PRESENT}, but a row that has left the key since is answered {@link
-   * Answer.Outdated}, without a lock.
-   */
+  /// Like [#IF_PRESENT], but if the row has left the key since S, the answer is [Answer.Outdated]
+  /// and no lock is taken.
   IF_SAME_ROW,
-  /**
-   * A row at S is not locked, but the read waits for a transaction that may change or remove it.
-   */
+  /// Locks only a key without a row at S. If there is a row, the read still waits for a transaction
+  /// that may change or delete it.
   IF_ABSENT;
 
   public boolean locks(boolean present) {

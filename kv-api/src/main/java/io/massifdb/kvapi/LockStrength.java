@@ -1,21 +1,18 @@
 package io.massifdb.kvapi;
 
-/**
- * Strength of the in-memory lock that a read takes. Locks make conflicts wait; they carry no
- * correctness.
- */
+/// The strength of the in-memory lock that a read takes. Locks make conflicting transactions wait,
+/// but correctness does not depend on them.
 public enum LockStrength {
   NONE,
 
-  /**
-   * Of a plain read that a write is likely to follow. It waits for all locks, but only while their
-   * queue moves. Other locks and writes are not kept out by it; they give it a moment.
-   */
+  /// Taken by a plain read that a write is likely to follow. The read waits for other locks only
+  /// while their queue advances. The lock delays other locks and writes briefly, but does not
+  /// exclude them.
   SPECULATIVE,
   /** Keeps the row from being deleted, but not from being overwritten. */
   KEY_SHARED,
   SHARED,
-  /** For overwriting the row: as {@link #EXCLUSIVE}, but it admits {@link #KEY_SHARED}. */
+  /// For overwriting the row. Like [#EXCLUSIVE], but compatible with [#KEY_SHARED].
   NO_KEY_EXCLUSIVE,
   EXCLUSIVE;
 

@@ -1,13 +1,13 @@
 package io.massifdb.kvapi;
 
-/** What the left side of a merge asks of the right one. */
+/// The requests that the left range of a merge sends to the right range.
 public enum MergeStep {
-  /** Are replicas of both sides there and at work? Of one node, whoever holds the lease. */
+  /// Asks one node, leaseholder or not, whether it has running replicas of both ranges.
   PROBE,
-  /** Serve nothing any more and apply nothing but the thaw. */
+  /// Makes the range stop serving, and apply no command other than [#THAW].
   FREEZE,
-  /** Does the engine of this node hold the preparation and the freeze for good? Of one node. */
+  /// Asks one node whether the merge's preparation and the freeze are durable in its engine.
   CONFIRM,
-  /** The attempt is over and came to nothing; never freeze for it again. */
+  /// Ends a failed attempt. The range never freezes for that attempt again.
   THAW
 }

@@ -4,19 +4,17 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets a {@link Request.MetaPut} succeed on an entry that begins with a counter (8 bytes) which
- * others have moved. With a plain compare-and-set, a distant node loses every race against a busy
- * near one.
- *
- * @param lowest the least present counter to which the put applies
- * @param highest the greatest
- * @param adds true: the counter moves by the difference between the put's value and its expected
- *     value, and the rest of the entry stays. False: the put's value replaces the entry, whose rest
- *     must be as expected
- */
+/// Lets a [Request.MetaPut] succeed on an entry that begins with an 8-byte counter which other
+/// nodes have advanced. With a plain compare-and-set, a distant node loses every race against a
+/// busy near one.
+///
+/// @param lowest the lowest current counter to which the put applies
+/// @param highest the highest such counter
+/// @param adds if true, the counter advances by the difference between the put's value and its
+///   expected value, and the rest of the entry stays. If false, the put's value replaces the entry,
+///   whose rest must be as expected
 public record MetaCounter(long lowest, long highest, boolean adds) {
-  /** The entry that the put leaves in place of {@code present}; null if it does not apply. */
+  /// Returns the entry that replaces `present`, or null if the put does not apply.
   public byte @Nullable [] apply(Request.MetaPut put, byte[] present) {
     byte[] expected = put.expected();
     byte[] value = put.value();

@@ -8,7 +8,7 @@ public record NodeDescriptor(
     String httpAddress,
     String version,
     Locality locality) {
-  /** A node that stands nowhere, or has not said yet where. */
+  /// Describes a node that has no locality, or has not reported it yet.
   public NodeDescriptor(
       NodeId id, String rpcAddress, String sqlAddress, String httpAddress, String version) {
     this(id, rpcAddress, sqlAddress, httpAddress, version, Locality.NONE);

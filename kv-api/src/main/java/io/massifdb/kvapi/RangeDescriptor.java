@@ -3,7 +3,7 @@ package io.massifdb.kvapi;
 import java.util.List;
 import java.util.Optional;
 
-/** What a range is and where its replicas are; immutable, ordered in time by {@code epoch}. */
+/// The span and the replicas of a range. It is immutable; `epoch` orders its versions.
 public record RangeDescriptor(
     RangeId id,
     KeySpan span,

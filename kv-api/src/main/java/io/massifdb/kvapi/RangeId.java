@@ -1,8 +1,8 @@
 package io.massifdb.kvapi;
 
-/** A range: one contiguous key span and the Raft group that replicates it. Never reused. */
+/// Identifies a range, which is a contiguous key span and its Raft group. Ids are never reused.
 public record RangeId(long value) implements Comparable<RangeId> {
-  /** Node registry, directory root, oracle window, cluster settings. */
+  /// Holds the node registry, the directory root, the oracle window and the cluster settings.
   public static final RangeId SYSTEM = new RangeId(1);
 
   /** Whether it is the system range, the directory or the first range of the catalog. */

@@ -24,7 +24,7 @@ public record RangeStatistics(
   /** Nothing is known. Added to other statistics, it turns them into an estimate. */
   public static final RangeStatistics UNKNOWN = new RangeStatistics(0, 0, 0, 0, 0, 0, 1);
 
-  /** What a version or an intent counts for besides its key and values. */
+  /// The size counted for a version or an intent in addition to its key and values.
   public static final int TIMESTAMP_BYTES = 8;
 
   /** The size of a version; {@code value} is null for a deletion. */
@@ -32,7 +32,8 @@ public record RangeStatistics(
     return (long) key.length() + TIMESTAMP_BYTES + (value == null ? 0 : value.length);
   }
 
-  /** New keys with one live version each, of {@code bytes} in all by {@link #bytesOf}. */
+  /// Returns the statistics of new keys with one live version each. `bytes` is their total by
+  /// [#bytesOf].
   public static RangeStatistics ofNewKeys(long keys, long bytes) {
     return new RangeStatistics(bytes, keys, bytes, keys, 0, 0, 0);
   }
@@ -42,7 +43,7 @@ public record RangeStatistics(
     return new RangeStatistics(0, 0, bytes, versions, 0, 0, 0);
   }
 
-  /** Everything that a snapshot of the range has to carry. */
+  /// Returns the size of all versions and intents, which a snapshot of the range must carry.
   public long totalBytes() {
     return Math.max(0, versionBytes + intentBytes);
   }
@@ -70,7 +71,6 @@ public record RangeStatistics(
         estimates);
   }
 
-  /** The same figures with another count of estimates. */
   public RangeStatistics withEstimates(long count) {
     return new RangeStatistics(
         liveBytes, liveKeys, versionBytes, versions, intentBytes, intents, count);

@@ -2,23 +2,19 @@ package io.massifdb.kvapi;
 
 import java.util.List;
 
-/**
- * What is known of a transaction at its anchor. Every change is a compare-and-set on (status, C)
- * (R10).
- */
+/// The state of a transaction at its anchor. Every change is a compare-and-set on the status and C
+/// (R10).
 public sealed interface RecordState {
-  /** Neither record nor own version; alive until silent for the timeout since the first inquiry. */
+  /// The anchor has neither a record nor a version of the transaction. It counts as alive until it
+  /// has been silent for the timeout, measured from the first inquiry.
   record Absent() implements RecordState {}
 
-  /**
-   * Alive. {@code floor}: it will commit above this. {@code finishing}: it can no longer be pushed.
-   */
+  /// The transaction is alive and will commit above `floor`. If it is `finishing`, it can no longer
+  /// be pushed.
   record Pending(Timestamp floor, boolean finishing) implements RecordState {}
 
-  /**
-   * Commits at {@code at} if all writes are in place. {@code silent}: its coordinator is gone:
-   * recover.
-   */
+  /// The transaction commits at `at` if all writes are in place. If `silent`, its coordinator is
+  /// gone and the caller must recover it.
   record Staging(Timestamp at, List<StagedWrite> writes, List<KeySpan> flushed, boolean silent)
       implements RecordState {}
 
@@ -26,6 +22,6 @@ public sealed interface RecordState {
 
   record Aborted() implements RecordState {}
 
-  /** At or below the record threshold and no trace: the outcome cannot be known any more. */
+  /// The transaction is at or below the record threshold and left no trace, so its outcome is lost.
   record Unknown() implements RecordState {}
 }

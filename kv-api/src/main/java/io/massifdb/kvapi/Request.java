@@ -3,21 +3,20 @@ package io.massifdb.kvapi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One operation on one range. Requests of a batch are evaluated together under the latches of all
- * their spans; its writes become one Raft command. Whoever adds a case finds, by compile errors,
- * every place that must know it. Sequences number the writes of a transaction and are never reused.
- */
+/// One operation on one range. The requests of a batch are evaluated together under the latches of
+/// all their spans, and their writes become one Raft command. A new case causes a compile error in
+/// every place that must handle it. Sequences number the writes of a transaction and are never
+/// reused.
 public sealed interface Request {
   /** The keys that the request touches; a point for single-key requests. Routing uses its start. */
   KeySpan span();
 
-  /** If not null, the request is refused unless the transaction has held its key's lock since. */
+  /// If not null, the request is refused unless the transaction has held the key's lock since then.
   default @Nullable Timestamp lockedSince() {
     return null;
   }
 
-  /** Reads and evaluations that propose nothing. */
+  /// Whether the request proposes no Raft command.
   default boolean isReadOnly() {
     return switch (this) {
       case Get _,
@@ -55,10 +54,7 @@ public sealed interface Request {
   // ---- transactional reads, at the header's S
   // -------------------------------------------------------------
 
-  /**
-   * Newest version at or below S. With a lock, the newest version must be at or below S: else
-   * Refused.
-   */
+  /// Reads the newest version at or below S. A locking read is refused if a newer version exists.
   record Get(Key key, LockStrength lock, WaitPolicy waitPolicy, LockCondition condition)
       implements Request {
     public Get(Key key, LockStrength lock, WaitPolicy waitPolicy) {
@@ -75,20 +71,20 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Versions at or below S in the spans, in key order (descending when {@code reverse}). With a
-   * program the range's {@code ScanEvaluator} filters and projects and the answer carries its
-   * encoded output; without, the answer carries raw pairs. Stops after {@code rowLimit} rows or
-   * about {@code byteLimit} bytes (0 = no limit) and answers the key (or, in reverse, the exclusive
-   * end) from which to resume. {@code overlay}: own buffered writes in the spans, sorted by key,
-   * merged as if they were versions at S. With a lock, matching rows are locked. Several spans are
-   * read in key order only, and lie in one range.
-   *
-   * <p>{@code rowKeys}: a program that makes keys from the output. The node may add the rows of
-   * those keys to its answer, from any range that it leads.
-   *
-   * <p>{@code followsRows}: newer versions of locked rows are answered {@link Answer.Outdated}.
-   */
+  /// Reads the versions at or below S in key order, or descending if `reverse`. All spans must be
+  /// in one range, and several spans can only be read ascending. With a lock, matching rows are
+  /// locked.
+  ///
+  /// The scan stops after `rowLimit` rows or about `byteLimit` bytes (0 means no limit). The answer
+  /// has the key at which to resume, which in reverse is an exclusive end.
+  ///
+  /// @param program filters and projects rows in the range's `ScanEvaluator`; without it the answer
+  ///   has raw pairs
+  /// @param overlay the transaction's buffered writes in the spans, sorted by key and merged as if
+  ///   they were versions at S
+  /// @param rowKeys a program that derives keys from the output. The node may add the rows of those
+  ///   keys to its answer, from any range that it leads
+  /// @param followsRows newer versions of locked rows are answered with [Answer.Outdated]
   record Scan(
       KeySpans spans,
       boolean reverse,
@@ -101,13 +97,11 @@ public sealed interface Request {
       byte @Nullable [] rowKeys,
       boolean followsRows)
       implements Request {
-    /** The rows behind more entries than these are not added. */
+    /// Table rows are added only to an answer with at most this many index entries.
     public static final int ROW_KEYS_MAX = 32;
 
-    /**
-     * With more spans than this their hull is latched and noted as read: what lies between them is
-     * held up a little, and nobody looks through a thousand spans.
-     */
+    /// With more spans than this, their hull is latched and recorded as read. That delays writes to
+    /// the gaps a little, but spares other requests from checking a thousand spans.
     public static final int GUARDED_MAX = 64;
 
     public Scan(
@@ -143,20 +137,18 @@ public sealed interface Request {
       return spans.hull();
     }
 
-    /** What no write may slip into while the scan reads, and beneath it afterwards. */
+    /// Returns the spans to protect from writes during the scan, and from writes below S
+    /// afterwards.
     public List<KeySpan> guarded() {
       return spans.atMost(GUARDED_MAX);
     }
   }
 
-  /**
-   * Validates that nothing foreign was committed in {@code (from, to]} in the span and no live
-   * foreign intent sits at or below {@code to}; raises the timestamp cache to {@code to} under the
-   * same latch (R5).
-   *
-   * @param ofLock asks only whether the transaction has held the row's lock since {@code from}
-   * @param patient waits for an intent that cannot be pushed, instead of taking it for a change
-   */
+  /// Checks that no other transaction committed in `(from, to]` in the span or has a live intent at
+  /// or below `to`. Raises the timestamp cache to `to` under the same latch (R5).
+  ///
+  /// @param ofLock only checks that the transaction has held the row's lock since `from`
+  /// @param patient waits for an intent that cannot be pushed, instead of treating it as a change
   record Refresh(KeySpan span, Timestamp from, Timestamp to, boolean ofLock, boolean patient)
       implements Request {
     public Refresh(KeySpan span, Timestamp from, Timestamp to) {
@@ -173,13 +165,13 @@ public sealed interface Request {
     }
   }
 
-  // ---- transactional writes, wanted at the header's S (R4)
-  // -------------------------------------------------
+  // ---- transactional writes, at the header's S if possible (R4)
 
-  /**
-   * {@code readAt}: S of the row's read when the row was read; a newer foreign version then
-   * refuses. {@code fate}: of the committed row, if the value is that of another row.
-   */
+  /// Writes a value.
+  ///
+  /// @param readAt the S at which the row was read, if it was. The put is refused if another
+  ///   transaction wrote a newer version
+  /// @param fate what happened to the committed row, if the value belongs to a different row
   record Put(
       Key key,
       byte[] value,
@@ -223,7 +215,8 @@ public sealed interface Request {
     }
   }
 
-  /** Lays an intent without a value, which keeps writers away. It is refused as a put would be. */
+  /// Writes an intent without a value, which blocks other writers. It is refused when a put would
+  /// be.
   record Lock(Key key, @Nullable Timestamp readAt, @Nullable Timestamp lockedSince)
       implements Request {
     @Override
@@ -232,17 +225,14 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Rewrites or deletes the row under the key by a program that computes the new row from the
-   * newest one, as one atomic step: the whole of its transaction, so it travels with an
-   * EndTransaction of one phase and nothing else. The row is read where it is written, at the
-   * timestamp of the commit: there is no read that another transaction could invalidate, hence no
-   * conflict to run again for. Answered {@link Answer.Rewritten}, or {@link Answer.ProgramFailed}
-   * when the program cannot do it and nothing was done.
-   *
-   * @param ofSnapshot only a row that the program would change at S is awaited and changed, as at
-   *     READ COMMITTED
-   */
+  /// Atomically rewrites or deletes a row with a program that computes the new row from the newest
+  /// one. It is the whole transaction, so its batch holds only it and a one-phase EndTransaction.
+  /// The row is read at the commit timestamp, so no other transaction can invalidate the read and
+  /// force a retry. The answer is [Answer.Rewritten], or [Answer.ProgramFailed] if the program
+  /// failed and nothing was written.
+  ///
+  /// @param ofSnapshot waits for and changes the row only if the program would change it at S, as
+  ///   READ COMMITTED does
   record PointWrite(Key key, byte[] program, int sequence, boolean ofSnapshot) implements Request {
     public PointWrite(Key key, byte[] program, int sequence) {
       this(key, program, sequence, false);
@@ -254,8 +244,7 @@ public sealed interface Request {
     }
   }
 
-  // ---- the life of a record
-  // ----------------------------------------------------------------------------------
+  // ---- transaction records
 
   /** Ends (or stages) the header's transaction at its anchor; see {@link CommitForm}. */
   record EndTransaction(Key anchor, CommitForm form) implements Request {
@@ -265,11 +254,12 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Asks for the state of another transaction and, if it is PENDING and can be pushed, raises its
-   * floor to {@code pushTo}; a silent PENDING or absent one is aborted ({@code mayAbort}). {@code
-   * coordinator}: what the asker knows of its gateway; one that is gone need not be waited for.
-   */
+  /// Asks for the state of another transaction. If it is PENDING and can be pushed, raises its
+  /// floor to `pushTo`.
+  ///
+  /// @param mayAbort aborts a silent transaction whose record is PENDING or absent
+  /// @param coordinator what the pusher knows of the pushee's gateway; there is no need to wait for
+  ///   one that is gone
   record PushTransaction(
       Key anchor,
       TransactionId pushee,
@@ -287,10 +277,8 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Is this staged write in place at or below {@code at}? If not, an ownerless barrier at {@code
-   * at} is set.
-   */
+  /// Asks whether a staged write is in place at or below `at`. If it is not, a barrier at `at` in
+  /// the timestamp cache keeps it from arriving later.
   record QueryIntent(Key key, TransactionId transaction, int sequence, Timestamp at)
       implements Request {
     @Override
@@ -309,7 +297,7 @@ public sealed interface Request {
     }
   }
 
-  /** Tells the record's leaseholder that the coordinator lives; not replicated. */
+  /// Tells the record's leaseholder that the coordinator is alive. It is not replicated.
   record HeartbeatTransaction(Key anchor, TransactionId transaction) implements Request {
     @Override
     public KeySpan span() {
@@ -317,19 +305,15 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Intents of the transaction in the span: with {@code committedAt} those at or below it become
-   * versions at it; otherwise (null) they are removed. Its locks in the span are dropped.
-   */
+  /// Resolves the transaction's intents in the span and drops its locks there. Intents at or below
+  /// `committedAt` become versions at that timestamp. If it is null, the intents are removed.
   record ResolveIntent(KeySpan span, TransactionId transaction, @Nullable Timestamp committedAt)
       implements Request {}
 
-  /**
-   * Takes back the values with sequences in {@code (above, upTo]} from the header's own intents in
-   * the span (rollback to a savepoint after a flush). Each intent remembers {@code upTo}: a late
-   * put at or below it is ignored (F30). An intent left without a value keeps its key locked until
-   * the transaction ends.
-   */
+  /// Removes the values with sequences in `(above, upTo]` from the transaction's own intents in the
+  /// span, to roll back to a savepoint after a flush. Each intent remembers `upTo` and ignores a
+  /// late put at or below it (scenario F30). An intent left without a value keeps its key locked
+  /// until the transaction ends.
   record TrimIntents(KeySpan span, int above, int upTo) implements Request {}
 
   /** Removes a COMMITTED record after all its intents were resolved. */
@@ -340,14 +324,12 @@ public sealed interface Request {
     }
   }
 
-  /**
-   * Drops the in-memory locks of the header's transaction in the span.
-   *
-   * @param goesOn the transaction may take further locks; else late requests of it take none
-   * @param kept what a transaction that goes on keeps of each lock
-   */
+  /// Drops the in-memory locks of the header's transaction in the span.
+  ///
+  /// @param goesOn whether the transaction continues. If not, its late requests take no locks
+  /// @param kept the strength to which a continuing transaction's locks are downgraded
   record ReleaseLocks(KeySpan span, boolean goesOn, LockStrength kept) implements Request {
-    /** Of a transaction that has ended. */
+    /// Releases the locks of a transaction that has ended.
     public ReleaseLocks(KeySpan span) {
       this(span, false, LockStrength.NONE);
     }
@@ -365,10 +347,8 @@ public sealed interface Request {
 
   record MetaScan(KeySpan span, boolean reverse, int limit) implements Request {}
 
-  /**
-   * Compare-and-set: applies only if the present value equals {@code expected} (null: absent). If
-   * {@code counter} admits another present value, the answer is that value.
-   */
+  /// Sets an entry if its current value equals `expected` (null means absent). If `counter` accepts
+  /// a different current value, the answer is that value.
   record MetaPut(
       Key key, byte @Nullable [] value, byte @Nullable [] expected, @Nullable MetaCounter counter)
       implements Request {
@@ -385,10 +365,8 @@ public sealed interface Request {
   // ---- administration
   // ----------------------------------------------------------------------------------------
 
-  /**
-   * Splits the range at {@code at}, the first key of the right side. A border made {@code byHand}
-   * stays until it is released.
-   */
+  /// Splits the range at `at`, the first key of the right side. A manual split (`byHand`) is not
+  /// merged away until [Upkeep.Unsplit] releases it.
   record Split(Key at, boolean byHand) implements Request {
     public Split(Key at) {
       this(at, true);
@@ -416,16 +394,13 @@ public sealed interface Request {
     }
   }
 
-  // ---- upkeep of ranges, sent by stores to each other
-  // --------------------------------------------------------
+  // ---- range maintenance, sent by stores to each other
 
-  /** What keeps ranges in order; evaluated by itself, never together with other requests. */
+  /// A maintenance request. It is always evaluated alone, never together with other requests.
   sealed interface Upkeep extends Request {
-    /**
-     * Closes the range that holds {@code key} up to {@code upTo}, as far as the leaseholder may:
-     * nothing is written at or below a closed timestamp any more, so any replica may serve reads
-     * there.
-     */
+    /// Raises the closed timestamp of the range that holds `key` towards `upTo`, as far as the
+    /// leaseholder may. Nothing is written at or below a closed timestamp, so any replica may serve
+    /// reads there.
     record CloseTimestamps(Key key, Timestamp upTo) implements Upkeep {
       @Override
       public KeySpan span() {
@@ -433,27 +408,23 @@ public sealed interface Request {
       }
     }
 
-    /**
-     * Deletes all versions in the span, which belonged to something dropped at or before {@code
-     * droppedAt}; refused while the garbage collection threshold cannot pass that.
-     *
-     * @param hurried a disk is full, so only holds keep the range's history, and no retention does
-     */
+    /// Deletes all versions in the span of an object that was dropped at or before `droppedAt`. It
+    /// is refused while the garbage collection threshold cannot pass that timestamp.
+    ///
+    /// @param hurried a disk is full, so the retention is ignored and only holds keep the history
     record ClearSpan(KeySpan span, Timestamp droppedAt, boolean hurried) implements Upkeep {
       public ClearSpan(KeySpan span, Timestamp droppedAt) {
         this(span, droppedAt, false);
       }
     }
 
-    /**
-     * Writes the entries as committed versions of keys that have neither version nor intent, and
-     * answers the entries whose keys hold something else as {@link Answer.Pairs}.
-     *
-     * @param snapshot refused if the garbage collection threshold has passed it
-     * @param at the timestamp of the versions, in a span that nobody else can see yet; null for a
-     *     fresh one, drawn by the leaseholder
-     * @param asFile replicate an SST file instead of a write batch
-     */
+    /// Writes the entries as committed versions of keys that have neither a version nor an intent.
+    /// Entries whose keys hold something else are returned as [Answer.Pairs].
+    ///
+    /// @param snapshot the request is refused if the garbage collection threshold has passed it
+    /// @param at the timestamp of the versions, in a span that nobody else can see yet; if null,
+    ///   the leaseholder allocates one
+    /// @param asFile replicates an SST file instead of a write batch
     record Ingest(SortedEntries entries, Timestamp snapshot, @Nullable Timestamp at, boolean asFile)
         implements Upkeep {
       @Override
@@ -462,12 +433,11 @@ public sealed interface Request {
       }
     }
 
-    /**
-     * Asks for one page of {@link Answer.Changes}, of about {@code byteLimit} bytes. The spans lie
-     * in one range. Refused with {@code TOO_OLD} if garbage collection has passed the query.
-     *
-     * @param newestOfFirst of the key at which the spans start, only versions up to it are read
-     */
+    /// Asks for one page of [Answer.Changes], of about `byteLimit` bytes. The spans must be in one
+    /// range. Refused with `TOO_OLD` if garbage collection has passed the query.
+    ///
+    /// @param newestOfFirst for the first key of the spans, only versions up to this timestamp are
+    ///   read
     record ReadChanges(ChangeQuery query, Timestamp newestOfFirst, long byteLimit)
         implements Upkeep {
       @Override
@@ -476,22 +446,19 @@ public sealed interface Request {
       }
     }
 
-    /**
-     * Announces a hold at {@code at}, which was written before {@code heldSince} was drawn. Refused
-     * with {@code TOO_OLD} if the garbage collection threshold has passed it; else it never will.
-     */
+    /// Announces a hold at `at` that was written before `heldSince` was allocated. Refused with
+    /// `TOO_OLD` if the garbage collection threshold has passed `at`. Otherwise the threshold will
+    /// not pass the hold.
     record KeepHistory(KeySpan span, Timestamp at, Timestamp heldSince) implements Upkeep {}
 
-    /**
-     * Tells a node that the transaction has committed, although its record may still say STAGING.
-     * The node drops its locks in the {@code parts} and reads its intents as versions. It answers
-     * {@link Answer.Done} only if it leads all the parts. Nothing is replicated.
-     *
-     * @param key lies in one of the parts, and finds the node
-     */
+    /// Tells a node that the transaction has committed, although its record may still say STAGING.
+    /// The node drops the transaction's locks in the `parts` and reads its intents as versions. It
+    /// answers [Answer.Done] only if it leads all the parts. Nothing is replicated.
+    ///
+    /// @param key a key in one of the parts, used for routing
     record AnnounceCommit(Key key, TransactionId transaction, Timestamp at, List<Part> parts)
         implements Upkeep {
-      /** A range with the borders that the sender knows. */
+      /// A range and the span epoch that the sender knows for it.
       public record Part(RangeId range, long spanEpoch) {}
 
       public AnnounceCommit {
@@ -507,7 +474,7 @@ public sealed interface Request {
     /** Asks for the {@link Answer.Size} of the span. */
     record MeasureSpan(KeySpan span) implements Upkeep {}
 
-    /** A border at {@code at} that was made by hand may go from now on, like any other. */
+    /// Releases the manual split at `at`, so that the two ranges may be merged.
     record ReleaseBorder(Key at) implements Upkeep {
       @Override
       public KeySpan span() {
@@ -515,15 +482,12 @@ public sealed interface Request {
       }
     }
 
-    /**
-     * Moves the voters of the range that holds {@code key}: new ones are brought up as learners,
-     * then all take the place of the old ones at once, whose replicas are destroyed. May be sent
-     * again: it goes on from where the range is. With {@code present} equal to {@code wanted} it
-     * removes learners that somebody left behind.
-     *
-     * @param present the nodes of the voters that the sender knows of; refused if they are others
-     * @param wanted the nodes of the voters to be; at least one of them is a voter already
-     */
+    /// Moves the voters of the range that holds `key`. New replicas catch up as learners and then
+    /// replace the old ones all at once. The old replicas are destroyed. A retry continues from the
+    /// range's current state. If `present` equals `wanted`, the request removes leftover learners.
+    ///
+    /// @param present the nodes of the current voters; the request is refused if they differ
+    /// @param wanted the nodes of the future voters; at least one of them is a voter already
     record ChangeVoters(Key key, List<NodeId> present, List<NodeId> wanted) implements Upkeep {
       public ChangeVoters {
         present = List.copyOf(present);
@@ -536,12 +500,10 @@ public sealed interface Request {
       }
     }
 
-    /**
-     * What the left side of a merge asks of the right one, which starts at {@code key}.
-     *
-     * @param attempt the oracle value that names the attempt; a range that has seen a later one
-     *     refuses
-     */
+    /// One step of a merge, sent by the left range to the right range, which starts at `key`.
+    ///
+    /// @param attempt the oracle timestamp that identifies the attempt; a range that has seen a
+    ///   later one refuses
     record Merging(Key key, RangeId left, RangeId right, Timestamp attempt, MergeStep step)
         implements Upkeep {
       @Override

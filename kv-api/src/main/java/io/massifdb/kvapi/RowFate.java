@@ -1,6 +1,6 @@
 package io.massifdb.kvapi;
 
-/** What became of a row that left its key. Another row may have taken the key since. */
+/// What happened to a row that is no longer at its key. Another row may have taken the key since.
 public sealed interface RowFate {
   /** The row has another primary key in the same table. */
   record Moved(Key to) implements RowFate {}
@@ -9,7 +9,7 @@ public sealed interface RowFate {
   enum Gone implements RowFate {
     DELETED,
     TO_OTHER_PARTITION,
-    /** The writer left no note, or the note was lost. */
+    /// The writer did not record the outcome, or the record of it was lost.
     UNKNOWN
   }
 }

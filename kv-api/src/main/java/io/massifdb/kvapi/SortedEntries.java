@@ -17,7 +17,6 @@ import java.util.List;
 public record SortedEntries(KeySpan span, byte[] packed) {
   private static final int LENGTH_BYTES = 4;
 
-  /** Receives entries in key order. */
   public interface Visitor {
     void visit(Key key, byte[] value);
   }
@@ -108,7 +107,7 @@ public record SortedEntries(KeySpan span, byte[] packed) {
       return buffer.position();
     }
 
-    /** Returns the entries so far, at least one, and starts anew. */
+    /// Returns the entries added so far and resets the builder. There must be at least one.
     public SortedEntries take() {
       byte[] packed = Arrays.copyOf(buffer.array(), buffer.position());
       buffer.clear();

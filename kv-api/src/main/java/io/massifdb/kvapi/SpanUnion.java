@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/** Brings spans into the form that {@link KeySpans} wants. */
+/// Sorts and merges spans as [KeySpans] requires.
 public final class SpanUnion {
   private SpanUnion() {}
 

@@ -1,7 +1,5 @@
 package io.massifdb.kvapi;
 
-/**
- * A write that a STAGING record vouches for: the commit holds when each of them is in place at or
- * below C.
- */
+/// A write listed in a STAGING record. The transaction is committed when all of them are in place
+/// at or below C.
 public record StagedWrite(Key key, int sequence) {}

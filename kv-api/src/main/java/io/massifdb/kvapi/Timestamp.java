@@ -1,17 +1,15 @@
 package io.massifdb.kvapi;
 
-/**
- * A point in the one order of all transactions: 45 bits of milliseconds since 1970 and 18 bits of
- * counter in one positive long; the counter carries into the milliseconds. Every timestamp at which
- * anything is read, refreshed, laid or committed was issued by the oracle (rule R1); there is no
- * "+1" anywhere.
- */
+/// A point in the total order of all transactions. It is one positive long with 45 bits of
+/// milliseconds since 1970 and an 18-bit counter that carries into them. Every timestamp at which
+/// anything is read, refreshed, written or committed was issued by the oracle (R1); none is derived
+/// by adding one.
 public record Timestamp(long value) implements Comparable<Timestamp> {
   public static final int COUNTER_BITS = 18;
 
   private static final long COUNTER_ONES = (1L << COUNTER_BITS) - 1;
 
-  /** Before everything; carried where "none" is meant and ordering should still work. */
+  /// Sorts before every other timestamp. It stands for "none" where comparisons must still work.
   public static final Timestamp ZERO = new Timestamp(0);
 
   public static final Timestamp MAX = new Timestamp(Long.MAX_VALUE);
@@ -22,27 +20,23 @@ public record Timestamp(long value) implements Comparable<Timestamp> {
     }
   }
 
-  /** The first timestamp of a millisecond. */
   public static Timestamp ofMillis(long millis) {
     return new Timestamp(millis << COUNTER_BITS);
   }
 
-  /**
-   * The end of a millisecond: the counter all ones, which the oracle never issues. A snapshot that
-   * a client chose lies there and is nobody's (F16).
-   */
+  /// Returns the last timestamp of a millisecond, which the oracle never issues. Snapshots that
+  /// clients choose use it, so they never equal a transaction's timestamp (scenario F16).
   public static Timestamp endOfMillis(long millis) {
     return new Timestamp(millis << COUNTER_BITS | COUNTER_ONES);
   }
 
-  /** Chosen by a client ({@link #endOfMillis}), not issued by the oracle. */
+  /// Whether a client chose this timestamp ([#endOfMillis]) instead of the oracle issuing it.
   public boolean isChosen() {
     return (value & COUNTER_ONES) == COUNTER_ONES;
   }
 
-  /**
-   * The same counter, so many milliseconds earlier; a bound, never a timestamp to read or write at.
-   */
+  /// Returns an earlier timestamp with the same counter. Use it as a bound, never to read or write
+  /// at.
   public Timestamp minusMillis(long millis) {
     long whole = millis();
     return whole < millis ? ZERO : new Timestamp(value - (millis << COUNTER_BITS));

@@ -3,24 +3,25 @@ package io.massifdb.kvapi;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who sends a batch. {@code readTimestamp} is S: reads see versions at or below it, writes want to
- * sit at it (then C = S). {@code anchor} is the first key that the transaction writes; null while
- * it has written nothing; its record lives there (R10). {@code gateway} can be asked whether the
- * transaction is alive. {@code readSequence}: of the transaction's own intents, reads see the
- * newest value at or below it (a statement does not see what it wrote itself).
- *
- * <p>{@code liveSequences}, ascending: where the transaction may still read or roll back to. A
- * write drops the older values of its intent that none of them sees. Empty: all values are kept.
- *
- * <p>A {@link #beginning} header has no B yet: the batch is the first read of a transaction, by
- * key, and the leaseholder draws B for it. It waits for nobody: with another transaction in the way
- * it is refused with {@code LOCK_NOT_AVAILABLE} and B, and comes again in its own name.
- *
- * <p>{@code earlierReads}, if not null, is all that the transaction has read, and is valid at S.
- * The batch is one locking read by key. If that meets a newer version, the leaseholder may draw a
- * new S, refresh these spans, and answer with the row and the new S.
- */
+/// Identifies the transaction that sends a batch.
+///
+/// A [#beginning] header has no B yet. Its batch is the transaction's first read, by key, and the
+/// leaseholder allocates B. Such a batch never waits: on a conflict it is refused with
+/// `LOCK_NOT_AVAILABLE` and B, and the gateway resends it with a full header.
+///
+/// @param anchor the first key that the transaction writes, where its record is stored (R10); null
+///   until it writes
+/// @param gateway the node that can be asked whether the transaction is alive
+/// @param readTimestamp S. Reads see versions at or below it, and writes are placed at it if
+///   possible, so that C = S
+/// @param readSequence reads see the transaction's own values up to this sequence, so that a
+///   statement does not see its own writes
+/// @param liveSequences the ascending sequences that the transaction may still read at or roll back
+///   to. A write drops the older values of its intent that none of them sees. If empty, all values
+///   are kept
+/// @param earlierReads if not null, everything that the transaction has read, all valid at S. The
+///   batch must be one locking read by key. If that finds a newer version, the leaseholder may
+///   allocate a new S, refresh these spans, and return the row and the new S
 public record TransactionHeader(
     TransactionId id,
     @Nullable Key anchor,
@@ -58,7 +59,7 @@ public record TransactionHeader(
     this(id, anchor, gateway, readTimestamp, Integer.MAX_VALUE);
   }
 
-  /** Of a transaction that begins with the batch; begin and read timestamp are ZERO. */
+  /// Returns the header of a transaction that begins with this batch. Its B and S are ZERO.
   public static TransactionHeader beginning(NodeId gateway) {
     return new TransactionHeader(
         new TransactionId(Timestamp.ZERO), null, gateway, Timestamp.ZERO, Integer.MAX_VALUE);
@@ -68,7 +69,7 @@ public record TransactionHeader(
     return id.begin().equals(Timestamp.ZERO);
   }
 
-  /** The same transaction, which has begun at B and reads there. */
+  /// Returns this header with `begin` as both B and S.
   public TransactionHeader begunAt(Timestamp begin) {
     return new TransactionHeader(new TransactionId(begin), null, gateway, begin, readSequence);
   }

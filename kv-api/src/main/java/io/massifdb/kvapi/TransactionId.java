@@ -1,8 +1,6 @@
 package io.massifdb.kvapi;
 
-/**
- * The identity of one attempt of a transaction: its begin timestamp B, issued to it alone (R1, R9).
- */
+/// Identifies one attempt of a transaction by its begin timestamp B, which is unique (R1, R9).
 public record TransactionId(Timestamp begin) implements Comparable<TransactionId> {
   @Override
   public int compareTo(TransactionId other) {

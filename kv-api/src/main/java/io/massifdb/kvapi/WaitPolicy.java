@@ -1,9 +1,6 @@
 package io.massifdb.kvapi;
 
-/**
- * What to do on meeting a foreign lock or intent: WAIT in the queue, fail at once, or leave the row
- * out.
- */
+/// What a read does at another transaction's lock or intent: wait, fail at once, or skip the row.
 public enum WaitPolicy {
   WAIT,
   NO_WAIT,

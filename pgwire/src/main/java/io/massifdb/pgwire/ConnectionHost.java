@@ -6,10 +6,8 @@ import io.massifdb.pgwire.auth.Authenticator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a connection needs of its server before there is a session. A port; the server implements
- * it.
- */
+/// The services that a connection needs from its server, mostly before it has a session. The server
+/// implements it.
 public interface ConnectionHost {
   /** Whether the connection can switch to TLS. */
   boolean offersTls();
@@ -17,32 +15,28 @@ public interface ConnectionHost {
   /** Whether any user is let in without a password. */
   boolean trusts();
 
-  /**
-   * The answer to a client that has only come to ask who listens here; null for all others.
-   *
-   * @param parameters of the start-up message
-   */
+  /// Returns the reply to a client that only probes which server listens here, or null for any
+  /// other client.
+  ///
+  /// @param parameters of the start-up message
   default @Nullable SqlException identify(Map<String, String> parameters) {
     return null;
   }
 
-  /** The client is about to be told that it may send the next query. */
+  /// Called just before ReadyForQuery is written.
   default void beforeReady(MessageWriter writer) {}
 
   /** Checks passwords; asked for only when the server does not trust. */
   Authenticator authenticator();
 
-  /**
-   * The connection is ending with this error before it has a session.
-   *
-   * @param parameters of the start-up message; empty when there was none
-   */
+  /// Called when the connection fails before it has a session.
+  ///
+  /// @param parameters of the start-up message; empty when there was none
   void loginFailed(Map<String, String> parameters, SqlException error);
 
-  /** The session's client is about to get this error. */
+  /// Called just before a session's error is sent to the client.
   void statementFailed(SqlException error);
 
-  /** Random bytes for nonces. */
   byte[] random(int count);
 
   /**
@@ -55,6 +49,6 @@ public interface ConnectionHost {
   SessionPort open(
       Map<String, String> parameters, Authentication authentication, MessageWriter writer);
 
-  /** Asks another connection's statement to end; silently ignored when the key does not fit. */
+  /// Cancels another connection's statement. A wrong key is silently ignored.
   void cancel(int processId, int secretKey);
 }

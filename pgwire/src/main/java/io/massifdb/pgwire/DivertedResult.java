@@ -3,7 +3,7 @@ package io.massifdb.pgwire;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the result of a command that runs for a routine, in place of the client. */
+/// Receives, instead of the client, the result of a command that a routine runs.
 public interface DivertedResult {
   void columns(List<ResultSink.Column> columns);
 

@@ -13,19 +13,16 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Bytes to messages. Keeps what is not complete yet; a message's announced length is checked before
- * anything of it is kept: 10,000 bytes at start-up, 64 KiB until the login, then {@link
- * #MESSAGE_BYTES_MAX}. Confined to one thread.
- *
- * <p>Input that loses the boundaries of messages is an {@link SqlException} with 08P01, after which
- * the connection has to be closed. A request with unreadable content is {@link
- * FrontendMessage.Malformed}.
- */
+/// Decodes bytes into messages and buffers incomplete ones. A message's announced length is checked
+/// before it is buffered: 10,000 bytes at start-up, 64 KiB until the login, then
+/// [#MESSAGE_BYTES_MAX]. Confined to one thread.
+///
+/// A framing error is an [SqlException] with 08P01, after which the connection must be closed. A
+/// well-framed request with unreadable content becomes [FrontendMessage.Malformed].
 public final class FrontendDecoder {
   public static final int MESSAGE_BYTES_MAX = 64 << 20;
 
-  /** PostgreSQL takes a longer length for a broken client. */
+  /// PostgreSQL treats a longer length as a broken client.
   private static final int PLAUSIBLE_BYTES_MAX = (1 << 30) - 2;
 
   private static final int STARTUP_BYTES_MAX = 10_000;
@@ -47,7 +44,7 @@ public final class FrontendDecoder {
     buffer = new byte[8192];
   }
 
-  /** A second position in the same bytes. */
+  /// Creates an independent cursor over the same bytes.
   private FrontendDecoder(FrontendDecoder other) {
     buffer = other.buffer;
     start = other.start;
@@ -57,7 +54,6 @@ public final class FrontendDecoder {
     encoding = other.encoding;
   }
 
-  /** Adds received bytes. */
   public void feed(ByteBuffer bytes) {
     int more = bytes.remaining();
     if (end + more > buffer.length) {
@@ -78,12 +74,12 @@ public final class FrontendDecoder {
     loggedIn = true;
   }
 
-  /** The encoding of the texts in the next messages. */
+  /// Sets the text encoding of the following messages.
   void expect(TextEncoding next) {
     encoding = next;
   }
 
-  /** True when something was received that no message was made of yet. */
+  /// Whether any received bytes are not decoded yet.
   public boolean hasBytes() {
     return end > start;
   }
@@ -98,7 +94,8 @@ public final class FrontendDecoder {
     return oversized == null && end > start && buffer[start] == type;
   }
 
-  /** Gives the complete messages, then null, and consumes nothing. Valid until the next change. */
+  /// Returns a supplier of the complete messages, then null, without consuming them. It is valid
+  /// until the decoder changes.
   Supplier<@Nullable FrontendMessage> peek() {
     return oversized == null ? new FrontendDecoder(this)::next : () -> null;
   }
@@ -217,7 +214,7 @@ public final class FrontendDecoder {
     }
   }
 
-  /** Null until all of the oversized message has passed. */
+  /// Skips the bytes of an oversized message. Returns null until all have arrived.
   private @Nullable FrontendMessage discard() {
     int present = Math.min(bytesToDiscard, end - start);
     start += present;
@@ -293,7 +290,7 @@ public final class FrontendDecoder {
     return formats;
   }
 
-  /** Nothing is allocated for elements that cannot be there. */
+  /// Checks that the body can hold `count` elements before anything is allocated for them.
   private static int checked(int count, int bytesEach, ByteBuffer body) {
     if (count < 0 || (long) count * bytesEach > body.remaining()) {
       throw new BufferUnderflowException();

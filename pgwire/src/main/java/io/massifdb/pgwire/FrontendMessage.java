@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a client sends. */
+/// A message from the client.
 public sealed interface FrontendMessage {
   /** Asks for TLS before the start-up message. */
   record TlsRequest() implements FrontendMessage {}
@@ -60,7 +60,7 @@ public sealed interface FrontendMessage {
   /** A message of this type was longer than the limit; its content is discarded. */
   record Oversized(byte type, int length) implements FrontendMessage {}
 
-  /** A whole message of this type has come, but its content cannot be read. */
+  /// A complete message of this type whose content cannot be decoded.
   record Malformed(byte type, SqlException error) implements FrontendMessage {}
 
   record Terminate() implements FrontendMessage {}

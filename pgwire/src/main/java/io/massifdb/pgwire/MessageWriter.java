@@ -15,18 +15,16 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the server's messages into one growing buffer, which {@link Sink} takes when it is full or
- * flushed. Messages can be taken back to a {@link #mark} as long as nothing was handed over: that
- * is how a statement is run again without the client noticing. Confined to one thread.
- */
+/// Writes the server's messages into one growing buffer, which goes to the [Sink] when it is full
+/// or flushed. Unsent messages can be discarded back to a [#mark], so that a statement can be
+/// retried without the client noticing. Confined to one thread.
 public final class MessageWriter implements ResultSink {
   static final String CLIENT_ENCODING = "client_encoding";
 
   private static final int FULL_BYTES = 64 << 10;
   private static final int HELD_NOTICE_BYTES_MAX = 16 << 20;
 
-  /** In place of the type of a notice that has left ahead of the messages around it. */
+  /// Replaces the type byte of a buffered notice that was already sent ahead of the other messages.
   private static final byte SENT_AHEAD = 0;
 
   private final Sink sink;
@@ -37,7 +35,7 @@ public final class MessageWriter implements ResultSink {
   private boolean held;
   private boolean retained;
 
-  /** Where the first notice that has not left begins; -1 when there is none. */
+  /// The offset of the first unsent notice, or -1.
   private int firstNotice = -1;
 
   private boolean hasSentAhead;
@@ -46,7 +44,7 @@ public final class MessageWriter implements ResultSink {
   private @Nullable String lastTag;
   private TextEncoding encoding = TextEncoding.UTF8;
 
-  /** A message is begun and not ended. It stays so when one of its values cannot be written. */
+  /// Whether a message is begun but not ended. Stays true if writing one of its values fails.
   private boolean unfinished;
 
   /** Takes finished bytes; may block while the client does not read. */
@@ -66,7 +64,7 @@ public final class MessageWriter implements ResultSink {
     return encoding;
   }
 
-  // ---- handing over
+  // ---- buffering and sending
 
   @Override
   public long mark() {
@@ -126,7 +124,7 @@ public final class MessageWriter implements ResultSink {
     held = false;
   }
 
-  /** As {@link #hold}, but across statements. */
+  /// Like [#hold], but lasts across statements.
   public void retain(boolean on) {
     retained = on;
   }
@@ -145,7 +143,7 @@ public final class MessageWriter implements ResultSink {
     }
   }
 
-  /** Returns how many bytes are left. */
+  /// Removes the notices that were sent ahead, and returns the number of bytes left.
   private int dropSentAhead() {
     int kept = 0;
     for (int at = 0; at < size; ) {
@@ -175,7 +173,7 @@ public final class MessageWriter implements ResultSink {
     for (int at = firstNotice; at >= 0 && at < size; at += lengthAt(at)) {
       if (buffer[at] == 'N') {
         notices.write(buffer, at, lengthAt(at));
-        buffer[at] = SENT_AHEAD; // marks count its bytes
+        buffer[at] = SENT_AHEAD; // the bytes stay, so that marks remain valid
         hasSentAhead = true;
       }
     }
@@ -228,7 +226,7 @@ public final class MessageWriter implements ResultSink {
     end();
   }
 
-  /** Tells a client of a newer protocol which one is spoken. */
+  /// Tells a client that asked for a newer protocol which version the server speaks.
   public void negotiateProtocolVersion(List<String> unknownOptions) {
     begin('v');
     int32(3 << 16); // 3.0: clients expect the major version too
@@ -542,7 +540,8 @@ public final class MessageWriter implements ResultSink {
       return;
     }
     begin('N');
-    // The statement has had its effect, so a character that the client lacks must not fail it.
+    // The statement has already taken effect, so a character outside the client's encoding must not
+    // fail it.
     String shownDetail = detail == null ? null : encoding.approximate(detail);
     fields(severity, sqlState, encoding.approximate(message), shownDetail, null, 0);
     int8(0);

@@ -47,7 +47,7 @@ public final class PasswordExchange {
       scram = null;
       writer.authenticationMd5(nonce);
     } else {
-      // Made for every user, so that neither time nor an error tells who exists.
+      // Built for every user, so that neither timing nor an error reveals which users exist.
       ScramVerifier mock = ScramVerifier.mock(authenticator.mockSalt(user));
       ScramVerifier verifier = ScramVerifier.parse(stored).orElse(null);
       nonce = random.apply(18);

@@ -34,16 +34,17 @@ public final class PgConnection {
   private @Nullable PasswordExchange exchange;
   private @Nullable Round round;
 
-  /** Whether the COPY FROM STDIN under way was begun by an Execute, so that Sync ends it. */
+  /// Whether an Execute began the running COPY FROM STDIN, so that Sync ends it.
   private boolean copyOfExecute;
 
   private @Nullable SessionPort session;
   private boolean encrypted;
 
-  /** An error now is that of an earlier Execute, not of the message being served. */
+  /// True while deferred checks run. An error then belongs to an earlier Execute, not to the
+  /// current message.
   private boolean settling;
 
-  /** The client was told that it may send the next query, and has not begun to. */
+  /// True from ReadyForQuery until the client's next message.
   private boolean resting;
 
   private enum State {
@@ -75,7 +76,7 @@ public final class PgConnection {
         FrontendMessage message = decoder.next();
         if (message == null && session != null && session.isUnsettled()) {
           if (decoder.hasBytes()) {
-            return Next.CONTINUE; // the rest of a message is on its way
+            return Next.CONTINUE; // the rest of a message has yet to arrive
           }
           message = new FrontendMessage.Flush();
         }
@@ -131,7 +132,7 @@ public final class PgConnection {
     return session != null && resting && isIdle();
   }
 
-  /** Tells the client of notifications at once if it is idle; otherwise it hears of them later. */
+  /// Delivers notifications at once if the client is idle; otherwise they are delivered later.
   public void notificationsCame() {
     SessionPort open = session;
     if (open != null && resting && open.transactionStatus() == 'I') {
@@ -197,7 +198,7 @@ public final class PgConnection {
     }
     SqlException identity = host.identify(parameters);
     if (identity != null) {
-      writer.error("FATAL", identity); // No login has failed.
+      writer.error("FATAL", identity); // This does not count as a failed login.
       return Next.CLOSE;
     }
     if (minor > 0 || !unknown.isEmpty()) {
@@ -230,7 +231,7 @@ public final class PgConnection {
     decoder.loggedIn();
     writer.authenticationOk();
     Map<String, String> reported = new LinkedHashMap<>(opened.reportedSettings());
-    // First, since the other values are sent in it.
+    // Sent first, because the other values use this encoding.
     String encoding = reported.remove(MessageWriter.CLIENT_ENCODING);
     if (encoding != null) {
       writer.parameterStatus(MessageWriter.CLIENT_ENCODING, encoding);
@@ -354,7 +355,8 @@ public final class PgConnection {
     }
   }
 
-  /** Messages that leave nothing behind when an earlier statement turns out to have failed. */
+  /// Whether the message may be served before deferred checks have run, because it leaves no state
+  /// behind if an earlier statement turns out to have failed.
   private static boolean mayComeUnsettled(FrontendMessage message) {
     return switch (message) {
       case FrontendMessage.Parse parse -> parse.name().isEmpty();
@@ -408,8 +410,8 @@ public final class PgConnection {
         writer.closeComplete();
       }
       case FrontendMessage.Sync _ when open.isCopying() -> {
-        // Sent with the Execute that began the copy: as in PostgreSQL another one comes behind the
-        // data.
+        // This Sync came with the Execute that began the copy. As in PostgreSQL, another one
+        // follows the data.
       }
       case FrontendMessage.Sync _ -> {
         if (state != State.SKIPPING) {
@@ -418,7 +420,7 @@ public final class PgConnection {
         ready(open);
       }
       case FrontendMessage.Flush _ -> writer.flush();
-      // Outside of a copy the data of one that failed is left over: ignored, as in PostgreSQL.
+      // Outside a copy, this is leftover data of a failed one. PostgreSQL ignores it too.
       case FrontendMessage.CopyData(byte[] content) -> {
         if (open.isCopying()) {
           open.copyData(content);

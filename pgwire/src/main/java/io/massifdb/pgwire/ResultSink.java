@@ -27,20 +27,21 @@ public interface ResultSink {
 
   void value(byte[] source, int from, int to);
 
-  /** An integer of so many bytes as a value in binary form. */
+  /// Writes an integer of `width` bytes as a binary value.
   void binaryInteger(long value, int width);
 
-  /** Decimal digits, without a detour over a string. */
+  /// Writes the number as a text value, without allocating a string.
   void decimal(long value);
 
   void endRow();
 
   void commandComplete(String tag);
 
-  /** DataRow messages written so far, for counting. */
+  /// The number of DataRow messages written so far.
   long rows();
 
-  /** The tag of the last CommandComplete, once; null when none was written since. */
+  /// Returns and clears the tag of the last CommandComplete; null if none was written since the
+  /// last call.
   @Nullable String takeTag();
 
   void noData();
@@ -62,20 +63,20 @@ public interface ResultSink {
 
   void notice(String severity, String sqlState, String message, @Nullable String detail);
 
-  /** A notice with all the fields of an error. So many that they fill megabytes are not held. */
+  /// Writes a notice with all the fields of an error. Flushes even a held buffer once it exceeds
+  /// `HELD_NOTICE_BYTES_MAX`.
   void notice(String severity, SqlException report);
 
-  /**
-   * @param ahead it is not held, as with {@link #sendNoticesAhead}
-   */
+  /// @param ahead whether to send it at once even while the buffer is held, as [#sendNoticesAhead]
+  ///   does
   void notice(String severity, SqlException report, boolean ahead);
 
   boolean holdsNotices();
 
-  /** Sends the notices alone. The other messages stay, and can still be taken back. */
+  /// Sends only the notices. The other messages stay buffered and can still be discarded.
   void sendNoticesAhead();
 
-  /// What another session, or this one, sent by NOTIFY.
+  /// Writes a notification that some session sent with NOTIFY.
   void notification(int processId, String channel, String payload);
 
   /** Position to which {@link #rewind} can return. */
@@ -83,17 +84,17 @@ public interface ResultSink {
 
   boolean canRewind(long mark);
 
-  /** Takes back what was written since the mark; false when it is too late. */
+  /// Discards what was written since the mark. Returns false if part of it was already sent.
   boolean rewind(long mark);
 
-  /** As {@link #rewind}, but notices stay. */
+  /// Like [#rewind], but keeps notices.
   void rewindResults(long mark);
 
-  /** While held, nothing leaves on its own, however large the buffer grows. */
+  /// Suspends automatic flushing, however large the buffer grows.
   void hold();
 
   void release();
 
-  /** Results go there from now on, or with null to the client. Returns where they went before. */
+  /// Redirects results to `to`, or to the client if it is null. Returns the previous target.
   @Nullable DivertedResult divert(@Nullable DivertedResult to);
 }

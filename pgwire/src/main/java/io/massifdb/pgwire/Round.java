@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/**
- * What a client has sent since it was last told that the server is ready: a query text, or the
- * messages up to a Sync. As long as the answers have not left, they can be taken back and the
- * messages served again, so that a batch, or a whole transaction in one text, gets over a conflict
- * as a single statement does. Whether what they did can be undone is for the session to say.
- */
+/// The messages that a client has sent since the last ReadyForQuery: a simple query, or everything
+/// up to a Sync. While no response has been sent, the responses can be discarded and the messages
+/// replayed. So a batch, or a whole transaction in one query, is retried after a conflict as a
+/// single statement is. The session decides whether their effects can be undone.
 final class Round {
-  /** A longer round is not kept. */
+  /// A larger round is not kept, and so cannot be retried.
   private static final long BYTES_MAX = 16 << 20;
 
   private static final int MESSAGE_BYTES = 64;
@@ -30,7 +28,8 @@ final class Round {
     session.beginRound();
   }
 
-  /** {@code server} gets each message with those behind it that are served again too. */
+  /// Serves the message, and replays the round after a conflict. `server` gets each message
+  /// together with the replayed messages that follow it.
   void serve(FrontendMessage message, BiConsumer<FrontendMessage, List<FrontendMessage>> server) {
     keep(message);
     List<FrontendMessage> due = List.of(message);

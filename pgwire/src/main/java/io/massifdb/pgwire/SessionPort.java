@@ -5,28 +5,23 @@ import io.massifdb.kvapi.admission.Work;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A session as the protocol drives it. Results, notices and CommandComplete are written by the
- * session to the writer it was opened with; errors are thrown as {@link
- * io.massifdb.expression.SqlException} and written by the connection. A port; the server implements
- * it.
- */
+/// The session that the protocol drives; the server implements it. The session writes results,
+/// notices and CommandComplete to the writer that it was opened with. It throws errors as
+/// [io.massifdb.expression.SqlException], and the connection writes them.
 public interface SessionPort extends AutoCloseable {
-  /**
-   * The calling thread serves messages, under admission control, until it closes the result.
-   *
-   * @param inRound the messages go on with a round that began earlier
-   */
+  /// Puts the calling thread under admission control until it closes the result.
+  ///
+  /// @param inRound whether the messages continue a round that began earlier
   Work.Scope serve(boolean inRound);
 
   int processId();
 
   int secretKey();
 
-  /** Settings that are told at login. */
+  /// The settings to report to the client at login.
   Map<String, String> reportedSettings();
 
-  /// About the start-up parameters that have no effect.
+  /// Notices about start-up parameters that have no effect.
   default List<IgnoredNotice> startupNotices() {
     return List.of();
   }
@@ -57,13 +52,12 @@ public interface SessionPort extends AutoCloseable {
    */
   void execute(FrontendMessage.Execute message, Upcoming upcoming);
 
-  /** Whether statements were answered whose checks are still due. Their answers must not leave. */
+  /// Whether some statements have buffered responses but deferred checks that have not run yet.
+  /// Those responses must not be sent.
   boolean isUnsettled();
 
-  /**
-   * Makes the checks that are due. If one fails, the answers from its statement on are taken back.
-   * {@link #execute} and {@link #sync} see to that themselves.
-   */
+  /// Runs the deferred checks. If one fails, the responses from its statement on are discarded.
+  /// [#execute] and [#sync] do this themselves.
   void settle();
 
   void closeStatement(String name);
@@ -73,7 +67,7 @@ public interface SessionPort extends AutoCloseable {
   /** Ends the implicit transaction, if one is open. */
   void sync();
 
-  /** The first message after ReadyForQuery is about to be served. */
+  /// Called before the first message after ReadyForQuery is served.
   void beginRound();
 
   /**
@@ -88,23 +82,19 @@ public interface SessionPort extends AutoCloseable {
   /** Writes notifications that have come; called while the client waits between statements. */
   void deliverNotifications();
 
-  /** The error just thrown ends the session: the client is told so and disconnected. */
+  /// Whether the error just thrown is fatal, so that the client is told and disconnected.
   default boolean mustEnd() {
     return false;
   }
 
-  /**
-   * An error ended the message sequence: the implicit transaction is rolled back, a block fails,
-   * and so does a copy.
-   */
+  /// Called when an error ends the message sequence. Rolls back the implicit transaction, and fails
+  /// an open block or copy.
   void failed();
 
   /** Data of the client during COPY FROM STDIN; see {@link #isCopying}. */
   void copyData(byte[] content);
 
-  /**
-   * @param lastBeforeSync nothing else of this implicit transaction will come
-   */
+  /// @param lastBeforeSync whether the copy is the last work of the implicit transaction
   void copyDone(boolean lastBeforeSync);
 
   void copyFail(String message);

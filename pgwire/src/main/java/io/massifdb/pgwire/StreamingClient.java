@@ -7,14 +7,12 @@ import org.jspecify.annotations.Nullable;
  * implements it. Only the session's thread calls it.
  */
 public interface StreamingClient {
-  /**
-   * The next message that has come; null if there is none. Never blocks.
-   *
-   * @throws SqlException when the client has gone, or the node wants the connection to end
-   */
+  /// Returns the next received message, or null. Never blocks.
+  ///
+  /// @throws SqlException if the client has disconnected, or the node is ending the connection
   @Nullable FrontendMessage poll();
 
-  /** False while the client is behind, so that a further write would block. */
+  /// False while the client is not reading fast enough, so that a write would block.
   boolean isWritable();
 
   /** Closes the connection without a message. */

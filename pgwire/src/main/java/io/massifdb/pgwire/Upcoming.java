@@ -4,14 +4,13 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the client has already sent behind the message being served. Looking consumes nothing. */
+/// Looks ahead at the messages received after the current one, without consuming them.
 public final class Upcoming {
   private final List<FrontendMessage> repeated;
   private final FrontendDecoder decoder;
 
-  /**
-   * @param repeated the rest of a round that is served again; it comes before the decoder's bytes
-   */
+  /// @param repeated the rest of a round that is being replayed; it comes before the decoder's
+  ///   bytes
   Upcoming(List<FrontendMessage> repeated, FrontendDecoder decoder) {
     this.repeated = repeated;
     this.decoder = decoder;
@@ -32,7 +31,8 @@ public final class Upcoming {
     return next instanceof FrontendMessage.Bind || next instanceof FrontendMessage.Parse;
   }
 
-  /** Gives one message after the other, then null. Only valid while this message is served. */
+  /// Returns a supplier of the messages, then null. It is valid only while the current message is
+  /// served.
   public Supplier<@Nullable FrontendMessage> messages() {
     var first = repeated.iterator();
     Supplier<@Nullable FrontendMessage> then = decoder.peek();

@@ -41,7 +41,7 @@ public final class Planner {
     this(settings, _ -> {});
   }
 
-  /// @param trace is told `phase: rule` whenever a rule changes the algebra
+  /// @param trace receives `phase: rule` whenever a rule changes the algebra
   public Planner(PlannerSettings settings, Consumer<String> trace) {
     this.trace = trace;
     this.settings = settings;
@@ -49,7 +49,7 @@ public final class Planner {
     Metadata.install(cluster, Statistics.UNKNOWN);
   }
 
-  /// Binds the statements that this planner takes.
+  /// Returns a binder whose statements this planner can plan.
   public Binder binder(BindContext context) {
     return new Binder(context, cluster);
   }
@@ -89,7 +89,7 @@ public final class Planner {
         PhysicalPlan.Outcome.valueOf(statement.outcome().name()));
   }
 
-  /// The condition of a domain ([Binder#valueCondition]), the value being the only column.
+  /// Translates the condition of a domain ([Binder#valueCondition]). The value is its only column.
   public Expression condition(
       RowExpressions condition, CatalogSnapshot catalog, Statistics statistics) {
     return new QueryPlanner(catalog, statistics, settings, cluster, trace)
@@ -98,14 +98,13 @@ public final class Planner {
         .getFirst();
   }
 
-  /// The table's layout with the expressions of all its indexes.
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
     return IndexedLayouts.of(
         table,
         new QueryPlanner(catalog, Statistics.UNKNOWN, settings, cluster, trace).definitions());
   }
 
-  /// How many rows the plan is expected to deliver; valid for every node of it.
+  /// Returns a function that estimates the rows of any plan node.
   public static ToDoubleFunction<PhysicalPlan> estimator(Statistics statistics) {
     return new CardinalityEstimator(statistics)::rows;
   }

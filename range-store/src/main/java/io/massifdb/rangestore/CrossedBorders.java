@@ -16,26 +16,26 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds borders that most commits of a range cross, and the span that should be one range instead.
-/// A load or a split of an idle range makes such borders, since it cannot know which tables will be
-/// used together. For one thread at a time.
+/// Finds range boundaries that most commits of a range cross, and the span that should be one range
+/// instead. Bulk loads and splits of idle ranges create such boundaries, since they cannot know
+/// which tables will be used together. Not thread-safe.
 final class CrossedBorders {
   private static final int SAMPLES_MIN = 16;
 
-  /// Below so many writes a second, the sample may be old and there is little to gain.
+  /// Below this many writes per second, the sample may be stale and there is little to gain.
   private static final double WRITES_MIN = 5;
 
-  /// With fewer writes than one request in so many, a split by load would not see them and would
-  /// make the border again.
+  /// Writes must be at least the reads divided by this. Otherwise a load-based split would not
+  /// notice them and would recreate the boundary.
   private static final int WRITES_PART = 32;
 
-  /// At most one commit in so many may cross a new border.
+  /// At most one in this many commits may cross a new boundary.
   private static final int CROSSING_PART = 10;
 
   private final ClusterSettings settings;
   private final Clock clock;
 
-  /// When two neighbours were last measured, which takes scans.
+  /// When each pair of neighbours was last measured. Measuring needs scans, so it is rate-limited.
   private final Map<KeySpan, Long> measuredNanos = new HashMap<>();
 
   CrossedBorders(ClusterSettings settings, Clock clock) {
@@ -43,8 +43,9 @@ final class CrossedBorders {
     this.clock = clock;
   }
 
-  /// The part of the two ranges that should become one range; null if their border should stay.
-  /// Ranges that two nodes serve stay apart, since one node may not be enough for them.
+  /// Returns the part of the two ranges that should become one range, or null if their boundary
+  /// should stay. Ranges with different leaseholders stay apart, since one node may not handle
+  /// their load.
   @Nullable KeySpan spanToJoin(Neighbours pair) throws InterruptedException {
 
     if (!settings.isLoaded()
@@ -62,7 +63,8 @@ final class CrossedBorders {
     return tables != null && takeTurn(pair) ? widestThatFits(pair, tables) : null;
   }
 
-  /// The sampled commits that only this border keeps from one phase, if they are most of them.
+  /// Returns the sampled commits that only this boundary keeps from being one-phase, if they are
+  /// the majority.
   private static List<KeySpan> frequentCrossings(Replica side, Neighbours pair) {
     CommitSample sample = side.sampledCommits();
     List<KeySpan> crossing =
@@ -75,7 +77,7 @@ final class CrossedBorders {
     return writes >= WRITES_MIN && writes * WRITES_PART >= reads ? crossing : List.of();
   }
 
-  /// The next commits will write other rows of the same tables.
+  /// Widens the span to whole tables, because later commits will write other rows of them.
   private static KeySpan wholeTables(KeySpan keys) {
     return new KeySpan(
         Keys.tablePrefix(keys.start()), KeySpan.prefix(Keys.tablePrefix(keys.end())).end());

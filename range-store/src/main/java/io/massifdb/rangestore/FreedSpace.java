@@ -9,10 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * While the disk is short of space, compacts the spans that were deleted at once. The engine would
- * wait for more writes. Thread-safe.
- */
+/// Compacts deleted spans immediately while the disk is short of space. The engine by itself would
+/// wait for more writes. Thread-safe.
 public final class FreedSpace {
   private static final Logger LOG = LoggerFactory.getLogger(FreedSpace.class);
 

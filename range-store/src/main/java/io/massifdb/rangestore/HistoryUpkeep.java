@@ -33,7 +33,7 @@ final class HistoryUpkeep {
   private final Supplier<Collection<Replica>> replicas;
   private final PeriodicTask rounds;
 
-  // Rounds follow each other, and only they use these.
+  // Only rounds use these fields, and rounds never overlap.
   private long tombstones;
   private long roundsSinceFlush = ROUNDS_BETWEEN_FLUSHES;
 
@@ -70,7 +70,7 @@ final class HistoryUpkeep {
         }
       }
     } catch (TimestampUnavailableException _) {
-      // The moves stay due.
+      // The next round retries the moves.
     }
   }
 
@@ -81,7 +81,8 @@ final class HistoryUpkeep {
     LOG.debug("old versions moved: range={} versions={}", replica.range(), moved);
   }
 
-  /** Waits for a round without removals. While they go on, the write buffer fills by itself. */
+  /// Flushes only after a round without removals. While removals continue, the memtable fills up
+  /// anyway.
   private void flushIfDue(List<Replica> all) {
     long added = all.stream().mapToLong(replica -> replica.history().takeTombstones()).sum();
     tombstones += added;

@@ -19,29 +19,28 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/**
- * Adds to the answer of an index scan the rows behind its entries, as far as this store holds their
- * leases. Each is read by an ordinary {@link Request.Get} of the scan's transaction, after the scan
- * has given its latches back. What cannot be had at once is left to the gateway. Safe for all
- * threads.
- */
+/// Adds to the answer of an index scan the table rows that its entries point to, if this store
+/// holds their leases. Each row is read by an ordinary [Request.Get] of the scan's transaction,
+/// after the scan has released its latches. Rows that are not available at once are left to the
+/// gateway. Thread-safe.
 final class LocalRows {
-  /** No more rows are added beyond it: the gateway may want few of their columns. */
+  /// Limits the size of the added rows, because the gateway may need few of their columns.
   private static final long BYTES_MAX = 256 << 10;
 
-  /** For a latch, or a lease that is just beginning. */
+  /// How long a read may wait for a latch, or for a lease that is just starting.
   private static final long BUDGET_MILLIS = 100;
 
   private final ScanEvaluator programs;
 
-  /** The replicas that have led, by their first key, which no split or merge changes. A hint. */
+  /// Replicas that have held a lease, by start key, which no split or merge changes. It may be
+  /// stale.
   private final ConcurrentSkipListMap<Key, Replica> byStart = new ConcurrentSkipListMap<>();
 
   LocalRows(ScanEvaluator programs) {
     this.programs = programs;
   }
 
-  /** The replica has got the lease, or its span has changed. */
+  /// Called when the replica gets the lease or its span changes.
   void leads(Replica replica) {
     replica
         .descriptor()

@@ -24,12 +24,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Merges neighbours whose left lease this store holds: those that are small and quiet, as dropped
- * tables leave them, and those with {@link CrossedBorders}. It keeps borders that somebody made by
- * hand or that a zone configuration needs. It also takes back merges that were left half done. Safe
- * for all threads.
- */
+/// Merges adjacent ranges when this store holds the left one's lease. It merges small, quiet
+/// ranges, such as those of dropped tables, and those found by [CrossedBoundaries]. It keeps manual
+/// split points and those that a zone configuration needs. It also rolls back unfinished merges.
+/// Thread-safe.
 final class MergeQueue {
   private static final Logger LOG = LoggerFactory.getLogger(MergeQueue.class);
   private static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
@@ -48,9 +46,7 @@ final class MergeQueue {
   private final PeriodicTask merging;
   private volatile Predicate<Key> isBorder = _ -> false;
 
-  /**
-   * @param merges false: only what was left half done is taken back
-   */
+  /// @param merges if false, the queue only rolls back unfinished merges
   MergeQueue(
       StoreServices services,
       Supplier<Collection<Replica>> replicas,
@@ -92,7 +88,7 @@ final class MergeQueue {
     merging.close();
   }
 
-  // ---- what was left half done
+  // ---- unfinished merges
 
   private void recover() throws InterruptedException {
     try {
@@ -100,7 +96,7 @@ final class MergeQueue {
         replica.recoverMerge();
       }
     } catch (TimestampUnavailableException _) {
-      // The next round comes soon enough.
+      // The next round retries.
     }
   }
 
@@ -149,8 +145,8 @@ final class MergeQueue {
         && together.totalBytes() <= SizeLimits.mergeBytes(services.settings());
   }
 
-  /// Splits come first, so no range is ever too large. If the merge then fails, a later round finds
-  /// the same border between smaller ranges.
+  /// Splits before it merges, so that no range is ever too large. If the merge then fails, a later
+  /// round finds the same boundary between smaller ranges.
   private void join(Neighbours pair, KeySpan wanted) throws InterruptedException {
     LOG.info(
         "most commits cross a border: left={} right={}", pair.left().range(), pair.right().range());

@@ -3,19 +3,16 @@ package io.massifdb.rangestore;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import java.time.Duration;
 
-/**
- * How long old versions are kept, and how far behind the present ranges close.
- *
- * @param gcTtl how long a version that is not the newest any more can be read
- * @param recordTtl how long the record of an aborted transaction is kept at least
- * @param gcInterval how often a store looks for garbage
- * @param abandonedAge how old an intent or a record must be before the garbage collection asks
- *     whether its coordinator is gone
- * @param closedLag closed timestamps stay so far behind the oracle
- * @param closingInterval how often the closed timestamps of active ranges move
- * @param intents bounds on what large transactions cost the store
- * @param history when dead versions move out of the way of current reads
- */
+/// How long old versions are kept, and how far closed timestamps lag.
+///
+/// @param gcTtl how long a superseded version stays readable
+/// @param recordTtl the minimum time for which an aborted transaction's record is kept
+/// @param gcInterval how often a store looks for garbage
+/// @param abandonedAge how old an intent or a record must be before garbage collection asks whether
+///   its coordinator is gone
+/// @param closedLag how far closed timestamps stay behind the oracle
+/// @param closingInterval how often the closed timestamps of active ranges advance
+/// @param intents limits on what large transactions cost the store
 public record MvccSettings(
     Duration gcTtl,
     Duration recordTtl,
@@ -36,7 +33,7 @@ public record MvccSettings(
           IntentLimits.DEFAULT,
           HistorySettings.DEFAULT);
 
-  /** Also looks often enough, and keeps records no longer. */
+  /// Also shortens the collection interval and the record retention to fit the new TTL.
   public MvccSettings withGcTtl(Duration ttl) {
     Duration round = smaller(gcInterval, ttl.dividedBy(4));
     return new MvccSettings(

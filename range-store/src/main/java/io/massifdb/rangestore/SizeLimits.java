@@ -9,7 +9,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 /// While nodes of an older format may hold leases, their limits apply. They would slow the writers
 /// of a larger range down, and split again what was merged.
 final class SizeLimits {
-  /// A merged range has to grow this many times before it is split again.
+  /// A merged range must grow by this factor before it is split again.
   private static final int MERGED_PART = 4;
 
   /// With its old versions, a range may take this many times the default size.
@@ -29,8 +29,9 @@ final class SizeLimits {
     return asOlderNodes ? OLDER_SPLIT_BYTES : settings.get(StoreSettings.SPLIT_SIZE);
   }
 
-  /// The size that is held against [#splitBytes]. Busy tables pile up old versions quickly, and a
-  /// split would make their commits dearer. A size that an operator has set counts everything.
+  /// Returns the size to compare with [#splitBytes]. Old versions are discounted, because busy
+  /// tables pile them up quickly and a split would make their commits slower. If an operator has
+  /// set the limit, everything counts.
   static long sizeOf(RangeStatistics range, ClusterSettings settings) {
     boolean countsEverything =
         settings.source(StoreSettings.SPLIT_SIZE) != ClusterSettings.Source.DEFAULT
@@ -41,13 +42,13 @@ final class SizeLimits {
             range.liveBytes() + range.intentBytes(), range.totalBytes() / TIMES_WITH_HISTORY);
   }
 
-  /// Loads and moved borders fill a range up to this size. A quarter stays free, so that the first
-  /// updates do not split it again.
+  /// Bulk loads and boundary moves fill a range up to this size. A quarter stays free, so that the
+  /// first updates do not split it again.
   static long filledBytes(ClusterSettings settings) {
     return splitBytes(settings) - splitBytes(settings) / 4;
   }
 
-  /// Neighbours that together take no more are merged.
+  /// Neighbours are merged if their combined size is at most this.
   static long mergeBytes(ClusterSettings settings) {
     long part = splitBytes(settings) / MERGED_PART;
     // Until the settings are loaded, the cluster's split size may be far below this node's.

@@ -14,17 +14,17 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Where a range that has grown too large is split. Within the middle half of its bytes it takes
-/// the key that the fewest commits cross, since those become commits in two phases. Of equal keys
-/// it prefers the border of a table, which keeps rows and indexes together, and then the middle.
+/// Chooses the split key of a range that has grown too large. Within the middle half of its bytes
+/// it takes the key that the fewest commits cross, since those become two-phase commits. Ties go to
+/// a table boundary, which keeps rows and indexes together, and then to the key nearest the middle.
 ///
-/// It counts uncompressed bytes, old versions and intents included, in an engine snapshot. A split
+/// It counts uncompressed bytes, including old versions and intents, in an engine snapshot. A split
 /// key is the first key of a row or of a table.
 final class SplitDecider {
-  /// Each side gets one byte in so many, if the rows allow it.
+  /// Each side gets at least the range's bytes divided by this, if the rows allow it.
   private static final int SIDE_PART = 4;
 
-  /// Inside a table, a row is considered after each of so many parts of the range.
+  /// The range is divided into this many parts. Inside a table, each part offers one candidate row.
   private static final int STEPS = 8;
 
   private record Candidate(Key key, long crossings, boolean isInsideTable, long offMiddle) {

@@ -26,11 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Recounts and splits the ranges whose leases this store holds. The command that takes a range over
- * its limit puts it into the queue; a timer finds the estimates and the failed attempts that no
- * command brings up. Safe for all threads.
- */
+/// Recounts and splits the ranges whose leases this store holds. The command that takes a range
+/// over its limit enqueues it. A timer also enqueues ranges with estimated sizes or failed
+/// attempts. Thread-safe.
 final class SplitQueue {
   private static final Logger LOG = LoggerFactory.getLogger(SplitQueue.class);
   private static final long BUDGET_MILLIS = 10_000;
@@ -38,13 +36,14 @@ final class SplitQueue {
   private static final int WORKERS_MAX = 2;
   private static final Duration PAUSE = Duration.ofMillis(1);
 
-  /** Writers are slowed from this many times the limit on. */
+  /// Writers are slowed once a range exceeds its limit by this factor.
   private static final int BACKPRESSURE_FACTOR = 2;
 
-  /** A range is scanned again when it has changed by this part, so all its scans are linear. */
+  /// A range is rescanned when its size has changed by this fraction, so the total scan cost is
+  /// linear.
   private static final int RESCAN_PART = 8;
 
-  /** The last check of a range. It holds until the range's borders change. */
+  /// The last check of a range. It is valid until the range's span changes.
   private sealed interface Check {
     long spanEpoch();
 
@@ -115,7 +114,7 @@ final class SplitQueue {
     checks.keySet().retainAll(led);
   }
 
-  /** The replica applied a command or got the lease. Does not block. */
+  /// Called when the replica applies a command or gets the lease. Does not block.
   void consider(Replica replica) {
     if (isDue(replica) && replica.isLeaseholder()) {
       add(replica);
@@ -207,7 +206,7 @@ final class SplitQueue {
     }
   }
 
-  /** Null: the worker ends. */
+  /// Returns the next replica, or null if the worker must exit.
   private @Nullable Replica next() {
     lock.lock();
     try {
@@ -240,7 +239,7 @@ final class SplitQueue {
         return;
       }
     } catch (TimestampUnavailableException _) {
-      // The next attempt comes soon.
+      // The check is retried soon.
     } catch (RuntimeException e) {
       if (!sweeps.isClosed()) {
         LOG.warn("size check failed and will be retried: range={}", range.id(), e);
@@ -250,7 +249,7 @@ final class SplitQueue {
         range.id(), new Check.Failed(range.epoch().span(), services.clock().monotonicNanos()));
   }
 
-  /** False when it has to be tried again. */
+  /// Returns false if the check must be retried.
   private boolean recountAndSplit(Replica replica, RangeDescriptor range)
       throws InterruptedException {
     if (!replica.isLeaseholder()

@@ -47,13 +47,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 
-/**
- * One node's storage: all its replicas over one engine and one Raft loop. Opened over an engine and
- * a disk that are empty or hold what an earlier store left; {@link #bootstrap} adds the first
- * replicas of a new cluster, every other one comes from splits and snapshots. Safe for all threads.
- */
+/// One node's storage: all its replicas over one engine and one Raft loop. Its engine and disk are
+/// either empty or hold the state of an earlier run. [#bootstrap] creates the first replicas of a
+/// new cluster; all others come from splits and snapshots. Thread-safe.
 public final class Store implements RangeService, LeaseView, AutoCloseable {
-  /** Of the Raft log, on the disk of the store. */
   public static final String LOG_DIRECTORY = "raft";
 
   private final StoreConfiguration configuration;
@@ -140,12 +137,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return new Store(configuration, seams, ports, log, failure);
   }
 
-  /** No merge takes a border away at which the test holds. Before {@link #start}. */
+  /// Prevents merges across the keys that match the predicate. Call it before [#start].
   public void keepBorders(Predicate<Key> borders) {
     merges.keepBorders(borders);
   }
 
-  /** Starts all replicas that the engine knows. */
   public void start() {
     loop.start();
     splits.start();
@@ -176,10 +172,9 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     }
   }
 
-  /**
-   * Saves a new cluster the election timeout: this store votes at once, and stands for election
-   * where it has the first replica. After {@link #bootstrap}, and only if it never ran before.
-   */
+  /// Saves a new cluster the election timeout: this store votes at once, and campaigns in the
+  /// ranges where it has the first replica. Call it after [#bootstrap], and only on the store's
+  /// first run.
   public void electFirstLeaders(List<RangeDescriptor> first) {
     loop.firstRun();
     for (RangeDescriptor range : first) {
@@ -206,7 +201,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
           || replica.descriptor().filter(it -> it.replicas().size() > 1).isEmpty()) {
         throw e;
       }
-      // The node is handing its leases over, so the sender's next try finds a sound replica.
+      // The node is transferring its leases, so the sender's retry will find a healthy replica.
       String message = "a file of node " + configuration.node() + " is corrupt";
       return request.isReadOnly()
           ? new BatchResult.Unavailable(message)
@@ -232,12 +227,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.withoutState();
   }
 
-  /** The caller has made sure that the range does not count on that replica any more. */
+  /// The caller must have checked that the range no longer relies on that replica.
   public void forgetReplicaWithoutState(RangeId range, long replicaId) {
     loop.forgetWithoutState(range, replicaId);
   }
 
-  /** Where to go on when another range took the one that was asked for over. */
+  /// Answers for a range without a replica here. If it was merged away, names the ranges that
+  /// replaced it.
   private BatchResult absent(RangeId range) {
     List<RangeDescriptor> present =
         loop.absorptions().of(range).stream()
@@ -277,7 +273,6 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.status();
   }
 
-  /** All replicas of this store, by range. */
   public List<ReplicaStatus> replicas() {
     List<ReplicaStatus> statuses = new ArrayList<>();
     for (Replica replica : present()) {
@@ -286,9 +281,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return statuses;
   }
 
-  /**
-   * Who waits for a lock here, and the first so many locks that are held, in the order of the keys.
-   */
+  /// Returns up to `heldMax` held locks in key order, followed by all lock waits.
   public List<KeyLock> locks(int heldMax) {
     List<KeyLock> waiting = new ArrayList<>();
     Map<Key, Replica> leased = new TreeMap<>();
@@ -304,7 +297,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return all;
   }
 
-  /** Keys that readers of changes have looked at here. */
+  /// Returns how many keys the reads of changes have visited on this store.
   public long keysVisitedForChanges() {
     return services.history().visited().sum();
   }
@@ -339,7 +332,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return Math.max(stored, statistics.totalBytes());
   }
 
-  /** The descriptors known here, by range; for a gateway on this node as a first hint. */
+  /// Returns the descriptors known here, by range id. The local gateway uses them as routing hints.
   public List<RangeDescriptor> descriptors() {
     return present().stream().flatMap(replica -> replica.descriptor().stream()).toList();
   }
@@ -349,7 +342,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return Optional.ofNullable(replicas.get(range)).flatMap(Replica::descriptor);
   }
 
-  /** Without those that another range has taken over and that are about to end. */
+  /// Returns all replicas except those that were merged into another range and are about to be
+  /// destroyed.
   private Collection<Replica> present() {
     return replicas.values().stream()
         .filter(replica -> loop.absorptions().of(replica.range()).isEmpty())
@@ -361,13 +355,11 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     loop.declineLeases(declines);
   }
 
-  /**
-   * Every range led here gets another leader among {@code heirs}, as far as that works within the
-   * budget. Returns how many were tried.
-   */
+  /// Tries to transfer every lease held here to a node that `heirs` accepts, within the budget.
+  /// Returns the number of transfers attempted.
   public int handOverLeases(Duration budget, Predicate<NodeId> heirs) throws InterruptedException {
     long until = services.clock().monotonicNanos() + budget.toNanos();
-    // Busy ranges are waited for one after another: the other half is for the moves themselves.
+    // Half the budget is for waiting on busy ranges one by one, and half for the transfers.
     long latchesUntil = until - budget.toNanos() / 2;
     List<CompletableFuture<Boolean>> moves = new ArrayList<>();
     for (Replica replica : present()) {
@@ -393,7 +385,6 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     log.close();
   }
 
-  /** Makes replicas for the loop. */
   private final class Factory implements ReplicaFactory {
     @Override
     public RangeStateMachine open(ReplicaGroup group) {
@@ -418,7 +409,6 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     }
   }
 
-  /** What replicas ask of the store. */
   private final class Host implements ReplicaHost {
     @Override
     public List<RangeDescriptor> neighboursOf(RangeDescriptor range) {
@@ -445,13 +435,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         return;
       }
       loop.activity().add(RaftActivity.Event.SPLIT);
-      // The group begins to vote and to store at once, and its log survives a power failure. Its
-      // state must too: were it lost on two nodes of three, nobody could lead and bring it back.
+      // The group starts voting and logging at once, and its log survives a power failure. Its
+      // state must too: if two of three nodes lost it, no replica could lead and restore it.
       services.engine().flush();
       Optional<ReplicaGroup> group = loop.open(right.id());
       boolean leads = loop.group(left.id()).map(ReplicaGroup::isLeader).orElse(false);
       if (group.isPresent() && leads) {
-        // Who led the whole is the best leader of the part: nobody has to wait for an election.
+        // The old range's leader campaigns at once, which saves the election timeout.
         group.get().campaign();
       }
       if (group.isEmpty()) {

@@ -3,11 +3,9 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.seam.Disk;
 import java.io.IOException;
 
-/**
- * The empty file {@code store}: this store has begun, so that its replicas may have voted. What
- * they promised is in the Raft log. A store that had lost it could vote twice in a term and help a
- * leader into office that lacks committed entries; so it does not start.
- */
+/// The empty file `store`, which records that this store has run, so its replicas may have voted.
+/// Their votes are in the Raft log. A store that lost the log could vote twice in a term and help
+/// elect a leader that lacks committed entries, so it refuses to start.
 final class StoreMark {
   private static final String NAME = "store";
 
@@ -19,7 +17,7 @@ final class StoreMark {
     this.logDirectory = logDirectory;
   }
 
-  /** Before the log is opened, which would make an empty one. */
+  /// Must be called before the log is opened, which would create an empty one.
   void check() throws IOException {
     disk.createDirectories(logDirectory);
     if (disk.exists(NAME) && disk.list(logDirectory).isEmpty()) {
@@ -29,7 +27,7 @@ final class StoreMark {
     }
   }
 
-  /** Before a replica is opened. */
+  /// Must be called before any replica is opened.
   void set() throws IOException {
     if (!disk.exists(NAME)) {
       disk.create(NAME, 0).close();

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.port.TimestampSource;
 import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.kvapi.port.WaitsForSink;
 
-/** What a store needs of modules that it does not know. */
+/// The services that a store needs from modules that it may not import.
 public record StorePorts(
     KvSender sender,
     RangeClient nodes,

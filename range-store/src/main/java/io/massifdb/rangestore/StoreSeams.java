@@ -7,7 +7,7 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 
-/** By what a store touches the world. {@code disk} holds the Raft log and snapshots that arrive. */
+/// A store's access to the outside world. `disk` holds the Raft log and incoming snapshots.
 public record StoreSeams(
     Engine engine,
     Disk disk,

@@ -28,7 +28,7 @@ public final class StoreSettings {
 
   private StoreSettings() {}
 
-  /** Makes what the store was configured with the node's defaults. */
+  /// Makes the store's configured values this node's defaults for the settings.
   static void takeDefaults(StoreConfiguration configuration) {
     if (!configuration.mvcc().gcTtl().equals(GC_TTL.defaultValue())) {
       configuration.settings().override(GC_TTL, configuration.mvcc().gcTtl());

@@ -17,11 +17,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What a store does for its ranges from time to time: moves the target of closed timestamps while
- * ranges are written, and collects garbage and moves old versions in the ranges whose leases it
- * holds. Safe for all threads.
- */
+/// Runs a store's periodic work. It advances the target for closed timestamps while ranges are
+/// written. In the ranges whose leases it holds, it collects garbage and moves old versions.
+/// Thread-safe.
 final class StoreUpkeep {
   private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
 
@@ -84,7 +82,7 @@ final class StoreUpkeep {
     try {
       services.closing().draw(DRAW_BUDGET);
     } catch (TimestampUnavailableException _) {
-      // Nothing closes meanwhile; followers send their readers to the leaseholders.
+      // Closed timestamps stall meanwhile, and followers redirect readers to the leaseholders.
     }
   }
 
@@ -105,7 +103,7 @@ final class StoreUpkeep {
     try {
       collect();
     } catch (TimestampUnavailableException _) {
-      // The next round comes soon enough.
+      // The next round retries.
     }
   }
 
@@ -114,13 +112,13 @@ final class StoreUpkeep {
         replicas.get().stream()
             .filter(replica -> !replica.range().equals(RangeId.SYSTEM) && replica.isLeaseholder())
             .toList();
-    // A restarted node does not know yet whether the cluster keeps more than its flag says.
+    // A restarted node does not know yet whether the cluster's TTL is longer than its own flag.
     Timestamp oldest =
         own.isEmpty() || !services.settings().isLoaded() ? null : horizon.oldestNeeded(DRAW_BUDGET);
     if (oldest == null) {
       return;
     }
-    // Drawn after the question: what begins later lies above it.
+    // Allocated after the horizon query, so that later transactions begin above it.
     Timestamp now = services.timestamps().draw(DRAW_BUDGET);
     // Strictly below: a transaction that began at the threshold cannot commit.
     Timestamp unneeded = new Timestamp(oldest.value() - 1);

@@ -19,13 +19,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds replicas that were removed while this node was away and that nobody tells: a learner never
- * stands for election, and the members that a voter would ask may have left, too. The directory
- * knows, since whatever it lists was the state of a range once, and neither replica ids nor ranges
- * come back. What it says is a reason to destroy a replica, never to make one. Safe for all
- * threads.
- */
+/// Destroys replicas that were removed while this node was away and were never told. A learner
+/// never campaigns, and the members that a voter would ask may have left too.
+///
+/// The directory can be trusted for this, because every entry was once the state of a range, and
+/// neither replica ids nor ranges are reused. It is only used to destroy replicas, never to create
+/// them. Thread-safe.
 final class StrayReplicas {
   private static final Logger LOG = LoggerFactory.getLogger(StrayReplicas.class);
   private static final Duration BUDGET = Duration.ofSeconds(2);
@@ -69,7 +68,7 @@ final class StrayReplicas {
     start();
   }
 
-  /** Voters that are led know that they belong. */
+  /// A voter that has a leader is certainly still a member.
   private static boolean isDoubtful(Replica replica, RangeDescriptor own) {
     boolean voter =
         own.replica(replica.group().replicaId()).filter(it -> !it.learner()).isPresent();
@@ -102,10 +101,9 @@ final class StrayReplicas {
     var _ = replica.group().destroy(true);
   }
 
-  /**
-   * Whether the replica applied its own removal: it goes at once then, unless the store stopped in
-   * that moment. One that is yet to be named has an id that was not given away.
-   */
+  /// Whether the replica has applied its own removal. It is normally destroyed right then, unless
+  /// the store stopped at that moment. A replica that is still being added has an id that the
+  /// descriptor has not assigned yet.
   static boolean hasLeft(RangeDescriptor own, long replicaId, ConfigurationState members) {
     return replicaId < own.nextReplicaId()
         && own.replica(replicaId).isEmpty()
@@ -116,14 +114,12 @@ final class StrayReplicas {
     return replicas.get().stream().map(Replica::range).collect(Collectors.toSet());
   }
 
-  /**
-   * Whether the replica with that id does not belong to the range any more.
-   *
-   * @param own the range as the replica has it
-   * @param listed what is listed where the range starts
-   * @param here ranges of which this store has replicas: one that lags behind may yet have to take
-   *     this one's state over
-   */
+  /// Whether the replica no longer belongs to the range.
+  ///
+  /// @param own the replica's own descriptor
+  /// @param listed the directory's entry for the range's start key
+  /// @param here the ranges with a replica on this store; a lagging one may still need this
+  ///   replica's state for a merge
   static boolean isGone(
       RangeDescriptor own, long replicaId, RangeDescriptor listed, Set<RangeId> here) {
     if (!listed.epoch().isNewerThan(own.epoch())) {

@@ -7,7 +7,8 @@ import io.massifdb.kvapi.BatchResult;
 final class UpkeepResults {
   private UpkeepResults() {}
 
-  /** Why it is not done, for the log. The result itself may hold keys, which are user data. */
+  /// Returns the cause of a failure for the log. The result itself may hold keys, which are user
+  /// data.
   static String cause(BatchResult result) {
     return switch (result) {
       case BatchResult.Answers answers ->

@@ -54,7 +54,6 @@ public final class Main implements Invocation {
     return commandLine(System.getenv()).execute(arguments);
   }
 
-  /** The commands, reading these variables. */
   public static CommandLine commandLine(Map<String, String> environment) {
     return new CommandLine(new Main(environment))
         .setParameterExceptionHandler((mistake, _) -> explain(mistake))
@@ -69,7 +68,7 @@ public final class Main implements Invocation {
     return environment;
   }
 
-  /** A page of options would push the mistake off the screen. */
+  /// Prints a short error, because the full usage would scroll it off the screen.
   private static int explain(ParameterException mistake) {
     CommandLine command = mistake.getCommandLine();
     PrintWriter err = command.getErr();

@@ -1,6 +1,6 @@
 package io.massifdb.txnlayer;
 
-/** The outcome of a commit could not be learnt; it may still be asked for with the token. */
+/// The outcome of a commit is unknown. The caller can look it up later with the token.
 public final class CommitAmbiguousException extends TransactionException {
   private final TransactionToken token;
 

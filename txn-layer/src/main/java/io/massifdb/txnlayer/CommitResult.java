@@ -2,9 +2,9 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Timestamp;
 
-/** A commit that happened. */
+/// The result of a successful commit.
 public sealed interface CommitResult {
-  /** Nothing was written; the reads are those of the snapshot, if any was taken. */
+  /// The transaction wrote nothing.
   record ReadOnly() implements CommitResult {}
 
   /** Everything written is visible at and above {@code at}. */

@@ -2,7 +2,7 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Key;
 
-/** An insert met a live value: a unique violation of the index that owns the key. */
+/// An insert found an existing value under its key, which violates a unique index.
 public final class ConditionFailedException extends TransactionException {
   private final Key key;
   private final byte[] existing;
@@ -17,7 +17,8 @@ public final class ConditionFailedException extends TransactionException {
     return key;
   }
 
-  /** The value that stands in the way; empty if the range left it out to bound its answer. */
+  /// Returns the existing value, or an empty array if the range omitted it to keep its answer
+  /// small.
   public byte[] existing() {
     return existing;
   }

@@ -2,13 +2,13 @@ package io.massifdb.txnlayer;
 
 import io.massifdb.kvapi.Timestamp;
 
-/** How an attempt ended, as far as could be found out. */
+/// The outcome of a transaction attempt, as far as it could be determined.
 public sealed interface Fate {
   record Committed(Timestamp at) implements Fate {}
 
-  /** Definitely without effect, now and for ever. */
+  /// The attempt had no effect and never will.
   record Aborted() implements Fate {}
 
-  /** Not known within the budget. */
+  /// The outcome could not be determined in time.
   record Unknown(String message) implements Fate {}
 }

@@ -1,12 +1,10 @@
 package io.massifdb.txnlayer;
 
-/**
- * How much of other transactions' work a transaction may notice. READ UNCOMMITTED is the second.
- */
+/// The isolation levels. READ UNCOMMITTED runs as READ COMMITTED.
 public enum IsolationLevel {
-  /** Strict: commit order is timestamp order is real-time order. */
+  /// Strict serializability: the serial order is the timestamp order, which respects real time.
   SERIALIZABLE,
-  /** One snapshot; only guarded reads and rows written after a read are validated at commit. */
+  /// Snapshot isolation. The commit validates only guards and rows that were read and then written.
   REPEATABLE_READ,
   /** A fresh snapshot for each statement. */
   READ_COMMITTED

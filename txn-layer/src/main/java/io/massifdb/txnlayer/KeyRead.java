@@ -3,11 +3,9 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 
-/**
- * A read by key that is about to come.
- *
- * @param presenceOnly it is the check of a foreign key, which needs no value
- */
+/// An upcoming point read, for [Transaction#readAhead].
+///
+/// @param presenceOnly whether it is a foreign key check, which needs no value
 public record KeyRead(Key key, LockStrength lock, boolean presenceOnly) {
   public static KeyRead ofRow(Key key, LockStrength lock) {
     return new KeyRead(key, lock, false);

@@ -1,7 +1,7 @@
 package io.massifdb.txnlayer;
 
-/** What a read takes from a row, when that is not all of it. */
+/// The columns of a row that a read uses, if it does not use all.
 public interface PartOfRow {
-  /** Whether two values of one key agree in the part. */
+  /// Returns whether two values of one key agree in these columns.
   boolean isSame(byte[] seen, byte[] now);
 }

@@ -1,13 +1,13 @@
 package io.massifdb.txnlayer;
 
-/** What became of {@link Transaction#writeAndCommit}. */
+/// The result of [Transaction#writeAndCommit].
 public sealed interface PointWriteResult {
-  /**
-   * The transaction is committed. {@code rows} rows (none or one) were written; {@code output} is
-   * what the program tells of them.
-   */
+  /// The transaction has committed.
+  ///
+  /// @param rows the number of rows written, 0 or 1
+  /// @param output the write program's output
   record Done(long rows, byte[] output) implements PointWriteResult {}
 
-  /** Nothing was done and never will be by that call; the transaction goes on as if not called. */
+  /// The call had no effect and never will. The transaction continues as if it had not been made.
   record Declined() implements PointWriteResult {}
 }

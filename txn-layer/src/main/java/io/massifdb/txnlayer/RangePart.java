@@ -4,5 +4,5 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 
-/** What one range has of some spans, and the node that held its lease when last heard of. */
+/// The part of some spans that one range holds, and that range's last known leaseholder.
 public record RangePart(KeySpans spans, RangeId range, NodeId node) {}

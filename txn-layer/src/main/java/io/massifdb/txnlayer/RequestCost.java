@@ -9,17 +9,15 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.codec.BatchCodec;
 
-/** What a transaction spent on one message, for EXPLAIN ANALYZE. */
+/// The cost of one message of a transaction, for EXPLAIN ANALYZE.
 public sealed interface RequestCost {
   Waits waits();
 
-  /**
-   * One try of a batch.
-   *
-   * @param key the first one that it names
-   * @param bytes of the answer, as it is sent between nodes
-   * @param answered false when the batch has to be sent again
-   */
+  /// One attempt to send a batch.
+  ///
+  /// @param key the batch's first key
+  /// @param bytes the encoded size of the answer
+  /// @param answered false if the batch has to be sent again
   record OfRange(
       Key key, boolean scans, RangeId range, NodeId node, long bytes, boolean answered, Waits waits)
       implements RequestCost {
@@ -36,6 +34,6 @@ public sealed interface RequestCost {
     }
   }
 
-  /** A timestamp that the gateway drew. */
+  /// The allocation of a timestamp by the gateway.
   record OfOracle(Waits waits) implements RequestCost {}
 }

@@ -1,6 +1,6 @@
 package io.massifdb.txnlayer;
 
-/** A row went to another partition. As in PostgreSQL, the statement fails and is not run again. */
+/// A row has moved to another partition. As in PostgreSQL, the statement fails and is not retried.
 public final class RowMovedException extends TransactionException {
   public RowMovedException() {
     super(

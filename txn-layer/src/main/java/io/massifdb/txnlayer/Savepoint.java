@@ -1,4 +1,5 @@
 package io.massifdb.txnlayer;
 
-/** Writes with a higher sequence came after it, as did locks and guards with a higher step. */
+/// A savepoint. Writes with a higher sequence, and locks and guards with a higher step, came after
+/// it.
 public record Savepoint(int sequence, long step) {}

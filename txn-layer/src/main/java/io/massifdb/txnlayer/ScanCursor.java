@@ -9,13 +9,13 @@ public interface ScanCursor extends AutoCloseable {
     return next(0);
   }
 
-  /** The same, but no more rows than these are read and locked anew; 0 means no limit. */
+  /// Like [#next()], but reads and locks at most `rowsMax` further rows; 0 means no limit.
   @Nullable ScanChunk next(long rowsMax);
 
-  /** Rows that the ranges have looked at for the chunks so far. */
+  /// Returns how many rows the ranges have visited so far.
   long visited();
 
-  /** What was fetched so far stays validated at commit. */
+  /// Ends the scan. The commit still validates what was fetched.
   @Override
   void close();
 }

@@ -8,14 +8,17 @@ import io.massifdb.kvapi.WaitPolicy;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What to scan. With a {@code program} chunks carry its encoded output, otherwise raw pairs. {@code
- * rowLimit} 0 means all; {@code chunkBytes} is about the size of a chunk (0: a default). {@code
- * seesOwnStatement}: writes of the running statement are visible too (constraint checks); {@code
- * guard}: the spans are validated at commit at every isolation level (R12: constraint checks); a
- * lock guards the rows that are found. {@code rowKeys}: a program that makes, from the output, the
- * keys that will be read next; their rows may come with the chunk.
- */
+/// Describes a scan.
+///
+/// @param program if present, chunks carry its encoded output instead of raw pairs
+/// @param rowLimit 0 means all rows
+/// @param chunkBytes the approximate size of a chunk; 0 for the default
+/// @param lock taken on the rows that are found, which it also guards
+/// @param seesOwnStatement whether the running statement's writes are visible, as constraint checks
+///   need
+/// @param guard whether the commit validates the spans at every isolation level (R12)
+/// @param rowKeys a program that derives from the output the keys to be read next, so that the
+///   range can send their rows along
 public record ScanSpec(
     KeySpans spans,
     boolean reverse,
@@ -50,13 +53,11 @@ public record ScanSpec(
         null);
   }
 
-  /** All raw pairs of a span in key order. */
   public static ScanSpec all(KeySpan span) {
     return new ScanSpec(
         KeySpans.of(span), false, null, 0, 0, LockStrength.NONE, WaitPolicy.WAIT, false, false);
   }
 
-  /** Runs a program over a span in key order. */
   public static ScanSpec program(KeySpan span, byte[] program) {
     return all(span).withProgram(program);
   }
@@ -131,7 +132,8 @@ public record ScanSpec(
         rowKeys);
   }
 
-  /** As a constraint check: sees the running statement's writes and is validated at commit. */
+  /// Returns this scan as a constraint check, which sees the running statement's writes and is a
+  /// guard.
   public ScanSpec asCheck() {
     return new ScanSpec(
         spans, reverse, program, rowLimit, chunkBytes, lock, waitPolicy, true, true);
@@ -153,7 +155,7 @@ public record ScanSpec(
             rowKeys);
   }
 
-  /** The same scan of just these rows, in key order. */
+  /// Returns this scan restricted to the keys, which must be ascending.
   public ScanSpec ofRows(List<Key> keys) {
     return new ScanSpec(
         new KeySpans(keys.stream().map(KeySpan::of).toList()),

@@ -19,41 +19,41 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One attempt of a transaction at its gateway. Blocking; confined to the session's thread except
- * {@link #cancel}. Every method may throw a {@link TransactionException}; after any but {@link
- * StatementRetryException}, {@link LockNotAvailableException}, {@link ConditionFailedException} of
- * a read and {@link ProgramFailedException} only {@link #rollback} is of use.
- */
+/// One attempt of a transaction at its gateway. Calls block, and all but [#cancel] are confined to
+/// the session's thread. `docs/transactions/protocol.md` describes the protocol and its rules R1 to
+/// R12.
+///
+/// Every method may throw a [TransactionException]. After that only [#rollback] is useful, except
+/// after [StatementRetryException], [LockNotAvailableException], [ProgramFailedException] and a
+/// read's [ConditionFailedException].
 public interface Transaction {
-  /** The identity B of the attempt; draws it from the oracle if no data was touched yet. */
+  /// Returns the attempt's id, which is its begin timestamp. It allocates one if no data was
+  /// accessed yet.
   TransactionId id();
 
-  /** S: what reads see now; rows read now carry it as {@code readAt} into their writes. */
+  /// Returns the timestamp at which reads run now. A write of a row that was read passes it as
+  /// `readAt`.
   Timestamp readTimestamp();
 
-  /** Present once something was written: ask with it for the fate of the transaction. */
+  /// Returns the token for looking up the transaction's outcome. It is present after the first
+  /// write.
   Optional<TransactionToken> token();
 
   IsolationLevel isolation();
 
   boolean isReadOnly();
 
-  /** How long a call may wait for a foreign lock; zero means for ever. */
+  /// Sets how long a call may wait for another transaction's lock; zero means for ever.
   void setLockTimeout(Duration timeout);
 
   Duration lockTimeout();
 
-  /**
-   * Reads and commit are refused at or above what the limit says then (descriptor leases, R5); it
-   * never goes back.
-   */
+  /// Refuses reads and the commit at or above the supplied timestamp, which is the end of the
+  /// catalog lease (R5). The limit must never decrease.
   void limitTo(Supplier<Timestamp> limit);
 
-  /**
-   * Goes on at a fresh S if the isolation level allows it, after what was read before was found
-   * valid there.
-   */
+  /// Advances to a fresh read timestamp after validating the earlier reads there, if the isolation
+  /// level allows it.
   void moveSnapshot();
 
   /**
@@ -67,7 +67,8 @@ public interface Transaction {
    */
   ExportedSnapshot exportSnapshot();
 
-  /** From now on the cost of each request is told, on any thread; null ends that. */
+  /// Reports the cost of each further request to the observer, on any thread. Null stops the
+  /// reports.
   void observe(@Nullable Consumer<RequestCost> observer);
 
   // ---- statements
@@ -78,201 +79,174 @@ public interface Transaction {
    */
   void beginStatement();
 
-  /** The running statement takes its locks for their own sake, and not to write the rows. */
+  /// Declares that the running statement takes its locks explicitly, and not in order to write the
+  /// rows.
   void locksExplicitly();
 
-  /** The client's statement has ended, so the rows that it has not written are only locked. */
+  /// Declares that the client's statement has ended, so that the rows it has not written count as
+  /// only locked.
   void statementEnded();
 
-  /**
-   * After {@link StatementRetryException}: forgets the statement's writes, takes a fresh snapshot.
-   */
+  /// Undoes the statement's writes and takes a fresh snapshot, after a [StatementRetryException].
   void restartStatement();
 
-  /**
-   * Runs a statement whose caller answers {@link StatementRetryException} while {@code possible}
-   * says so. Reads that have a choice throw it only then.
-   */
+  /// Runs a statement whose caller can handle [StatementRetryException] while `possible` is true.
+  /// Reads that have an alternative throw it only then.
   <T extends @Nullable Object> T restartable(BooleanSupplier possible, Supplier<T> statement);
 
-  /**
-   * Keeps what the running statement sees, so that it can read on after other statements.
-   *
-   * @param locks the statement needs the newest snapshot for its locks
-   */
+  /// Preserves what the running statement sees, so that it can continue reading after other
+  /// statements.
+  ///
+  /// @param locks whether the statement takes locks, for which it needs the newest snapshot
   StatementView suspendStatement(boolean locks);
 
   /** Lets other statements run in the middle of the running one, until the result is closed. */
   EnclosingStatement enclose();
 
-  /**
-   * Lets the plain reads of the running statement take speculative locks; null ends that. They may
-   * then throw {@link StatementRetryException} while the speculation allows it.
-   */
+  /// Lets the running statement's plain reads take speculative locks; null stops that. They may
+  /// then throw [StatementRetryException] while the speculation allows it.
   void speculate(@Nullable Speculation speculation);
 
   // ---- reads
 
-  /** The value at S, own earlier statements' writes included; null when absent. */
+  /// Returns the value at the read timestamp, including the writes of earlier statements, or null
+  /// if the key is absent.
   byte @Nullable [] get(Key key);
 
-  /** Also locks the key (absent too). A skipped row (SKIP_LOCKED) reads as absent. */
+  /// Also locks the key, even if it is absent. A row that SKIP_LOCKED skips reads as absent.
   byte @Nullable [] get(Key key, LockStrength lock, WaitPolicy waitPolicy);
 
-  /** Values in the order of the keys, in parallel over ranges. */
+  /// Returns the values in the order of the keys. Ranges are read in parallel.
   List<byte @Nullable []> get(List<Key> keys);
 
-  /** For a caller that uses only a part of each row: a change of the rest is no conflict. */
+  /// Reads rows of which the caller uses only some columns. A change of other columns is no
+  /// conflict.
   List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part);
 
   List<byte @Nullable []> get(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
 
-  /**
-   * As a constraint check: sees the running statement's writes too and is validated at commit at
-   * every isolation level.
-   */
+  /// Reads for a constraint check. It also sees the running statement's writes, and the commit
+  /// validates it at every isolation level.
   List<byte @Nullable []> check(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
 
-  /**
-   * As the check of a foreign key: which of the keys have a row. Those must still have one at the
-   * commit, at every isolation level; a change of their values is no conflict.
-   */
+  /// Returns which keys have a row, for a foreign key check. At every isolation level those rows
+  /// must still exist at the commit, but their values may change.
   List<Boolean> arePresent(List<Key> keys);
 
-  /**
-   * Locks the rows that exist at S. At READ COMMITTED it returns their newest versions under their
-   * present keys, which the caller must test again, and the statement keeps its snapshot. A row
-   * that was deleted is null, whatever has its key now.
-   *
-   * @param searched the rows were found by other columns, so one that is gone may still match under
-   *     another key
-   */
+  /// Locks the rows that exist at the read timestamp. At READ COMMITTED it returns their newest
+  /// versions under their current keys, which the caller must test again, and the statement keeps
+  /// its snapshot. A deleted row is null, even if another row has its key now.
+  ///
+  /// @param searched whether the rows were found by other columns, so that a missing one may still
+  ///   match under another key
   List<@Nullable KeyValue> followRows(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched);
 
-  /**
-   * As {@link #check}, but only free keys are locked and guarded. For a key that is taken, it waits
-   * for a transaction that may give it up.
-   */
+  /// Like [#check], but locks and guards only absent keys. For an existing key it waits for a
+  /// transaction that may remove it.
   List<byte @Nullable []> claim(List<Key> keys, WaitPolicy waitPolicy);
 
-  /**
-   * As {@link #check} with an exclusive lock, for entries that the build of an index may have added
-   * above S. Those are no conflict at REPEATABLE READ either.
-   */
+  /// Like [#check] with an exclusive lock, for entries that an index backfill may have added above
+  /// the read timestamp. Those are no conflict even at REPEATABLE READ.
   List<byte @Nullable []> checkBesideBuild(List<Key> keys);
 
-  /**
-   * Runs checks. At READ COMMITTED they go on at a later timestamp when they meet a newer version,
-   * while the statement keeps its snapshot.
-   */
+  /// Runs checks at the *present timestamp*. At READ COMMITTED that is a second read timestamp,
+  /// which advances when a lock meets a newer version while the statement keeps its snapshot (ADR
+  /// 0098). At other levels it is the snapshot.
   <T extends @Nullable Object> T atPresent(Supplier<T> checks);
 
-  /** Two checks have read at the same timestamp if this number has not changed around them. */
+  /// Counts the changes of the read timestamp. Two checks read at the same timestamp if the count
+  /// stayed the same.
   long moves();
 
-  /**
-   * At READ COMMITTED: runs a check by plain reads. If what it read has changed by the commit,
-   * {@code again} runs at the commit's timestamp, and fails the commit by throwing. It must neither
-   * write nor lock, and runs once however often it was given.
-   */
+  /// Runs a check that uses plain reads, at READ COMMITTED. If its spans have changed by the
+  /// commit, `again` runs at the commit timestamp and can fail the commit by throwing. `again` must
+  /// neither write nor lock, and runs once however often it was passed.
   void checkRepeatably(Runnable check, Runnable again);
 
-  /**
-   * As {@link #checkRepeatably}, at any level, for a check whose reads are guards without locks.
-   *
-   * @param rows how many {@code again} keeps in memory
-   * @param again null if the commit does not rely on this check
-   */
+  /// Like [#checkRepeatably], at any level, for a check whose reads are guards without locks.
+  ///
+  /// @param rows how many rows `again` keeps in memory
+  /// @param again null if the commit does not rely on this check
   void guardRepeatably(Runnable check, int rows, @Nullable Runnable again);
 
-  /** Marks the locks that are held now. */
+  /// Returns a step number that marks the locks held now, for [#unlockSince].
   long lockStep();
 
-  /** Gives back the row locks and guards since the step. No write since then may be committed. */
+  /// Releases the row locks and guards taken after the step. No write made since then may be
+  /// committed.
   void unlockSince(long step);
 
-  /** The same for those of the keys that were not written. */
+  /// Like [#unlockSince], but only for those of the keys that were not written.
   void unlockUnwritten(List<Key> keys, long step);
 
-  /**
-   * Between statements, moves S to the present: at READ COMMITTED, and at SERIALIZABLE if all that
-   * was read is the same there.
-   */
+  /// Advances to a fresh read timestamp between statements: always at READ COMMITTED, and at
+  /// SERIALIZABLE if all reads are still valid there.
   void catchUp();
 
-  /**
-   * The newest committed value, whatever S is: for a counter that transactions raise in turn, at
-   * every isolation level. S stays, the own writes are not seen and the read is not validated.
-   */
+  /// Returns the newest committed value regardless of the snapshot, for a counter that transactions
+  /// increment one after another at any isolation level. The read timestamp stays, own writes are
+  /// not seen, and the read is not validated.
   NewestValue getNewest(Key key, LockStrength lock);
 
   ScanCursor scan(ScanSpec spec);
 
-  /**
-   * The first page of each scan, in one round. The scans neither lock nor see the running
-   * statement's writes. An entry is null where the scan has to be made by {@link #scan}.
-   */
+  /// Reads the first page of each scan in one round. The scans neither lock nor see the running
+  /// statement's writes. An entry is null if the caller must use [#scan] for it.
   List<@Nullable ScanPage> firstPages(List<ScanSpec> specs);
 
-  /** Locks keys, absent ones too, without reading them. */
+  /// Locks the keys, even absent ones, without returning their values.
   void lock(List<Key> keys, LockStrength lock, WaitPolicy waitPolicy);
 
-  /** The spans range by range, in key order, as far as this gateway knows the ranges. */
+  /// Splits the spans at the range boundaries that this gateway knows, in key order.
   List<RangePart> parts(KeySpans spans);
 
-  /** Counts spans that another node read for this transaction at {@link #readTimestamp}. */
+  /// Adds to the read set the spans that another node read for this transaction at
+  /// [#readTimestamp].
   void addReads(List<KeySpan> spans, boolean guard);
 
   // ---- reading ahead
 
-  /**
-   * Fetches in one round what coming reads by key will ask for; they then need no round of their
-   * own. It waits for no lock, and nothing counts as read yet. The answers last until the next
-   * statement begins.
-   *
-   * @return false when it could not be done, and each read asks for itself
-   */
+  /// Prefetches upcoming point reads in one round, so that they need no round trips of their own.
+  /// It waits for no lock, and nothing counts as read yet. The answers last until the next
+  /// statement begins.
+  ///
+  /// @return false if the prefetch failed, so that each read is sent by itself
   boolean readAhead(List<KeyRead> reads);
 
-  /**
-   * Lets the next statement go on with what was read ahead and, at READ COMMITTED, with its
-   * snapshot. Only for a statement that the client had sent before {@link #readAhead}.
-   *
-   * @return false when nothing is left of it
-   */
+  /// Lets the next statement use the prefetched answers and, at READ COMMITTED, their snapshot. The
+  /// client must have sent that statement before [#readAhead] was called.
+  ///
+  /// @return false if no answers are left
   boolean keepReadAhead();
 
-  /** Forgets what was read ahead, and gives back the locks that no read has asked for. */
+  /// Discards the prefetched answers and releases the locks that no read has used.
   void endReadAhead();
 
   // ---- writes, into the buffer
 
-  /** {@code readAt}: S of the read of this row, null for a blind write. */
+  /// @param readAt the timestamp at which the row was read; null for a blind write
   void put(Key key, byte[] value, @Nullable Timestamp readAt);
 
-  /**
-   * A put that requires the key to be absent: checked at once against the buffer, against the
-   * ranges at commit ({@link ConditionFailedException}).
-   */
+  /// Writes a key that must be absent. That is checked against the buffer at once, and against the
+  /// ranges at the commit ([ConditionFailedException]).
   void insert(Key key, byte[] value);
 
-  /** {@code readAt}: S of the read of this row, null for a blind delete. */
+  /// @param readAt the timestamp at which the row was read; null for a blind delete
   void delete(Key key, @Nullable Timestamp readAt);
 
-  /** The row that the running statement has deleted under the key lives on elsewhere. */
+  /// Declares that the row which the running statement deleted at the key has moved elsewhere.
   void moved(Key from, RowFate fate);
 
-  /** An update has left the locked row as it was. Others wait for it as for a written one. */
+  /// Declares that an update left the locked row unchanged. Other transactions wait for it as for a
+  /// written row.
   void touched(Key key);
 
-  /**
-   * At READ COMMITTED, makes the locks of the {@code leaving} rows exclusive. While it waits for
-   * one, it does without the locks that this row and the later ones got after the step.
-   *
-   * @param rows locked for an update, in the order of the statement
-   * @return false if one of the rows has changed meanwhile
-   */
+  /// Upgrades the locks of the `leaving` rows to exclusive, at READ COMMITTED. While it waits for
+  /// one row, it releases the locks taken after the step on that row and all later ones.
+  ///
+  /// @param rows the rows locked for an update, in the statement's order
+  /// @return false if one of the rows has changed meanwhile
   boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step);
 
   /** True when something was written and not rolled back. */
@@ -282,41 +256,33 @@ public interface Transaction {
 
   Savepoint savepoint();
 
-  /**
-   * Forgets the writes and row locks since; at SERIALIZABLE reads stay validated. The savepoint
-   * stays usable.
-   */
+  /// Undoes the writes and releases the row locks since the savepoint, which stays usable. At
+  /// SERIALIZABLE the reads since then are still validated.
   void rollbackTo(Savepoint savepoint);
 
   void release(Savepoint savepoint);
 
   // ---- the end
 
-  /**
-   * Commits. Returning means committed; {@link CommitAmbiguousException} means unknown; any other
-   * exception means without effect.
-   */
+  /// Commits. [CommitAmbiguousException] means that the outcome is unknown, and any other exception
+  /// that the transaction had no effect.
   CommitResult commit();
 
-  /**
-   * Rewrites the row under the key by a write program and commits, in one request; for a
-   * transaction that did nothing yet. Throws as {@link #commit} does. After {@link
-   * PointWriteResult.Done} only {@link #commit} may follow, which has nothing left to do.
-   */
+  /// Rewrites one row with a write program and commits, in a single request. The transaction must
+  /// not have done anything yet. It throws as [#commit] does. After [PointWriteResult.Done] only
+  /// [#commit] may follow, and does nothing.
   PointWriteResult writeAndCommit(Key key, byte[] program);
 
-  /** Ends without effect; allowed at any time, also after a failed commit. */
+  /// Rolls back. It is allowed at any time, even after a failed commit.
   void rollback();
 
-  /**
-   * From any thread: the running call, or the next one, ends with {@link
-   * TransactionCancelledException}.
-   */
+  /// Makes the running call, or the next one, throw [TransactionCancelledException]. Any thread may
+  /// call it.
   void cancel();
 
-  /** Forgets a cancellation that came too late for the call that it was meant for. */
+  /// Clears a cancellation that arrived after its call had finished.
   void clearCancel();
 
-  /** To be called before anything is read or written. */
+  /// Must be called before the first read or write.
   void watch(TransactionWatcher watcher);
 }

@@ -1,9 +1,6 @@
 package io.massifdb.txnlayer;
 
-/**
- * Somebody aborted the transaction's record, or one of its descriptor leases ran out; it had no
- * effect.
- */
+/// The transaction had no effect, because its record was aborted or its catalog lease expired.
 public final class TransactionAbortedException extends TransactionException {
   public TransactionAbortedException(String message) {
     this(message, Origin.OTHER);

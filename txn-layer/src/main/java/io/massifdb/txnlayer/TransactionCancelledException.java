@@ -1,6 +1,7 @@
 package io.massifdb.txnlayer;
 
-/** {@link Transaction#cancel} ended a call. After a cancelled commit: it had no effect. */
+/// [Transaction#cancel] interrupted a call. If that call was the commit, the transaction had no
+/// effect.
 public final class TransactionCancelledException extends TransactionException {
   public TransactionCancelledException(String message) {
     super("57014", message);

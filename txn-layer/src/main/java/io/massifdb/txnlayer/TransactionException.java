@@ -1,10 +1,8 @@
 package io.massifdb.txnlayer;
 
-/**
- * A transaction cannot go on as asked. The session turns each case into an SQL error with {@link
- * #sqlState} (or, where the case allows it, runs again). Without stack trace: it is an answer, not
- * a fault.
- */
+/// The base of all transaction errors. The session retries where the subclass allows it, and
+/// otherwise reports [#sqlState]. These exceptions have no stack trace, because they are expected
+/// results.
 public abstract sealed class TransactionException extends RuntimeException
     permits TransactionRetryException,
         StatementRetryException,
@@ -24,13 +22,13 @@ public abstract sealed class TransactionException extends RuntimeException
   private final String sqlState;
   private final Origin origin;
 
-  /** What ended the attempt, so that the client can be told who it was. */
+  /// The cause of the failure, so that the error can name the other transaction.
   public enum Origin {
     /** Another transaction changed a row. */
     CHANGE,
-    /** A wait for a lock ended without it. */
+    /// A wait for a lock failed.
     LOCK,
-    /** A lease on the catalog ended, as it does when another transaction changes a table. */
+    /// The catalog lease ended, as it does when another transaction changes a table.
     LEASE,
     OTHER
   }
@@ -53,7 +51,7 @@ public abstract sealed class TransactionException extends RuntimeException
     return sqlState;
   }
 
-  /** The message that always accompanies the SQLSTATE; never absent. */
+  /// Returns the message, which is never null.
   public final String text() {
     return String.valueOf(getMessage());
   }

@@ -2,13 +2,14 @@ package io.massifdb.txnlayer;
 
 import java.time.Duration;
 
-/**
- * Bounds of a transaction at its gateway. {@code pageBytesMax}: about what one answer of a scan
- * holds, unless the scan tells; {@code requestBudget}: how long ranges or the oracle may stay
- * unreachable before a call fails; {@code recoveryBudget}: how long the fate of a commit with lost
- * replies is sought before it is reported as ambiguous; {@code heartbeatTrust}: how long after
- * sending an acknowledged heartbeat the record counts as alive, the ranges' timeout less a margin.
- */
+/// The limits of a transaction at its gateway.
+///
+/// @param pageBytesMax the approximate size of a scan page, unless the scan sets one
+/// @param requestBudget how long ranges or the oracle may be unreachable before a call fails
+/// @param recoveryBudget how long the gateway tries to determine the outcome of a commit with lost
+///   replies before it reports it as ambiguous
+/// @param heartbeatTrust how long the record counts as alive after an acknowledged heartbeat was
+///   sent: the ranges' timeout minus a margin
 public record TransactionLimits(
     long bufferBytesMax,
     int readSpansMax,
@@ -33,16 +34,15 @@ public record TransactionLimits(
           Duration.ofSeconds(1),
           Duration.ofSeconds(3));
 
-  /**
-   * What the buffer holds once the transaction has flushed. A large buffer then saves no round of
-   * the commit, and its many small objects lengthen the garbage collector's pauses on the gateway
-   * and the leaseholder.
-   */
+  /// Returns the buffer's limit after the first flush. A large buffer then saves no commit round,
+  /// and its many small objects lengthen garbage collection pauses on the gateway and the
+  /// leaseholder.
   public long laterFlushBytes() {
     return Math.min(bufferBytesMax, 1L << 20);
   }
 
-  /** From so many row locks on, intents replace them: they take about as much as a full buffer. */
+  /// Returns the number of row locks at which intents replace them. That many take about as much
+  /// memory as a full buffer.
   public long locksInMemoryMax() {
     return Math.max(1, bufferBytesMax / 256);
   }
@@ -75,7 +75,7 @@ public record TransactionLimits(
         trust);
   }
 
-  /** More keys than this are not staged but written before the commit. */
+  /// A transaction with more keys writes its intents first, and commits in a second round.
   public TransactionLimits withStagedKeys(int max) {
     return new TransactionLimits(
         bufferBytesMax,
@@ -90,7 +90,7 @@ public record TransactionLimits(
         heartbeatTrust);
   }
 
-  /** Beyond this neighbouring read spans become one. */
+  /// Beyond this number, neighbouring read spans are merged.
   public TransactionLimits withReadSpans(int max) {
     return new TransactionLimits(
         bufferBytesMax,
@@ -105,7 +105,7 @@ public record TransactionLimits(
         heartbeatTrust);
   }
 
-  /** Writes beyond this go to the ranges before the commit. */
+  /// Beyond this size, writes are flushed before the commit.
   public TransactionLimits withBuffer(long bytesMax) {
     return new TransactionLimits(
         bytesMax,
@@ -120,7 +120,6 @@ public record TransactionLimits(
         heartbeatTrust);
   }
 
-  /** Long scans are cut into pages of about this size. */
   public TransactionLimits withPages(long bytesMax) {
     return new TransactionLimits(
         bufferBytesMax,

@@ -5,9 +5,9 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.HexFormat;
 
-/** By which anybody can ask for a transaction's fate: its identity and where its record lies. */
+/// A transaction's id and anchor, with which any node can look up its outcome.
 public record TransactionToken(TransactionId id, Key anchor) {
-  /** {@code <B in hex>-<anchor in hex>}. */
+  /// Returns `<begin timestamp in hex>-<anchor in hex>`.
   public String encode() {
     return Long.toHexString(id.begin().value()) + "-" + HexFormat.of().formatHex(anchor.bytes());
   }

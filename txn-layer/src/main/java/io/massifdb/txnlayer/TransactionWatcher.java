@@ -4,16 +4,14 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.TransactionId;
 
-/**
- * Is told what a transaction locks and writes, so that whoever meets it can learn who it is. Called
- * on the transaction's thread; must be quick.
- */
+/// Observes what a transaction locks and writes, so that a transaction that conflicts with it can
+/// identify it. It is called on the transaction's thread and must be quick.
 public interface TransactionWatcher {
   TransactionWatcher NOBODY = new TransactionWatcher() {};
 
   default void begun(TransactionId id) {}
 
-  /** It is about to lock rows in the span. */
+  /// The transaction is about to lock rows in the span.
   default void locks(KeySpan span) {}
 
   /** A plain read is about to lock rows in the span speculatively. */
@@ -21,6 +19,6 @@ public interface TransactionWatcher {
 
   default void writes(Key key) {}
 
-  /** Its locks are gone, or on their way out. */
+  /// The transaction's locks have been or are being released.
   default void ended() {}
 }

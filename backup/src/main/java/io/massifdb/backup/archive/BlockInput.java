@@ -7,10 +7,8 @@ import java.util.Arrays;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
-/**
- * The plain bytes of an {@link Envelope}, a block at a time. It believes no length that it reads:
- * memory grows only with the bytes that are there.
- */
+/// Reads the plain bytes of an [Envelope], a block at a time. It trusts no stored length, so memory
+/// grows only with the bytes that are really there.
 final class BlockInput {
   private final String name;
   private final ByteBuffer blocks;

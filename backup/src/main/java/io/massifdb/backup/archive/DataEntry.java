@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param value null for a deletion
  */
 public record DataEntry(Key key, Timestamp timestamp, byte @Nullable [] value) {
-  /** Above what the store accepts, for a key and for a value. */
+  /// The size limit of a key or a value, set above what the store accepts.
   static final int PART_BYTES_MAX = 64 << 20;
 
   public boolean isDeletion() {

@@ -12,14 +12,12 @@ import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
 
-/**
- * What a manifest says of a data file.
- *
- * @param bytes its size as stored
- * @param sha256 the checksum at its end, in hexadecimal
- * @param entries at least one
- * @param plainBytes of all keys and values, uncompressed
- */
+/// A manifest's description of a data file.
+///
+/// @param bytes the stored size
+/// @param sha256 the checksum at the file's end, in hexadecimal
+/// @param entries at least one
+/// @param plainBytes the uncompressed size of all keys and values
 public record DataFile(
     String name, int bytes, String sha256, long entries, long plainBytes, Key first, Key last) {
   public DataFile {

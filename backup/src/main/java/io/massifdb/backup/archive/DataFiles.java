@@ -10,7 +10,7 @@ import java.util.Map;
 public final class DataFiles {
   private DataFiles() {}
 
-  /** That the files, all below the folder, exist and have their sizes. It reads none of them. */
+  /// Checks that the files exist under the folder with the right sizes, without reading them.
   public static void requireAll(Destination destination, String folder, Iterable<DataFile> files) {
     Map<String, Long> sizes = new HashMap<>();
     destination.list(folder).forEach(stored -> sizes.put(stored.name(), stored.bytes()));
@@ -26,7 +26,7 @@ public final class DataFiles {
     }
   }
 
-  /** That every entry of the file can be read. */
+  /// Checks that every entry of the file can be read.
   public static void verify(Destination destination, DataFile file, Seal seal) {
     DataFileReader reader = DataFileReader.open(destination, file, seal);
     while (reader.next() != null) {

@@ -35,7 +35,6 @@ final class Envelope {
   static final int CHECKSUM_BYTES = 32;
   static final int BLOCK_BYTES = 64 << 10;
 
-  /** What the blocks hold. */
   enum Content {
     DOCUMENT(1),
     ENTRIES(2);
@@ -84,7 +83,6 @@ final class Envelope {
     return label;
   }
 
-  /** The plain bytes. */
   BlockInput open(Content expected, Seal seal) {
     if (content != expected.code) {
       throw damaged("it is another kind of backup file");
@@ -99,7 +97,7 @@ final class Envelope {
     return HexFormat.of().formatHex(file, file.length - CHECKSUM_BYTES, file.length);
   }
 
-  /** Of all but the place of the checksum. */
+  /// Computes the checksum of everything before the checksum field.
   static byte[] checksum(byte[] file) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");

@@ -18,12 +18,10 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The key under which the files of a chain of backups are encrypted, or none. Immutable.
- *
- * <p>PBKDF2 derives it from a passphrase. Every file begins with the {@link #label}: what that
- * takes besides the passphrase, and a value that tells whether the result is right.
- */
+/// The key that encrypts the files of a chain of backups, or none. Immutable.
+///
+/// PBKDF2 derives the key from a passphrase. Every file begins with the [#label], which holds the
+/// derivation's parameters and a value for checking the result.
 public final class Seal {
   public static final Seal NONE = new Seal(new byte[0], new byte[0]);
 
@@ -45,7 +43,7 @@ public final class Seal {
     this.key = key;
   }
 
-  /** With a new salt. Takes a fraction of a second, on purpose. */
+  /// Derives a seal with a new salt. Deliberately takes a fraction of a second.
   public static Seal create(String passphrase, RandomSource random) {
     return create(passphrase, random, ITERATIONS);
   }
@@ -106,7 +104,7 @@ public final class Seal {
     return label;
   }
 
-  /** The caller has verified the file's checksum, so a difference is no accident of the disk. */
+  /// The caller has verified the file's checksum, so a mismatch is not disk corruption.
   void requireLabel(String name, byte[] found) {
     if (MessageDigest.isEqual(label, found)) {
       return;
@@ -128,7 +126,7 @@ public final class Seal {
 
   private static Seal derive(String passphrase, byte[] salt, int iterations) {
     Work.takeSlot();
-    // Systems differ in how they spell an accented letter.
+    // Systems differ in how they encode accented letters.
     char[] characters = Normalizer.normalize(passphrase, Normalizer.Form.NFC).toCharArray();
     byte[] key;
     try {

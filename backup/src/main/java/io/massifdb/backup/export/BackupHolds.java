@@ -21,17 +21,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * The holds on history of backups. A job holds what it exports. A finished backup holds the history
- * after its end for the next incremental one, in place of the earlier backups of its series.
- */
+/// Manages the holds that protect a backup's history from garbage collection. A job holds the
+/// history that it exports. A finished backup holds the history after its end for the next
+/// incremental backup, replacing the holds of earlier backups in its series.
 public final class BackupHolds {
-  /** How the name of a schedule's hold begins. */
   public static final String OF_SCHEDULE = "schedule ";
 
   private static final String AFTER_BACKUP = "after backup ";
 
-  /** So that a job that was paused and forgotten does not fill the disks. */
+  /// Bounds a job's hold, so that a paused and forgotten job does not fill the disks.
   private static final Duration JOB_HOLD = Duration.ofDays(2);
 
   private static final Duration LAST_STEPS = Duration.ofHours(1);
@@ -52,12 +50,13 @@ public final class BackupHolds {
     create(jobHold(spec), jobHold(spec), spec.scope(), from, until(JOB_HOLD));
   }
 
-  /** Nothing releases the hold of a job that fails after its point of no return. */
+  /// Shortens the job's hold, because nothing releases it if the job fails after its point of no
+  /// return.
   void shorten(BackupSpec spec) {
     try {
       var _ = holds.advance(jobHold(spec), jobHold(spec), Timestamp.ZERO, until(LAST_STEPS));
     } catch (HoldLostException _) {
-      // The export is complete.
+      // The export is complete, so the hold is no longer needed.
     }
   }
 
@@ -65,7 +64,8 @@ public final class BackupHolds {
     holds.release(jobHold(spec), jobHold(spec));
   }
 
-  /** After the backup is published. May be repeated. */
+  /// Replaces the job's hold with one for the next incremental backup. Called after publishing;
+  /// idempotent.
   void handOver(BackupSpec spec) {
     if (spec.historyKept().isPositive()) {
       String name = afterHold(spec.name());
@@ -86,7 +86,7 @@ public final class BackupHolds {
     release(spec);
   }
 
-  /** For a schedule, which holds the history after its backup by itself. */
+  /// Releases the hold that follows a backup. A schedule calls this because it has its own hold.
   public static void releaseAfter(Holds holds, String backup) {
     holds.find(afterHold(backup)).ifPresent(hold -> holds.release(hold.name(), hold.owner()));
   }
@@ -95,12 +95,12 @@ public final class BackupHolds {
     return AFTER_BACKUP + backup;
   }
 
-  /** Whether the hold only serves a backup that has not begun, which can be a full one instead. */
+  /// Whether the hold only serves a future incremental backup, which could be a full one instead.
   public static boolean awaitsNextBackup(Hold hold) {
     return hold.name().startsWith(AFTER_BACKUP) || hold.name().startsWith(OF_SCHEDULE);
   }
 
-  /** Says what to do if the failure is that history is gone. */
+  /// If the failure is that history was garbage collected, returns an error that says what to do.
   static RuntimeException explained(RuntimeException failure, BackupSpec spec) {
     if (!isTooOld(failure)) {
       return failure;
@@ -143,7 +143,8 @@ public final class BackupHolds {
     }
   }
 
-  /// A database may get tables, and a partitioned table partitions, anywhere in the key space.
+  /// A database can gain tables, and a partitioned table can gain partitions, anywhere in the key
+  /// space.
   public List<KeySpan> spans(BackupScope scope) {
     return scope.kind() != BackupScope.Kind.TABLES || scope.hasPartitionedTable(catalog.latest())
         ? List.of(Holds.EVERYTHING)

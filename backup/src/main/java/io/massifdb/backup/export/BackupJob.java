@@ -64,7 +64,7 @@ final class BackupJob implements JobRunner {
       } catch (RuntimeException e) {
         throw BackupHolds.explained(e, spec);
       }
-      // From here on others may continue this backup, so nothing may delete it.
+      // From here on, incremental backups may build on this one, so nothing may delete it.
       run.commitTo();
       holds.shorten(spec);
       collection.publish(manifest, spec.seal(), backups.random());
@@ -83,7 +83,7 @@ final class BackupJob implements JobRunner {
     List<Exported> done = new ExportRound(services, calls, run, spec).export(parts, destination);
     List<DataFile> files = done.stream().flatMap(it -> it.files().stream()).toList();
     DataFiles.requireAll(destination, spec.folder(), files);
-    // Somebody may have deleted the chain meanwhile.
+    // Check that the chain was not deleted in the meantime.
     var _ = parentSpans(spec, destination);
     Map<Long, ObjectSize> sizes = new TreeMap<>();
     done.forEach(it -> it.sizes().forEach(size -> sizes.merge(size.id(), size, ObjectSize::plus)));
@@ -111,7 +111,8 @@ final class BackupJob implements JobRunner {
             .spans();
   }
 
-  /** They are read after the end, so a counter is beyond every value that a row has of it. */
+  /// These entries are read after the backup's end time, so each counter is past every value that
+  /// the backed-up rows took from it.
   private List<KeyValue> systemEntries(BackupScope scope, CatalogHistory catalog) {
     Set<Key> keys = new TreeSet<>(List.of(CatalogKeys.LAST_ID));
     for (Descriptor descriptor : catalog.descriptors()) {

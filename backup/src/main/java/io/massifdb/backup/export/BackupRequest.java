@@ -5,15 +5,13 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a statement or a schedule asks to be backed up.
- *
- * @param chain that an incremental backup continues; null for the latest
- * @param end null for the present
- * @param description of the job, without secrets
- * @param historyKept how long an incremental backup stays possible after this one; null for {@link
- *     BackupSettings#HISTORY_RETENTION}
- */
+/// The parameters of a backup that a statement or a schedule requests.
+///
+/// @param chain the chain that an incremental backup continues; null for the latest
+/// @param end null for the present
+/// @param description the job's description, without secrets
+/// @param historyKept how long an incremental backup stays possible after this one; null for
+///   [BackupSettings#HISTORY_RETENTION]
 public record BackupRequest(
     BackupScope scope,
     String uri,

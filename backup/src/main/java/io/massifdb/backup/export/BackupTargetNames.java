@@ -79,7 +79,8 @@ public final class BackupTargetNames {
     return found;
   }
 
-  /** One word is a schema of the session's database if there is one, and else a database. */
+  /// A single name means a schema of the session's database if there is one, and otherwise a
+  /// database.
   private List<SchemaDescriptor> schemas(List<String> parts) {
     if (parts.size() == 2) {
       return catalog.schema(database(parts.getFirst()), parts.getLast()).stream().toList();

@@ -41,7 +41,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Plans backups: finds what each continues, and refuses what cannot work. Thread-safe. */
+/// Plans backups: finds the parent of an incremental backup, and refuses requests that cannot work.
+/// Thread-safe.
 public final class Backups {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalog;
@@ -65,7 +66,7 @@ public final class Backups {
     this.random = random;
   }
 
-  /** Lets this node run backups, and write the files of those that others run. */
+  /// Lets this node run backup jobs and export files for jobs that other nodes run.
   public void serve(BackupServices services, NodeId self, LeaseView leases, Scheduler scheduler) {
     ExportCalls calls = new ExportCalls(services, this, self, leases, scheduler);
     calls.register();
@@ -88,7 +89,7 @@ public final class Backups {
     return random;
   }
 
-  /** It reads the collection, and writes nothing. */
+  /// Plans a backup. Reads the collection but writes nothing to it.
   public PlannedBackup plan(BackupRequest request, BackupServices services) {
     Destination destination = open(request.uri());
     BackupCollection collection = new BackupCollection(destination);
@@ -100,11 +101,12 @@ public final class Backups {
       seal = collection.seal(name, passphrase);
       chain = collection.load(name, seal);
     } else {
-      // The job would try for minutes to reach storage whose address is wrong.
+      // Fail now if the storage address is wrong; the job would retry for minutes.
       var _ = collection.chains();
       seal = passphrase == null ? seal : Seal.create(passphrase, random);
     }
-    // Drawn after the parent was found, so that it lies behind the parent's end.
+    // The timestamp is allocated after the parent was found, so that it is later than the parent's
+    // end.
     Timestamp end =
         request.end() != null ? request.end() : Timestamp.endOfMillis(transactions.now().millis());
     BackupScope scope = chain == null ? request.scope() : continued(chain, request, end);
@@ -159,21 +161,24 @@ public final class Backups {
     }
   }
 
-  /// Leaves out the tables that came with their parents, according to any of these versions.
+  /// Leaves out the partitions whose parents are in the scope, according to any of these descriptor
+  /// versions.
   private static BackupScope roots(BackupScope scope, Collection<? extends Descriptor> versions) {
     Set<Long> ids = new TreeSet<>(scope.ids());
     versions.stream().filter(scope::holdsParentOf).forEach(it -> ids.remove(it.id()));
     return new BackupScope(scope.kind(), List.copyOf(ids));
   }
 
-  /** A digest, because the holds that bear it are shown to more roles than destinations are. */
+  /// Names a series of backups. It is a digest because hold owners are visible to more roles than
+  /// destinations are.
   private static String series(Destination destination, BackupScope scope) {
     byte[] identity = (destination.location() + " " + scope).getBytes(StandardCharsets.UTF_8);
     return "backups " + UUID.nameUUIDFromBytes(identity);
   }
 
-  /// The request's objects, and those of the parent that were dropped or detached since. A detached
-  /// partition stays in the chain, which would otherwise have a gap if it were attached again.
+  /// Returns the scope of an incremental backup: the request's objects, and the parent's objects
+  /// that were dropped or detached since. A detached partition stays in the chain, which would
+  /// otherwise have a gap if it were attached again.
   private BackupScope continued(BackupChain chain, BackupRequest request, Timestamp end) {
     Manifest parent = chain.last();
     BackupScope scope = request.scope();
@@ -218,7 +223,7 @@ public final class Backups {
     return database != null ? database : catalog.relation(id).orElse(null);
   }
 
-  /** For null, the newest that this node knows. */
+  /// Returns the catalog at the given time or, for null, the newest that this node knows.
   CatalogSnapshot catalogAt(@Nullable Timestamp moment) {
     if (moment == null) {
       return catalog.latest();

@@ -20,7 +20,8 @@ final class CatalogHistoryReader {
 
   private CatalogHistoryReader() {}
 
-  /// The end of a backup is the last timestamp of a millisecond, which may not be over yet.
+  /// Waits until the backup's end has passed. The end is the last timestamp of a millisecond, which
+  /// may not be over yet.
   static void awaitEnd(BackupServices services, BackupSpec spec, Runnable cancelled) {
     while (!services.transactions().now().isAfter(spec.end())) {
       cancelled.run();

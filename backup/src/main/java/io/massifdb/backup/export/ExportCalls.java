@@ -24,14 +24,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Both ends of what a backup's coordinator asks of the nodes, itself among them. Thread-safe. */
+/// The client and server sides of the requests that a backup's coordinator sends to the nodes,
+/// itself included. Thread-safe.
 final class ExportCalls {
   private static final Logger LOG = LoggerFactory.getLogger(ExportCalls.class);
   private static final String SURVEY = "backup survey";
   private static final String EXPORT = "backup export";
   private static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(5);
 
-  /** An export ends its file after ten seconds; the rest is for storing it. */
+  /// An export closes its file after ten seconds; the remaining time is for storing the file.
   private static final Duration EXPORT_TIMEOUT = Duration.ofMinutes(1);
 
   private static final int PROBE_BYTES_MAX = 1024;
@@ -63,10 +64,8 @@ final class ExportCalls {
         EXPORT, question -> join(inBackground(() -> reply(() -> answerExport(question)))));
   }
 
-  /**
-   * Proves that all nodes that answer see the coordinator's files, and finds the node that should
-   * export each range: its leaseholder, or this node if none says that it is.
-   */
+  /// Checks that every node that replies sees the coordinator's files, and picks the node to export
+  /// each range: its leaseholder, or this node if none claims the lease.
   Map<Long, NodeId> survey(BackupSpec spec, Destination destination, List<Long> ranges) {
     // A new name each time: a network file system may remember that a name was missing.
     String probe = RangeExport.newFileName(spec, backups.random());
@@ -98,7 +97,7 @@ final class ExportCalls {
             .toList());
   }
 
-  /** Has the node export the parts from their beginning, as far as one file takes it. */
+  /// Asks the node to export the parts from their beginning, up to one file's worth.
   Exported export(NodeId node, BackupSpec spec, List<ExportPart> parts) {
     byte[] question = BackupJobCodec.encode(new BackupJobCodec.Export(spec, parts));
     byte[] reply = questions.ask(node, EXPORT, question, EXPORT_TIMEOUT).byNode().get(node);

@@ -31,11 +31,9 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The coordinator's part of one run of a backup. It divides what no checkpoint covers by range,
- * gives each piece to the range's leaseholder, and stores each answer as a checkpoint. When a node
- * fails, the others finish their pieces, and the next run divides the rest anew.
- */
+/// Coordinates one run of a backup. It divides the spans that no checkpoint covers by range, sends
+/// each piece to the range's leaseholder, and stores each reply as a checkpoint. If a node fails,
+/// the others finish their pieces, and the next run divides the rest again.
 final class ExportRound {
   private static final Duration BUDGET = Duration.ofSeconds(30);
 

@@ -11,7 +11,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a backup exports of one part: keys ascending, and the versions of a key newest first. */
+/// Iterates over the versions that a backup exports for one part: keys ascending, and the versions
+/// of a key newest first.
 final class PartVersions {
   private static final Duration PAGE_BUDGET = Duration.ofSeconds(30);
 

@@ -3,5 +3,5 @@ package io.massifdb.backup.export;
 import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.kvapi.Timestamp;
 
-/** A backup that has its place in a collection, and whose job is yet to be started. */
+/// A backup whose chain and name are chosen, and whose job has not been started.
 public record PlannedBackup(JobDefinition definition, String chain, String name, Timestamp end) {}

@@ -51,7 +51,8 @@ final class RangeExport {
     this.file = newFile();
   }
 
-  /** Each attempt has names of its own, so a late one cannot replace a file of the manifest. */
+  /// Each attempt uses new file names, so a late attempt cannot overwrite a file that the manifest
+  /// lists.
   static String newFileName(BackupSpec spec, RandomSource random) {
     return spec.folder() + "/" + HexFormat.of().toHexDigits(random.nextLong()) + FileNames.SUFFIX;
   }
@@ -60,7 +61,7 @@ final class RangeExport {
     return new DataFileWriter(newFileName(spec, random), spec.seal(), random);
   }
 
-  /** The result may end before the parts do, but never among the versions of a key. */
+  /// Exports the parts. It may stop early, but never between two versions of one key.
   Exported run(List<ExportPart> parts) {
     KeySpan all = ExportPart.hull(parts);
     Key stop = null;

@@ -97,7 +97,7 @@ public final class ShowBackupCommand {
     chain.manifests().forEach(this::objects);
   }
 
-  /** Each object under the last name that it has in this backup, dropped ones too. */
+  /// Lists each object, including dropped ones, under its last name in this backup.
   private void objects(Manifest manifest) {
     Map<Long, Descriptor> objects = new TreeMap<>();
     manifest.catalog().descriptors().forEach(it -> objects.put(it.id(), it));

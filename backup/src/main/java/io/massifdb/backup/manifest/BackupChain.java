@@ -35,7 +35,8 @@ public record BackupChain(List<Manifest> manifests) {
     return last().end();
   }
 
-  /** The backups that together give the state at the moment; 22023 if they do not cover it. */
+  /// Returns the backups needed to restore the moment, or throws 22023 if the chain does not cover
+  /// it.
   public List<Manifest> upTo(Timestamp moment) {
     for (int i = 0; i < manifests.size(); i++) {
       if (manifests.get(i).covers(moment)) {

@@ -15,22 +15,18 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The backups at one destination.
- *
- * <pre>
- * CHAIN/BACKUP/*.mbk           data files
- * CHAIN/BACKUP/manifest.mbk    written when all data files are there
- * index/CHAIN/BACKUP.mbk       written last: the backup exists
- * </pre>
- *
- * <p>A chain has the name of its full backup. No backup changes a file of another, so concurrent
- * ones need no lock: two incremental backups may get the same parent, and each is then a correct
- * end of the chain. The index tells a backup that has lost its manifest from one that was never
- * finished, and is listed without a passphrase.
- *
- * <p>Failures are {@link ArchiveException}s. Thread-safe.
- */
+/// The backups at one destination. A backup writes these files, in this order:
+///
+/// - `CHAIN/BACKUP/*.mbk`: the data files.
+/// - `CHAIN/BACKUP/manifest.mbk`: the manifest.
+/// - `index/CHAIN/BACKUP.mbk`: the index entry, with which the backup exists.
+///
+/// A chain is named after its full backup. No backup changes another's files, so concurrent backups
+/// need no lock: two incremental ones may get the same parent, and each is then a valid end of the
+/// chain. The index distinguishes a backup that has lost its manifest from one that never finished,
+/// and can be listed without a passphrase.
+///
+/// Failures are [ArchiveException]s. Thread-safe.
 public final class BackupCollection {
   private static final String INDEX = "index";
 
@@ -40,7 +36,7 @@ public final class BackupCollection {
     this.destination = destination;
   }
 
-  /** Oldest first. */
+  /// Returns the names of the chains, oldest first.
   public List<String> chains() {
     return indexed(INDEX).map(List::getFirst).distinct().sorted().toList();
   }
@@ -50,7 +46,7 @@ public final class BackupCollection {
     return indexed(INDEX + "/" + chain).map(List::getLast).sorted().toList();
   }
 
-  /** Pairs of a chain and a backup. */
+  /// Lists the index entries in the folder as pairs of chain name and backup name.
   private Stream<List<String>> indexed(String folder) {
     return destination.list(folder).stream()
         .map(StoredFile::name)
@@ -59,7 +55,8 @@ public final class BackupCollection {
         .filter(names -> names.size() == 2 && names.stream().allMatch(BackupNames::isName));
   }
 
-  /** The name of a chain that exists; for null that of the latest. */
+  /// Returns the name of the given chain, or of the latest one for null. Throws if it does not
+  /// exist.
   public String resolve(@Nullable String chain) {
     List<String> chains = chains();
     if (chain == null && !chains.isEmpty()) {
@@ -68,7 +65,7 @@ public final class BackupCollection {
     if (chain != null && chains.contains(chain)) {
       return chain;
     }
-    // A text that is no name may be a URI in the wrong place, with its credentials.
+    // An invalid name is not echoed, because it may be a misplaced URI with credentials.
     throw missing(chain == null ? "" : BackupNames.isName(chain) ? chain : "of that name");
   }
 
@@ -79,12 +76,12 @@ public final class BackupCollection {
         "there is no complete " + backup.strip() + " in " + destination.location());
   }
 
-  /** All backups of a chain have the seal of the full one. */
+  /// Returns the seal of the chain's full backup, which all its backups share.
   public Seal seal(String chain, @Nullable String passphrase) {
     return Seal.of(destination, manifestFile(chain, chain), passphrase);
   }
 
-  /** The chain up to its newest backup. */
+  /// Loads the chain up to its newest backup.
   public BackupChain load(String chain, Seal seal) {
     List<String> backups = backups(chain);
     if (backups.isEmpty()) {
@@ -93,7 +90,7 @@ public final class BackupCollection {
     return load(chain, backups.getLast(), seal);
   }
 
-  /** The chain up to that backup. */
+  /// Loads the chain up to the given backup.
   public BackupChain load(String chain, String backup, Seal seal) {
     List<Manifest> manifests = new ArrayList<>(List.of(manifest(chain, backup, seal)));
     for (Manifest child = manifests.getLast();
@@ -127,10 +124,10 @@ public final class BackupCollection {
         "backup file \"" + manifestFile(chain, backup) + "\" " + why);
   }
 
-  /** Makes a backup whose data files are in place part of the collection. May be repeated. */
+  /// Adds a backup whose data files are complete to the collection. Idempotent.
   public void publish(Manifest manifest, Seal seal, RandomSource random) {
     String file = manifestFile(manifest.chain(), manifest.name());
-    // A manifest that is there comes from an earlier run of the same job, and is as good.
+    // An existing manifest comes from an earlier run of the same job and is equally valid.
     var _ =
         Documents.writeIfAbsent(destination, file, seal, ManifestCodec.encode(manifest), random);
     destination.put(
@@ -149,7 +146,8 @@ public final class BackupCollection {
     }
   }
 
-  /** Removes it from the index newest backup first, so that what is left can be restored. */
+  /// Removes the index entries newest first, so that an interrupted deletion leaves a restorable
+  /// chain.
   public void deleteChain(String chain) {
     for (String backup : backups(chain).reversed()) {
       destination.delete(INDEX + "/" + BackupNames.folder(chain, backup) + FileNames.SUFFIX);

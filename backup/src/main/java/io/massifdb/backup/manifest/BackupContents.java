@@ -23,10 +23,9 @@ import java.util.TreeMap;
 public final class BackupContents {
   private BackupContents() {}
 
-  /**
-   * A cluster's backup has all descriptors. Any other has those of the databases that it touches,
-   * and the roles without their passwords. None has temporary objects.
-   */
+  /// Selects the descriptors to back up, never temporary ones. A cluster backup has all others. Any
+  /// other backup has those of the databases that it touches, and the roles without their
+  /// passwords.
   public static CatalogHistory catalog(CatalogHistory all, BackupScope scope) {
     Set<Long> databases = new HashSet<>();
     Set<Long> temporary = new HashSet<>();
@@ -61,15 +60,13 @@ public final class BackupContents {
         : revision;
   }
 
-  /**
-   * Every index that is public at some moment of the backup, in key order.
-   *
-   * <p>An index that the parent lacks is exported whole. Its changes since the start would not do:
-   * a bulk load puts its rows below its transaction's begin, which may lie before the start, and
-   * only the later commit of the catalog shows them.
-   *
-   * @param covered the spans of the parent
-   */
+  /// Returns a part for every index that exists at some time in the backup, in key order.
+  ///
+  /// An index that the parent backup lacks is exported in full. Its changes since the start would
+  /// not be enough: a bulk load writes its rows below its transaction's begin timestamp, which may
+  /// precede the start, and they become visible only when the catalog change commits later.
+  ///
+  /// @param covered the spans of the parent backup
   public static List<ExportPart> parts(
       BackupSpec spec, CatalogHistory catalog, List<KeySpan> covered) {
     Set<KeySpan> continued = new HashSet<>(covered);
@@ -91,11 +88,11 @@ public final class BackupContents {
     return List.copyOf(parts.values());
   }
 
-  /** The primary index first. */
+  /// Returns the key prefixes of the object's data, with the primary index first.
   static List<byte[]> prefixes(Descriptor descriptor) {
     List<byte[]> prefixes = new ArrayList<>();
     if (descriptor instanceof DatabaseDescriptor) {
-      prefixes.add(KeyCodec.tablePrefix(descriptor.id())); // of its large objects
+      prefixes.add(KeyCodec.tablePrefix(descriptor.id())); // its large objects
     } else if (descriptor instanceof TableDescriptor table && !table.isView()) {
       prefixes.add(KeyCodec.indexPrefix(table.id(), table.primary().id()));
       table.indexes().stream()
@@ -105,7 +102,7 @@ public final class BackupContents {
     return prefixes;
   }
 
-  /** The stretches of the key space that no checkpoint covers, in key order. */
+  /// Returns the spans that no checkpoint covers, in key order.
   public static List<KeySpan> gaps(List<Exported> done) {
     List<KeySpan> gaps = new ArrayList<>();
     Key next = Key.MIN;

@@ -12,14 +12,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
-/** The bytes that a backup's job stores, and that its nodes exchange. */
+/// Encodes the stored state of a backup job and the messages between its nodes.
 public final class BackupJobCodec {
   private BackupJobCodec() {}
 
   /** Asks a node to export the parts, which are in key order. */
   public record Export(BackupSpec spec, List<ExportPart> parts) {}
 
-  /** Asks a node whether it finds the file, and of which of the ranges it has the lease. */
+  /// Asks a node whether it can see the file, and for which of the ranges it holds the lease.
   public record Survey(String uri, String file, List<Long> ranges) {
     @Override
     public String toString() {
@@ -161,7 +161,7 @@ public final class BackupJobCodec {
         .toByteArray();
   }
 
-  /** What was given to {@link #success}; throws what was given to {@link #failure}. */
+  /// Decodes a reply: returns the content of a [#success], or throws the error of a [#failure].
   public static byte[] content(byte[] bytes) {
     BackupProto.Reply reply = parse(BackupProto.Reply::parseFrom, bytes);
     if (!reply.getErrorState().isEmpty()) {

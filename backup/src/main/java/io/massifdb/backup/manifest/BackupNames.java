@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The name of a backup is its end in UTC and the id of its job, so names sort by time. */
+/// Names a backup by its end time in UTC and its job id, so that names sort by time.
 public final class BackupNames {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);

@@ -19,15 +19,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 
-/**
- * Whose rows a backup holds.
- *
- * @param ids of databases or of relations, ascending; empty for the cluster
- */
+/// The objects whose rows a backup holds.
+///
+/// @param ids the ids of databases or relations, ascending; empty for the cluster
 public record BackupScope(Kind kind, List<Long> ids) {
   public static final BackupScope CLUSTER = new BackupScope(Kind.CLUSTER, List.of());
 
-  /** What the ids stand for. Manifests hold the constant's name. */
+  /// The kind of the ids. Manifests store the constant's name.
   public enum Kind {
     CLUSTER,
     DATABASES,
@@ -50,8 +48,8 @@ public record BackupScope(Kind kind, List<Long> ids) {
     };
   }
 
-  /// Adds every table that is a partition of one of its tables, at any depth, in any of these
-  /// versions of descriptors.
+  /// Adds all tables that are partitions of the scope's tables, at any depth, in any of the
+  /// descriptor versions.
   public BackupScope withPartitions(Collection<? extends Descriptor> versions) {
     if (kind != Kind.TABLES) {
       return this;
@@ -71,13 +69,13 @@ public record BackupScope(Kind kind, List<Long> ids) {
     return new BackupScope(kind, all);
   }
 
-  /// Whether it lists a partitioned table, which any other table may join later.
+  /// Whether the scope lists a partitioned table, to which any other table may be attached later.
   public boolean hasPartitionedTable(CatalogSnapshot catalog) {
     return Each.any(
         ids, id -> catalog.table(id).filter(TableDescriptor::isPartitioned).isPresent());
   }
 
-  /// Whether the object is a partition of a table that it lists.
+  /// Whether the object is a partition of a table in the scope.
   public boolean holdsParentOf(Descriptor descriptor) {
     return descriptor instanceof TableDescriptor table && has(table.partitioning().parentId());
   }
@@ -86,7 +84,7 @@ public record BackupScope(Kind kind, List<Long> ids) {
     return Collections.binarySearch(ids, id) >= 0;
   }
 
-  /** -1 for what belongs to the whole cluster. */
+  /// Returns the id of the object's database, or -1 for a cluster-wide object.
   public static long databaseOf(Descriptor descriptor) {
     return switch (descriptor) {
       case DatabaseDescriptor database -> database.id();

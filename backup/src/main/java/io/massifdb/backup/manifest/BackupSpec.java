@@ -5,15 +5,13 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All that a node must know to run a backup. The URI and the seal are secret.
- *
- * @param parent null for a full backup
- * @param start the parent's end, or {@link Timestamp#ZERO}
- * @param series is the same for backups of the same objects into the same collection. The newest of
- *     a series holds history for the next one
- * @param historyKept for how long it does
- */
+/// Everything that a node needs to run a backup. The URI and the seal are secret.
+///
+/// @param parent null for a full backup
+/// @param start the parent's end, or [Timestamp#ZERO]
+/// @param series identifies the backups of the same objects into the same collection. The newest of
+///   a series protects the history that the next one needs.
+/// @param historyKept how long that history is protected
 public record BackupSpec(
     String uri,
     Seal seal,
@@ -36,12 +34,12 @@ public record BackupSpec(
     return BackupNames.folder(chain, name);
   }
 
-  /** Whether it has all versions after its start. */
+  /// Whether the backup has all versions after its start.
   public boolean coversInterval() {
     return parent != null && revisions;
   }
 
-  /** The moment from which its catalog and its new indexes begin. */
+  /// Returns the time from which the backup covers its catalog and its new indexes.
   public Timestamp base() {
     return coversInterval() ? start : end;
   }

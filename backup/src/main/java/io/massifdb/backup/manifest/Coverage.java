@@ -16,18 +16,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Proves from the manifests of a chain that its files hold all keys of an object. A manifest's
-/// catalog also describes objects whose rows were never exported, and an index without files may
-/// just be empty, so only the manifests' spans can tell.
+/// Proves from a chain's manifests that its files hold all keys of an object. Only the manifests'
+/// spans can show that: a manifest's catalog also describes objects whose rows were never exported,
+/// and an index without files may just be empty.
 public final class Coverage {
   private static final int NAMES_MAX = 20;
 
   private final BackupChain chain;
 
-  /// The spans that every backup has, from the one that exported them whole to the last.
+  /// The spans that every backup covers, from the one that exported them in full to the last.
   private final Set<KeySpan> complete;
 
-  /// @param chain up to the backup that covers the moment in question
+  /// @param chain the chain up to the backup that covers the moment to restore
   public Coverage(BackupChain chain) {
     this.chain = chain;
     this.complete = new HashSet<>(chain.last().spans());
@@ -40,7 +40,7 @@ public final class Coverage {
     }
   }
 
-  /// @param objects as they were at the moment
+  /// @param objects the objects as of the moment to restore
   /// @throws SqlException 55000, with the names of the objects whose rows the chain lacks
   public void require(List<Descriptor> objects, CatalogSnapshot catalog) {
     List<Descriptor> lacking = Each.filter(objects, it -> !covers(it));
@@ -59,7 +59,7 @@ public final class Coverage {
         BackupContents.prefixes(object), it -> complete.contains(KeySpan.prefix(new Key(it))));
   }
 
-  /// Names the partitions that a backup has left out of its tables, as older releases did.
+  /// Describes the partitions that a backup omitted from its tables, as older releases did.
   public static Optional<String> missingPartitions(Manifest manifest) {
     List<Descriptor> versions = manifest.catalog().descriptors();
     BackupScope whole = manifest.scope().withPartitions(versions);
@@ -79,7 +79,7 @@ public final class Coverage {
     return "backup \"%s\" lacks the rows of %s".formatted(manifest.name(), names(lacking, catalog));
   }
 
-  /// Lists objects for a message, and counts those that would make it too long.
+  /// Lists objects for a message. Beyond a limit it only counts them.
   public static String names(Collection<? extends Descriptor> objects, CatalogSnapshot catalog) {
     List<String> names = objects.stream().limit(NAMES_MAX).map(it -> name(it, catalog)).toList();
     int more = objects.size() - names.size();

@@ -6,17 +6,15 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Keys of one index that a backup exports: their changes after {@code from}.
- *
- * @param whole also the rows as they were at {@code from}
- * @param objectId of the table, or of the database for large objects
- * @param primary its entries count as rows
- */
+/// A span of one index whose changes after `from` a backup exports.
+///
+/// @param whole whether it also exports the rows as of `from`
+/// @param objectId the table, or the database for large objects
+/// @param primary whether its entries count as rows
 public record ExportPart(
     KeySpan span, Timestamp from, boolean whole, long objectId, boolean primary) {
 
-  /** What lies within the bounds of parts that are in key order. */
+  /// Clips the parts, which must be in key order, to the bounds.
   public static List<ExportPart> within(List<ExportPart> parts, KeySpan bounds) {
     List<ExportPart> found = new ArrayList<>();
     for (int i = firstEndingAfter(parts, bounds.start()); i < parts.size(); i++) {
@@ -44,7 +42,7 @@ public record ExportPart(
     return low;
   }
 
-  /** Of at least one part, in key order. */
+  /// Returns the span that covers the parts, which must be in key order and not empty.
   public static KeySpan hull(List<ExportPart> parts) {
     return parts.getFirst().span.hull(parts.getLast().span);
   }

@@ -4,5 +4,5 @@ import io.massifdb.backup.archive.DataFile;
 import io.massifdb.kvapi.KeySpan;
 import java.util.List;
 
-/** The files that hold everything that a backup needs of a span. A checkpoint of its job. */
+/// A checkpoint of a backup job: the files that complete the export of a span.
 public record Exported(KeySpan span, List<DataFile> files, List<ObjectSize> sizes) {}

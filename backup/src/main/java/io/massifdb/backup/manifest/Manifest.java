@@ -7,17 +7,15 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one backup consists of.
- *
- * @param parent the backup that it continues; null for a full one
- * @param start the parent's end; {@link Timestamp#ZERO} for a full backup
- * @param revisions it has every version after its start, and not only the newest
- * @param systemEntries unversioned entries, such as the positions of sequences, as they were at
- *     some time after the end
- * @param spans of the public indexes and large objects that it covers, in key order
- * @param files in key order. Two share a key only if its versions did not fit into one
- */
+/// Describes the contents of one backup.
+///
+/// @param parent the backup that it continues; null for a full one
+/// @param start the parent's end; [Timestamp#ZERO] for a full backup
+/// @param revisions whether it has every version after its start, and not only the newest
+/// @param systemEntries unversioned entries, such as the positions of sequences, as of some time
+///   after the end
+/// @param spans the spans of the indexes and large objects that it covers, in key order
+/// @param files in key order. Two share a key only if its versions did not fit into one.
 public record Manifest(
     String chain,
     String name,
@@ -37,12 +35,12 @@ public record Manifest(
     return parent == null;
   }
 
-  /** Where its files lie in the collection. */
+  /// Returns the folder of its files in the collection.
   public String folder() {
     return BackupNames.folder(chain, name);
   }
 
-  /** Whether it and the backups before it give the state at that moment. */
+  /// Whether this backup and its ancestors can restore the moment.
   public boolean covers(Timestamp moment) {
     return moment.equals(end)
         || (!isFull() && revisions && moment.isAfter(start) && moment.isBefore(end));

@@ -14,7 +14,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.ArchiveException;
 import java.util.Objects;
 
-/** The bytes of a {@link Manifest}. */
+/// Encodes and decodes a [Manifest].
 final class ManifestCodec {
   private static final int FORMAT = 5;
 
@@ -53,9 +53,7 @@ final class ManifestCodec {
     return message.build().toByteArray();
   }
 
-  /**
-   * @param file its name, for errors
-   */
+  /// @param file the file's name, for error messages
   static Manifest decode(String file, byte[] bytes) {
     try {
       BackupManifest message = BackupManifest.parseFrom(bytes);

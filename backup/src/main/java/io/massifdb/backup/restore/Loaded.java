@@ -2,11 +2,9 @@ package io.massifdb.backup.restore;
 
 import java.nio.ByteBuffer;
 
-/**
- * What tasks have ingested.
- *
- * @param bytes of keys and values, those of secondary indexes too
- */
+/// The amount of data that tasks have ingested.
+///
+/// @param bytes the size of keys and values, including secondary indexes
 record Loaded(long rows, long bytes) {
   static final Loaded NOTHING = new Loaded(0, 0);
   static final int ENCODED_BYTES = 2 * Long.BYTES;

@@ -17,10 +17,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ingests the rows of one task under their new keys. The leaseholders draw the timestamps, so those
- * of the backup do not matter, and they pass over entries that an earlier try has written.
- */
+/// Ingests the rows of one task under their new keys. The leaseholders allocate the timestamps, so
+/// those in the backup do not matter. They also skip entries that an earlier try has written.
 final class PieceLoad {
   private final BulkServices bulk;
   private final Timestamp snapshot;
@@ -29,9 +27,7 @@ final class PieceLoad {
   private long rows;
   private long bytes;
 
-  /**
-   * @param snapshot of a transaction that stays open meanwhile
-   */
+  /// @param snapshot the snapshot of a transaction that stays open during the load
   PieceLoad(RestoreTask.Load load, BulkServices bulk, Timestamp snapshot) {
     this.bulk = bulk;
     this.snapshot = snapshot;
@@ -66,7 +62,8 @@ final class PieceLoad {
     return new Loaded(rows, bytes);
   }
 
-  /** Null for a key of something that is not restored. Keys ascend. */
+  /// Returns the rewriter for a key, or null if the key is not restored. Keys must be passed in
+  /// ascending order.
   private @Nullable EntryRewriter indexOf(Key key) {
     for (; !indexes.isEmpty(); indexes.removeFirst(), current = null) {
       if (current == null) {

@@ -36,10 +36,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * The one transaction that makes a restore visible. It also marks the job as past cancelling, so
- * the job's record tells whether a commit with a lost answer took effect.
- */
+/// The single transaction that makes a restore visible. It also marks the job as no longer
+/// cancellable, so the job's record shows whether a commit whose reply was lost took effect.
 final class Publishing {
   private static final int ATTEMPTS_MAX = 50;
 
@@ -66,7 +64,7 @@ final class Publishing {
     }
   }
 
-  /** Returns when every node knows the objects. */
+  /// Commits the restored objects, and returns once every node sees them.
   void run(JobRun run) {
     for (int attempt = 1; ; attempt++) {
       run.check();
@@ -111,7 +109,8 @@ final class Publishing {
         selection, ids, services.settings().isActive(FormatFeature.ORDERED_CHANGES));
   }
 
-  /** Those that keep their ids. Sessions see their large objects, which are ingested elsewhere. */
+  /// Returns the restored databases that already exist. Sessions can see their large objects, so
+  /// those are ingested under a staging id.
   private List<DatabaseDescriptor> keptDatabases() {
     return Each.filter(selection.wholeDatabases(), it -> ids.exists(it.id()));
   }
@@ -145,7 +144,7 @@ final class Publishing {
     drop(services, writer, ids.storageId(database.id()));
   }
 
-  /** Hands what lies under an id to the removal of dropped data. */
+  /// Schedules the data under a storage id for removal as dropped data.
   static void drop(BackupServices services, Transaction writer, long storageId) {
     writer.put(
         DroppedKeys.of(KeyCodec.tablePrefix(storageId), services.settings()::isActive),

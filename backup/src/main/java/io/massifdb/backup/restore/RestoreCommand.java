@@ -51,10 +51,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns a RESTORE statement into a job. It refuses all that the manifests, a listing of the files
- * and the catalog tell to be wrong; the job reads every file before it writes.
- */
+/// Turns a RESTORE statement into a job. It reports every error that the manifests, a file listing
+/// and the catalog reveal. The job then reads every file before it writes.
 public final class RestoreCommand {
   public static final List<Column> COLUMNS =
       List.of(
@@ -75,9 +73,7 @@ public final class RestoreCommand {
   private final JobStatement.Restore statement;
   private final JobArguments arguments;
 
-  /**
-   * @param remarks what will differ from the backup
-   */
+  /// @param remarks warnings about what will differ from the backup
   private record Planned(JobDefinition definition, List<String> remarks) {}
 
   public RestoreCommand(
@@ -91,9 +87,7 @@ public final class RestoreCommand {
     this.arguments = arguments;
   }
 
-  /**
-   * @param await returns a job when it has succeeded
-   */
+  /// @param await waits for a job to succeed, and returns it
   public void run(JobRows rows, UnaryOperator<Job> await) {
     boolean detached = arguments.flag(statement.options(), DETACHED, false);
     Planned planned = plan();
@@ -198,7 +192,7 @@ public final class RestoreCommand {
     return renamed != null ? renamed : into;
   }
 
-  /** This cluster's clock may be behind the backup's, so only an interval counts from it. */
+  /// This cluster's clock may be behind the backup's, so it is used only for a relative time.
   private @Nullable Timestamp asOf() {
     TextArgument asOf = statement.asOf();
     if (asOf == null) {
@@ -209,7 +203,7 @@ public final class RestoreCommand {
         asOf, (relative ? services.transactions().now() : Timestamp.MAX).millis());
   }
 
-  /** Reads no backup after the moment unless it must, so that damage there does not matter. */
+  /// Avoids reading backups after the moment if it can, so that damage to them does not matter.
   private static BackupChain load(
       BackupCollection collection, String chain, Seal seal, @Nullable Timestamp moment) {
     if (moment == null) {

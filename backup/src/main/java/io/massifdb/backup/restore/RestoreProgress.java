@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The tasks of a job that are done. Each is a checkpoint: 0 for a check or 1 for a load, its number
- * (4 bytes), and what was {@link Loaded}.
- */
+/// Tracks the finished tasks of a job. Each is a checkpoint: 0 for a check or 1 for a load, the
+/// task's number (4 bytes), and its [Loaded] counts.
 final class RestoreProgress {
-  /** Of the time, roughly. The rest of it goes to statistics and the commit. */
+  /// Rough shares of the total time. The rest goes to statistics and the commit.
   private static final double CHECKS_SHARE = 0.1;
 
   private static final double LOADS_SHARE = 0.85;
@@ -24,7 +22,6 @@ final class RestoreProgress {
   private final Phase loads;
   private Loaded total = Loaded.NOTHING;
 
-  /** The checks or the loads. */
   final class Phase {
     private final byte tag;
     private final SortedMap<Integer, RestoreTask> open = new TreeMap<>();

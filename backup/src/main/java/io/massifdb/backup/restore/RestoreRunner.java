@@ -37,17 +37,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The job of a RESTORE:
- *
- * <pre>
- * check every file -> split ranges -> ingest the pieces -> sequences, statistics
- *   -> publish in one transaction -> cluster settings
- * </pre>
- *
- * The rows lie under ids that no catalog has until then, so nobody sees them, and every step before
- * the commit can be repeated. Checks and pieces are checkpointed one by one.
- */
+/// Runs a RESTORE job. It checks every file, splits ranges, ingests the pieces, sets sequences and
+/// statistics, publishes in one transaction, and finally applies cluster settings.
+///
+/// Until the commit the rows are stored under ids that no catalog has, so they are invisible and
+/// every step can be repeated. Each check and each piece is checkpointed.
 public final class RestoreRunner implements JobRunner {
   private final BackupServices services;
   private final RestoreServices restore;
@@ -56,7 +50,7 @@ public final class RestoreRunner implements JobRunner {
   private final NodeId self;
   private final RestoreWorker worker;
 
-  /** From now on the node also takes tasks of the restores that run elsewhere. */
+  /// Also makes this node accept tasks from restores that run on other nodes.
   public RestoreRunner(
       BackupServices services, RestoreServices restore, Scheduler scheduler, NodeId self) {
     this.services = services;
@@ -132,7 +126,8 @@ public final class RestoreRunner implements JobRunner {
     return Optional.ofNullable(task.load()).map(RestoreTask.Load::border);
   }
 
-  /** The borders were made as by hand, so that the empty ranges were not merged again. */
+  /// Removes the restore's split points. They were made as manual splits, so that the empty ranges
+  /// were not merged again.
   private void releaseBorders(IdMap ids) {
     Key start = new Key(KeyCodec.tablePrefix(ids.first()));
     Key end = new Key(KeyCodec.tablePrefix(ids.first() + ids.renumbered().size()));
@@ -164,7 +159,7 @@ public final class RestoreRunner implements JobRunner {
     return List.copyOf(sampled.keySet());
   }
 
-  /** Reads nothing of the backup, whose loss may be why the job failed. */
+  /// Does not read the backup, whose loss may be why the job failed.
   @Override
   public void cleanUp(JobRun run) {
     RestoreDetails details = RestoreCodec.details(run.details());

@@ -30,15 +30,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Does the tasks of restores on this node, for a job that runs here or elsewhere.
- *
- * <p>A task may outlive its job, whose clean-up hands the new spans to the removal of dropped data.
- * So a load opens a snapshot and then finds the job still running. The removal waits for that
- * snapshot, and once it has cleared a span the range refuses to ingest under an older one.
- */
+/// Runs restore tasks on this node, for a job that runs here or elsewhere.
+///
+/// A task may outlive its job, whose clean-up schedules the new spans for removal as dropped data.
+/// So a load first opens a snapshot and then checks that the job is still running. The removal
+/// waits for that snapshot, and once it has cleared a span, the range refuses to ingest under an
+/// older snapshot.
 final class RestoreWorker {
-  /** The question is a task. The answer is what was {@link Loaded}, or empty if it failed. */
+  /// The question is a task. The answer is its [Loaded] counts, or empty if it failed.
   static final String TASK = "restore task";
 
   /** The answer is one byte if the node wants tasks, else empty. */
@@ -68,7 +67,7 @@ final class RestoreWorker {
     try (Work _ = restore.admission().begin(new Account(Priority.BACKGROUND), StopSignal.NEVER)) {
       return run(task, new JobWatch(task.jobId())).encode();
     } catch (ArchiveException | SqlException | TransactionException e) {
-      // The job's own node does the task then, and its error is the job's.
+      // The task is retried elsewhere. Only a failure on the job's own node fails the job.
       LOG.info(
           "task of a restore failed: job={} cause={}",
           task.jobId(),
@@ -77,9 +76,7 @@ final class RestoreWorker {
     }
   }
 
-  /**
-   * @param cancelled asked for each entry; throws to give up
-   */
+  /// @param cancelled called for each entry; throws to abort
   Loaded run(RestoreTask task, Runnable cancelled) {
     Destination destination = destinations.open(task.source().uri());
     RestoreTask.Load load = task.load();
@@ -115,7 +112,7 @@ final class RestoreWorker {
     }
   }
 
-  /** Looks at the job of another node now and then. */
+  /// Periodically checks that a job on another node is still running.
   private final class JobWatch implements Runnable {
     private final long jobId;
     private long lookedNanos = services.clock().monotonicNanos();

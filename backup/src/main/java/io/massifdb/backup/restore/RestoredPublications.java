@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Brings subscribers to the rows of restored tables. They never heard that a table was dropped, so
-/// its restored rows are sent after a truncation.
+/// Brings subscribers in line with the rows of restored tables. They were never told that a table
+/// was dropped, so its restored rows are sent after a truncation.
 ///
 /// @param journals whether the cluster's format has the journal that carries the truncation
 record RestoredPublications(Selection selection, IdMap ids, boolean journals) {

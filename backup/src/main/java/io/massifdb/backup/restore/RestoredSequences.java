@@ -34,9 +34,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Sets the restored sequences to where the backup that covers the moment found them, and then
-/// beyond the restored rows. A backup reads positions some time after its end, so a sequence that
-/// was ever set by hand may have been set back after the moment.
+/// Sets each restored sequence to the position saved by the backup that covers the restored moment,
+/// and then advances it past the restored rows. The second step is needed because a backup reads
+/// positions some time after its end, so a sequence that was ever set manually may have been set
+/// back after that moment.
 final class RestoredSequences {
   private final TransactionCoordinator transactions;
   private final SequenceStore sequences;
@@ -96,7 +97,7 @@ final class RestoredSequences {
           position = further(copy, position, before.of(old));
         }
         for (SequenceColumn user : users.getOrDefault(copy.id(), List.of())) {
-          // A sequence that has cycled is meant to lie behind its rows.
+          // A sequence that has cycled is meant to be lower than its rows.
           if (user.holdsNumbers() && (saved.wasEverSet(old) || (user.owned() && !copy.cycle()))) {
             position = beyond(user, copy, position);
           }
@@ -116,7 +117,8 @@ final class RestoredSequences {
     return (one.value() > other.value()) == (sequence.increment() > 0) ? one : other;
   }
 
-  /// If the column leads the primary key, the scan ends at the first value that counts.
+  /// Advances the position past the column's values. If the column leads the primary key, the scan
+  /// stops at the first usable value.
   private SequencePosition beyond(
       SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved) {
     TableDescriptor table = user.table();
@@ -150,9 +152,10 @@ final class RestoredSequences {
     }
   }
 
-  /// The position after which the sequence gives only values beyond this one. It lies whole steps
-  /// from the saved position, because sequences that share a column differ by their remainders.
-  /// Returns null if no value would be left, as behind a row that has the greatest id as a marker.
+  /// Returns the position after which the sequence gives only values beyond this one. It is a whole
+  /// number of steps from the saved position, because sequences that share a column differ by their
+  /// remainders. Returns null if no value would be left, as after a row that uses the greatest id
+  /// as a marker.
   private static @Nullable SequencePosition usedPosition(
       @Nullable Object datum, SequenceDescriptor sequence, SequencePosition saved) {
     BigInteger value =

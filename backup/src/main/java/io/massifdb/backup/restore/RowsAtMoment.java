@@ -37,7 +37,7 @@ final class RowsAtMoment {
     this.bulk = bulk;
   }
 
-  /** In key order. */
+  /// Visits the rows in key order.
   void forEach(SortedEntries.Visitor visitor) {
     List<DataFile> files = task.files();
     for (int from = 0, to; from < files.size(); from = to) {
@@ -104,7 +104,7 @@ final class RowsAtMoment {
             : Arrays.copyOfRange(packed, Long.BYTES + 1, packed.length));
   }
 
-  /** Passes on the newest of the versions of a key, which follow each other in any order. */
+  /// Passes on the newest version of each key. The versions of a key arrive together, in any order.
   private static final class Newest {
     private final Consumer<DataEntry> into;
     private @Nullable DataEntry held;

@@ -25,11 +25,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives the tasks of a job to the nodes, each the next one when it has room. A node that fails or
- * falls silent gets no more for a while, and its task goes to another. Only a failure on this node
- * ends the run, so a directory that the others cannot read is restored from here alone.
- */
+/// Assigns a job's tasks to the nodes as they have capacity. A node that fails or does not reply
+/// gets no tasks for a while, and its task goes to another. Only a failure on this node ends the
+/// run, so a directory that the other nodes cannot read is restored by this node alone.
 final class TaskDispatch {
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration ASK_NODES_AFTER = Duration.ofSeconds(30);
@@ -46,7 +44,7 @@ final class TaskDispatch {
   private long askedNanos;
   private volatile boolean ended;
 
-  /** The result is empty if another node did not do it. */
+  /// The result is empty if the task failed on another node.
   private record Running(int number, NodeId node, CompletableFuture<Optional<Loaded>> result) {}
 
   TaskDispatch(
@@ -58,11 +56,9 @@ final class TaskDispatch {
     this.run = run;
   }
 
-  /**
-   * Returns when all are done. Call it once.
-   *
-   * @param done is told of each, on the caller's thread
-   */
+  /// Runs all tasks and returns when they are done. Call it only once.
+  ///
+  /// @param done called for each finished task, on the caller's thread
   void run(SortedMap<Integer, RestoreTask> tasks, BiConsumer<Integer, Loaded> done) {
     Deque<Integer> open = new ArrayDeque<>(tasks.keySet());
     if (tasks.size() > 1) {
@@ -112,7 +108,7 @@ final class TaskDispatch {
     askedNanos = services.clock().monotonicNanos();
   }
 
-  /** The least busy one; null if none has room. */
+  /// Returns the least busy node, or null if none has capacity.
   private @Nullable NodeId idleNode() {
     NodeId best = null;
     long least = services.settings().get(RestoreSettings.CONCURRENCY);

@@ -12,10 +12,8 @@ import io.massifdb.kvapi.archive.FileNames;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import java.time.Duration;
 
-/**
- * Tries a destination while somebody still waits for the answer: this node writes a file, and every
- * node that answers must find it.
- */
+/// Tests a destination while the client is still there to see the error: this node writes a file,
+/// and every node that replies must find it.
 final class DestinationCheck {
   private static final String TOPIC = "backup destination";
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -29,19 +27,18 @@ final class DestinationCheck {
     this.questions = services.backends().questions();
   }
 
-  /** Once per node. */
+  /// Registers this node's handler. Call it once per node.
   void serve() {
     questions.answer(TOPIC, this::look);
   }
 
-  /**
-   * @param unique makes the file's name
-   * @param mustDelete without retention, keys that cannot delete will do
-   */
+  /// @param unique makes the test file's name unique
+  /// @param mustDelete false if there is no retention, so that credentials that cannot delete are
+  ///   enough
   void require(String uri, long unique, boolean mustDelete) {
     Destination destination = destinations.open(uri);
     String folder = "check-" + unique;
-    // A listing tells a missing bucket from missing rights, which a write may not.
+    // A listing distinguishes a missing bucket from missing rights, which a write may not.
     var _ = destination.list(folder);
     destination.put(folder + "/test" + FileNames.SUFFIX, CONTENT);
     NodeQuestions.Answers answers;

@@ -18,7 +18,7 @@ import java.util.Map;
 
 /** The moments that a cron expression names, in UTC. */
 interface Recurrence {
-  /** The first one after this, in milliseconds since 1970. */
+  /// Returns the first moment after `millis`, in milliseconds since 1970.
   long after(long millis);
 
   /** Takes the five fields of Unix's cron, a word such as {@code @daily}, or {@code @every 90m}. */
@@ -30,7 +30,7 @@ interface Recurrence {
       var _ = parsed.after(0);
       return parsed;
     } catch (RuntimeException e) {
-      // The text is not quoted: it may be a URI in the wrong place.
+      // Leave the text out of the message: it may be a misplaced URI that holds secrets.
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "invalid cron expression" + (e instanceof SqlException ? ": " + e.getMessage() : ""),
@@ -40,7 +40,7 @@ interface Recurrence {
     }
   }
 
-  /** Counted from 1970, so that a run that is late does not delay the later ones. */
+  /// Periods are counted from 1970, so that a late run does not delay later ones.
   private static Recurrence every(String text) {
     Duration period = SettingText.readDuration(text);
     if (period.toSeconds() < 1) {

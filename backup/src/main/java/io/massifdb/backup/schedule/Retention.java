@@ -12,11 +12,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Deletes what a schedule has made and no longer needs. A chain goes only when a newer one of the
- * same schedule began before the retention period and is seen to be in place, so the newest chain
- * never goes. The schedule forgets a folder last, so a deletion that breaks off is finished later.
- */
+/// Deletes a schedule's backups that are no longer needed. A chain is deleted only if a newer chain
+/// of the same schedule began before the retention period and is verified to be intact, so the
+/// newest chain is never deleted. The schedule forgets a folder last, so an interrupted deletion is
+/// finished later.
 final class Retention {
   private static final Logger LOG = LoggerFactory.getLogger(Retention.class);
 
@@ -69,7 +68,7 @@ final class Retention {
       kept--;
     }
     for (String chain : old.subList(0, Math.max(kept, 0))) {
-      // Somebody may have added a backup to it by hand.
+      // A user may have added a newer backup to the chain manually.
       if (collection.backups(chain).stream()
           .allMatch(backup -> BackupNames.end(backup).millis() <= horizon)) {
         collection.deleteChain(chain);

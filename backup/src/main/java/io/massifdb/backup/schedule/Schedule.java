@@ -5,11 +5,9 @@ import io.massifdb.kvapi.archive.DestinationUris;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A backup that the cluster makes again and again. Only its state and its owner change.
- *
- * @param command the BACKUP statement for display, without secrets
- */
+/// A recurring backup. Only its state and its owner ever change.
+///
+/// @param command the BACKUP statement for display, without secrets
 public record Schedule(
     long id,
     String name,
@@ -19,7 +17,7 @@ public record Schedule(
     Task task,
     Timing timing,
     ScheduleState state) {
-  /** What is backed up, and where to. The URI and the passphrase are secret. */
+  /// The objects to back up and the destination. The URI and the passphrase are secret.
   public record Task(
       BackupScope scope, String uri, @Nullable String passphrase, boolean revisions) {
     @Override
@@ -28,12 +26,10 @@ public record Schedule(
     }
   }
 
-  /**
-   * When backups are made, as cron expressions, and how long they are kept.
-   *
-   * @param full null if every backup is a full one
-   * @param retention null for ever
-   */
+  /// The cron expressions of the backups, and how long those are kept.
+  ///
+  /// @param full null if every backup is a full one
+  /// @param retention null to keep them for ever
   public record Timing(String recurring, @Nullable String full, @Nullable Duration retention) {}
 
   public Schedule with(ScheduleState next) {

@@ -6,7 +6,7 @@ import io.massifdb.backup.proto.ScheduleProto.ScheduleRecord;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The bytes of a {@link Schedule}. */
+/// Encodes and decodes a [Schedule].
 final class ScheduleCodec {
   private ScheduleCodec() {}
 

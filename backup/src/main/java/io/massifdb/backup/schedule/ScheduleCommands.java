@@ -38,9 +38,7 @@ public final class ScheduleCommands {
     return statement instanceof JobStatement.ControlSchedule ? List.of() : ScheduleRows.COLUMNS;
   }
 
-  /**
-   * @param resolve says what a BACKUP statement means in this session
-   */
+  /// @param resolve resolves a BACKUP statement in this session
   public void run(
       JobStatement.ScheduleStatement statement,
       Function<JobStatement.Backup, BackupRequest> resolve) {
@@ -95,7 +93,7 @@ public final class ScheduleCommands {
     }
   }
 
-  /** Digits alone name a schedule by its id. */
+  /// Refuses a name of digits only, since that would be read as a schedule id.
   private static String checkName(String name) {
     if (name.matches("[0-9]*") || name.length() > NAME_LENGTH_MAX) {
       throw new SqlException(

@@ -13,13 +13,12 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * A schedule's hold on the history since its newest backup, which its next incremental one needs.
- * Only a backup that succeeds prolongs it, so a schedule that fails or is paused keeps a bounded
- * amount. A hold of its own is safe from other backups into the same collection.
- */
+/// Manages a schedule's hold on the history since its newest backup, which its next incremental
+/// backup needs. Only a successful backup extends the hold, so a failing or paused schedule retains
+/// a bounded amount. The schedule has its own hold, so that other backups into the same collection
+/// cannot release it.
 final class ScheduleHolds {
-  /** A job holds the history for so long after its end, for the schedule to take over. */
+  /// How long a job's history stays held after its end, so that the schedule can take it over.
   static final Duration HAND_OVER = Duration.ofMinutes(10);
 
   private static final Duration SLACK = Duration.ofHours(1);
@@ -35,7 +34,7 @@ final class ScheduleHolds {
     this.catalog = services.catalog();
   }
 
-  /** Until the second run from now, so that one may fail. May be repeated. */
+  /// Holds the history until the second run from now, so that one run may fail. Idempotent.
   void keepAfter(Schedule schedule, String backup, long nowMillis) {
     if (schedule.timing().full() == null) {
       return;

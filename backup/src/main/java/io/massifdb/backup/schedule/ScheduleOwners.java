@@ -18,9 +18,9 @@ import java.util.List;
 public final class ScheduleOwners {
   private ScheduleOwners() {}
 
-  /// Carries DDL on roles over to schedules, which lie outside the catalog.
+  /// Applies role DDL to schedules, which are stored outside the catalog.
   ///
-  /// @param context before the statement
+  /// @param context the state before the statement
   /// @return the change, with a warning for each schedule that it stops
   public static SchemaChange follow(
       Statement statement,

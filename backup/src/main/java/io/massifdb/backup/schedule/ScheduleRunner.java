@@ -20,20 +20,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes a schedule a step on: notes the end of its job, starts the next if one is due, and deletes
- * what is no longer needed.
- *
- * <p>One transaction stores the job and moves the time of the next run, and only if the schedule is
- * still as it was seen. So a run has exactly one job, whichever nodes try and wherever they die.
- */
+/// Advances a schedule by one step: records the end of its job, starts the next job if one is due,
+/// and deletes expired backups.
+///
+/// One transaction stores the job and moves the next run time, and only if the schedule is
+/// unchanged since it was read. So each run has exactly one job, whichever nodes try and whenever
+/// they crash.
 final class ScheduleRunner {
   private static final Logger LOG = LoggerFactory.getLogger(ScheduleRunner.class);
 
-  /** After a run that could not start a job. */
+  /// The delay after a run that could not start a job.
   private static final Duration RETRY = Duration.ofMinutes(1);
 
-  /** Errors of the storage that say nothing against the chain. */
+  /// Storage errors that do not mean that the chain is damaged.
   private static final Set<String> STORAGE_TROUBLE =
       Set.of(SqlState.IO_ERROR.code(), SqlState.DISK_FULL.code());
 
@@ -64,7 +63,8 @@ final class ScheduleRunner {
     }
   }
 
-  /** Returns the schedule with the end of its job noted, if that has ended; empty if dropped. */
+  /// Records the end of the schedule's job if it has ended, and returns the schedule; empty if it
+  /// was dropped.
   private Optional<Schedule> settle(Schedule schedule, Run run) {
     Job job = services.jobs().find(run.jobId()).orElse(null);
     if (job != null && !job.status().isFinished()) {
@@ -148,7 +148,7 @@ final class ScheduleRunner {
               services.jobs().create(transaction, planned.definition());
               return next;
             });
-    // It does nothing if another node was first, for then this job does not exist.
+    // This does nothing if another node was first, because then this job does not exist.
     services.jobs().adopt(run.jobId());
   }
 

@@ -2,16 +2,14 @@ package io.massifdb.backup.schedule;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a schedule stands. Times are the oracle's.
- *
- * @param nextRunMillis from then on a backup is due
- * @param nextFullMillis a backup that starts then or later is a full one
- * @param chain the newest complete one of this schedule, which incremental backups continue
- * @param running the job that was started last, until the schedule has noted its end
- * @param successMillis the moment that the newest complete backup shows; 0 if there is none
- * @param cleanupError why old backups could not be deleted last time; empty if they could
- */
+/// The changing state of a schedule. Times come from the oracle.
+///
+/// @param nextRunMillis when the next backup is due
+/// @param nextFullMillis a backup that starts at or after this time is a full one
+/// @param chain the schedule's newest complete chain, which incremental backups continue
+/// @param running the last job that was started, until the schedule has recorded its end
+/// @param successMillis the end time of the newest complete backup; 0 if there is none
+/// @param cleanupError why the last deletion of old backups failed; empty if it did not
 public record ScheduleState(
     boolean paused,
     long nextRunMillis,
@@ -21,26 +19,23 @@ public record ScheduleState(
     @Nullable Result last,
     long successMillis,
     String cleanupError) {
-  /** A job, and the name of the backup that it makes. */
   public record Run(long jobId, String chain, String backup) {
     public boolean isFull() {
       return backup.equals(chain);
     }
   }
 
-  /**
-   * How a run has ended.
-   *
-   * @param jobId 0 if no job could be started
-   * @param status as of a job
-   */
+  /// The result of a run.
+  ///
+  /// @param jobId 0 if no job could be started
+  /// @param status the text of a job status
   public record Result(long millis, long jobId, String status, String error) {}
 
   public static ScheduleState firstRunAt(long millis) {
     return new ScheduleState(false, millis, 0, null, null, null, 0, "");
   }
 
-  /** However many runs were missed, one is due. None is while the last one goes on. */
+  /// Missed runs add up to only one due run. No run is due while the previous one is running.
   public boolean isDue(long nowMillis) {
     return !paused && running == null && nextRunMillis <= nowMillis;
   }
@@ -70,9 +65,7 @@ public record ScheduleState(
         paused, nextRunMillis, nextFullMillis, newestChain, null, result, endMillis, cleanupError);
   }
 
-  /**
-   * @param thenFull the next backup is to be a full one
-   */
+  /// @param thenFull whether the next backup must be a full one
   public ScheduleState failed(Result result, boolean thenFull) {
     long fullMillis = thenFull ? 0 : nextFullMillis;
     return new ScheduleState(

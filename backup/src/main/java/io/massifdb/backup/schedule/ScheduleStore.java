@@ -19,10 +19,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/**
- * The stored schedules, in the catalog's area: {@code 48} + id: the record. The {@link Folders}
- * that a schedule may delete follow under its id. Thread-safe.
- */
+/// Stores schedules in the catalog's key space, under `48` + id. The [Folders] that a schedule may
+/// delete are listed under its id too. Thread-safe.
 public final class ScheduleStore {
   private static final Key RECORDS = Key.of(0x03, 0x48);
   private static final int FOLDERS_AT_ONCE = 10_000;
@@ -30,9 +28,9 @@ public final class ScheduleStore {
 
   private final JobTransactions transactions;
 
-  /** Folders of its destination that a schedule has made. It deletes no others. */
+  /// The kinds of folders that a schedule has created at its destination. It deletes no others.
   public enum Folders {
-    /** Complete chains, of a schedule with retention. */
+    /// The complete chains of a schedule with a retention time.
     CHAINS(0x49),
     /** Backups whose job did not succeed. */
     LEFTOVERS(0x4A);
@@ -51,7 +49,7 @@ public final class ScheduleStore {
       return Keys.append(prefix(schedule), (folder + '\0').getBytes(US_ASCII));
     }
 
-    /** Within {@link ScheduleStore#update} only, so that no entry outlives its schedule. */
+    /// Must be called within [ScheduleStore#update], so that no entry outlives its schedule.
     public void add(Transaction transaction, long schedule, String folder) {
       transaction.put(key(schedule, folder), PRESENT, null);
     }
@@ -61,7 +59,7 @@ public final class ScheduleStore {
     this.transactions = new JobTransactions(transactions, clock);
   }
 
-  /** By id. */
+  /// Returns all schedules in order of id.
   public List<Schedule> all() {
     return transactions.read(ScheduleStore::all);
   }
@@ -72,13 +70,13 @@ public final class ScheduleStore {
         .toList();
   }
 
-  /// The schedules of a role, as a transaction of the caller sees them.
+  /// Returns a role's schedules, read in the caller's transaction.
   public static List<Schedule> ownedBy(String role, Transaction transaction) {
     transaction.beginStatement();
     return all(transaction).stream().filter(it -> it.owner().equals(role)).toList();
   }
 
-  /// Gives the schedules of one role to another, in a transaction of the caller.
+  /// Gives one role's schedules to another, in the caller's transaction.
   public static void reassign(String from, String to, Transaction transaction) {
     for (Schedule schedule : ownedBy(from, transaction)) {
       transaction.put(
@@ -101,12 +99,10 @@ public final class ScheduleStore {
     });
   }
 
-  /**
-   * Changes the state together with whatever else the function writes. The function gets the newest
-   * state under a lock, and may run several times, also after its change has committed.
-   *
-   * @return the schedule afterwards; empty if it was dropped
-   */
+  /// Changes the state atomically with whatever else the function writes. The function gets the
+  /// newest state under a lock, and may run several times, even after its change has committed.
+  ///
+  /// @return the changed schedule; empty if it was dropped
   public Optional<Schedule> update(
       long id, BiFunction<Transaction, ScheduleState, ScheduleState> change) {
     return transactions.write(transaction -> {
@@ -121,7 +117,7 @@ public final class ScheduleStore {
     });
   }
 
-  /** Does nothing if it is gone already. */
+  /// Does nothing if the schedule does not exist.
   public void drop(long id) {
     transactions.change(transaction -> {
       NewestValue stored = transaction.getNewest(key(id), LockStrength.EXCLUSIVE);
@@ -134,7 +130,7 @@ public final class ScheduleStore {
     });
   }
 
-  /** Oldest first; only the first ones if there are very many. */
+  /// Returns the oldest folders first, up to a limit.
   public List<String> folders(long id, Folders kind) {
     Key prefix = kind.prefix(id);
     ScanSpec entries = ScanSpec.all(KeySpan.prefix(prefix)).withLimit(FOLDERS_AT_ONCE);

@@ -12,7 +12,7 @@ import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The objects that a schedule stores, and those that each of its runs asks for.
+/// Computes the objects that a schedule stores, and those that each of its runs backs up.
 final class ScheduleTargets {
   private ScheduleTargets() {}
 
@@ -39,8 +39,9 @@ final class ScheduleTargets {
     return new BackupScope(stored.kind(), left);
   }
 
-  /// A schedule of format 6 stores partitions like named tables, and only its statement tells them
-  /// apart. Each name of the statement needs a table of its own among those that are left.
+  /// Whether every table that the statement names is still there. A schedule of format 6 stores
+  /// partitions like named tables, so only its statement tells them apart. Each name must match a
+  /// different remaining table.
   private static boolean hasNamedTables(
       Schedule schedule, List<Long> left, CatalogSnapshot catalog) {
     List<String> names = new ArrayList<>();

@@ -18,7 +18,7 @@ record ScheduleTiming(Schedule.Timing timing, long firstRunMillis) {
   private static final String FIRST_RUN = "first_run";
   private static final String RETENTION = "retention";
 
-  /** The longest month, so that no backup goes early. */
+  /// The longest month, so that no backup is deleted early.
   private static final long DAYS_OF_MONTH = 31;
 
   static ScheduleTiming of(

@@ -14,11 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the cluster's schedules while this node leads the system range. The lease only saves work:
- * {@link ScheduleRunner} is correct on any number of nodes at once. Each schedule advances on a
- * thread of its own, so that storage that hangs holds up no other schedule.
- */
+/// Runs the cluster's schedules while this node leads the system range. The lease only saves work:
+/// [ScheduleRunner] is correct on any number of nodes at once. Each schedule advances on its own
+/// thread, so that hanging storage delays no other schedule.
 public final class Schedules implements AutoCloseable {
   public static final ClusterSetting<Duration> INTERVAL =
       ClusterSetting.duration(

@@ -8,9 +8,9 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 
-/// Finds out which format feature a node needs to understand a descriptor. An older node would skip
-/// the fields that it does not know, and so write past a trigger or read past a policy. The stored
-/// message decides, so that no new feature can forget its gate.
+/// Finds the format feature that a node needs to understand a descriptor. An older node would skip
+/// unknown fields, and so ignore a trigger or a policy. The answer is derived from the stored
+/// message, so a new feature cannot omit its version gate.
 public final class DescriptorFormatCodec {
 
   private DescriptorFormatCodec() {}

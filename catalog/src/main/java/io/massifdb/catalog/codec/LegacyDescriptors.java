@@ -123,7 +123,7 @@ final class LegacyDescriptors {
                     requiredText(from), requiredText(from), requiredText(from)),
             in),
         list(LegacyDescriptors::readPrivilege, in),
-        // The last thing of a table, so that those from before this option have none.
+        // The last field of a table, missing in descriptors that predate the option.
         in.available() == 0
             ? TableProperties.CheckOption.NONE
             : TableProperties.CheckOption.valueOf(requiredText(in)),

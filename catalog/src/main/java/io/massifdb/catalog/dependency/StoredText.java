@@ -24,20 +24,20 @@ public final class StoredText {
   private static final char COLUMN = 'c';
   private static final char CONSTRAINT = 'k';
 
-  /// What a text depends on.
+  /// An object or column that a text depends on.
   ///
-  /// @param objectId of a relation or a type; 0 for the table that the expression belongs to
-  /// @param columnId 0 for the object as a whole
+  /// @param objectId a relation or a type; 0 for the expression's own table
+  /// @param columnId 0 for the whole object
   public record Reference(long objectId, int columnId) {}
 
   private StoredText() {}
 
-  /// The text, marked as being of the stored form.
+  /// Appends the marker of the stored form.
   public static String resolved(String text) {
     return text + RESOLVED;
   }
 
-  /// The text, to stand within another.
+  /// Removes the marker, so that the text can be embedded in another.
   public static String withoutMark(String text) {
     return text.replace(RESOLVED, "");
   }
@@ -114,7 +114,6 @@ public final class StoredText {
         : 0;
   }
 
-  /// Where the reference that begins at `start` ends.
   public static int end(String text, int start) {
     int end = Math.min(start + 2, text.length());
     while (end < text.length() && "0123456789_".indexOf(text.charAt(end)) >= 0) {
@@ -147,12 +146,12 @@ public final class StoredText {
         .toList();
   }
 
-  /// The text after a sequence got another id.
+  /// Rewrites references to a sequence whose id has changed.
   public static String moved(String text, long from, long to) {
     return replace(text, it -> objectId(it) == from ? it.substring(0, 2) + to : it);
   }
 
-  /// With what the function makes of each reference.
+  /// Replaces each reference by the result of `change`.
   public static String replace(String text, UnaryOperator<String> change) {
     StringBuilder result = new StringBuilder();
     int copied = 0;

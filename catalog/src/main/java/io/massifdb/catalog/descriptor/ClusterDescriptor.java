@@ -1,7 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
-/// What the catalog says of the cluster as a whole. There is one at most, and it is stored only
-/// once something is set.
+/// Cluster-wide catalog state. There is at most one, stored only once something is set.
 ///
 /// @param zone the default zone configuration
 public record ClusterDescriptor(ZoneConfiguration zone, long version) implements Descriptor {

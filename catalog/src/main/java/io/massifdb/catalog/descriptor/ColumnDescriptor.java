@@ -32,7 +32,7 @@ public record ColumnDescriptor(
     @Nullable String missing,
     String codePointCollation) {
 
-  /// Who decides on the value of a new row.
+  /// The source of the column's value in a new row.
   public enum Filling {
     /// The statement, or else the default.
     DEFAULT,

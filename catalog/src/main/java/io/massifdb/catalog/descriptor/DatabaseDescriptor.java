@@ -10,11 +10,10 @@ import java.util.function.Consumer;
 
 /// A database of the cluster.
 ///
-/// @param settings what its sessions begin with
-/// @param defaultPrivileges what is granted on new objects in it
-/// @param casts conversions that users defined in it
-/// @param publications in the order of their ids
-/// @param zone where its tables should lie
+/// @param settings the defaults of its sessions
+/// @param casts user-defined casts
+/// @param publications sorted by id
+/// @param zone the placement of its tables
 public record DatabaseDescriptor(
     long id,
     String name,

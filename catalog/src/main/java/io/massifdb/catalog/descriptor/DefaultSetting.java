@@ -15,8 +15,8 @@ public record DefaultSetting(long databaseId, String name, String value) {
     requireNonNull(value);
   }
 
-  /// The list with another value; without the parameter for null, without all of the database's for
-  /// a null name.
+  /// Returns the list with the parameter set. A null value removes it; a null name removes all of
+  /// the database's parameters.
   public static List<DefaultSetting> with(
       List<DefaultSetting> settings,
       long databaseId,

@@ -2,7 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import io.massifdb.expression.collation.Collation;
 
-/// What CREATE COLLATION made; a part of its schema's descriptor. Types hold a copy of the rules.
+/// A user-defined collation, stored in its schema's descriptor. Types hold a copy of the rules.
 ///
 /// @param id its oid in `pg_collation`
 public record DefinedCollation(long id, Collation collation, long ownerId) {

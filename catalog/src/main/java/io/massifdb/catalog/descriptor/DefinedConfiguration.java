@@ -6,7 +6,7 @@ import io.massifdb.expression.search.TokenKind;
 import java.util.List;
 import java.util.Map;
 
-/// What CREATE TEXT SEARCH CONFIGURATION has recorded in a database.
+/// A user-defined text search configuration.
 public record DefinedConfiguration(Header header, Map<TokenKind, List<Dictionary>> mapping)
     implements SearchObject {
   public Configuration configuration() {

@@ -4,9 +4,9 @@ import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.DictionaryTemplate;
 import java.util.Map;
 
-/// What CREATE TEXT SEARCH DICTIONARY has recorded in a database.
+/// A user-defined text search dictionary.
 ///
-/// @param options in the order in which they were given
+/// @param options in the order given
 public record DefinedDictionary(
     Header header, DictionaryTemplate template, Map<String, String> options)
     implements SearchObject {

@@ -49,7 +49,7 @@ public record ForeignKey(
     return edit(copy -> copy.validated = newValidated);
   }
 
-  /// With other ids for its own columns and for the referenced ones.
+  /// Maps the ids of the referencing and the referenced columns.
   public ForeignKey withColumns(IntUnaryOperator own, IntUnaryOperator referenced) {
     return edit(copy -> {
       copy.columnIds = columnIds.stream().map(own::applyAsInt).toList();
@@ -58,7 +58,6 @@ public record ForeignKey(
     });
   }
 
-  /// What happens to the referencing row.
   public enum Action {
     NO_ACTION,
     RESTRICT,
@@ -67,7 +66,6 @@ public record ForeignKey(
     SET_DEFAULT
   }
 
-  /// When it is checked.
   public enum Timing {
     NOT_DEFERRABLE,
     INITIALLY_IMMEDIATE,

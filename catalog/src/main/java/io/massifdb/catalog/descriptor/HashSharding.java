@@ -25,7 +25,7 @@ public final class HashSharding {
     return first.hidden() && expression != null && expression.startsWith(Shards.FUNCTION + "(");
   }
 
-  /// What is to be said in WITH to get the same index.
+  /// Returns the WITH options that recreate the index.
   public static Map<String, String> options(TableDescriptor table, IndexDescriptor index) {
     if (!isSharded(table, index)) {
       return Map.of();

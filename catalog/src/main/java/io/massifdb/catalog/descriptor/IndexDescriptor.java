@@ -44,7 +44,7 @@ public record IndexDescriptor(
     boolean predicateChanged,
     List<String> originalColumnNames) {
 
-  /// What a view has in place of a primary index: no column.
+  /// The placeholder, without columns, that a view has as its primary index.
   public static final IndexDescriptor NONE =
       new IndexDescriptor(0, 0, "", false, List.of(), List.of(), SchemaState.PUBLIC, false, null);
 
@@ -86,7 +86,6 @@ public record IndexDescriptor(
     originalColumnNames = List.copyOf(originalColumnNames);
   }
 
-  /// The ids of the key columns, in key order.
   public List<Integer> columnIds() {
     return columns.stream().map(IndexColumn::columnId).toList();
   }
@@ -95,7 +94,7 @@ public record IndexDescriptor(
     return edit(copy -> copy.state = newState);
   }
 
-  /// The same index with its entries elsewhere.
+  /// Changing the id moves the index's entries to another key prefix.
   public IndexDescriptor withId(int newId) {
     return edit(copy -> copy.id = newId);
   }
@@ -104,7 +103,6 @@ public record IndexDescriptor(
     return edit(copy -> copy.method = newMethod);
   }
 
-  /// Whether it belongs to an EXCLUDE constraint.
   public boolean excludes() {
     // The copy that REINDEX CONCURRENTLY builds has the entries, but is not the constraint.
     return constraint && method != null && method.excludes();
@@ -114,7 +112,6 @@ public record IndexDescriptor(
     return edit(copy -> copy.name = newName);
   }
 
-  /// As the index of a constraint.
   public IndexDescriptor asConstraint(boolean asPrimaryKey) {
     return edit(copy -> {
       copy.constraint = true;
@@ -129,7 +126,6 @@ public record IndexDescriptor(
     });
   }
 
-  /// As the index of a key that is checked then.
   public IndexDescriptor withTiming(ForeignKey.Timing newTiming) {
     return edit(copy -> {
       copy.timing = newTiming;
@@ -142,7 +138,6 @@ public record IndexDescriptor(
     return unique || (isDeferrableKey() && !excludes());
   }
 
-  /// Whether it belongs to a constraint that is DEFERRABLE.
   public boolean isDeferrableKey() {
     return timing.isDeferrable();
   }
@@ -159,7 +154,6 @@ public record IndexDescriptor(
     return edit(copy -> copy.nullsNotDistinct = notDistinct);
   }
 
-  /// With another column in the place of one that it uses.
   public IndexDescriptor withColumnReplaced(int from, int to) {
     return edit(copy -> {
       copy.columns =

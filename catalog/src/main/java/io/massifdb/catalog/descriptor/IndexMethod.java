@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What makes an index an inverted one.
+/// The access method of an inverted index.
 ///
-/// @param name of the access method. `btree` and `hash` only for an exclusion constraint
+/// @param name `btree` and `hash` occur only for an exclusion constraint
 /// @param classes the operator class of each key column; empty for `btree` and `hash`
-/// @param options storage parameters as `name=value`, which are shown and have no effect
-/// @param operators of an exclusion constraint, one for each key column; else empty
+/// @param options storage parameters as `name=value`, which are shown but have no effect
+/// @param operators one for each key column of an exclusion constraint; otherwise empty
 public record IndexMethod(
     String name, List<String> classes, List<String> options, List<String> operators) {
   public IndexMethod {
@@ -23,7 +23,6 @@ public record IndexMethod(
     operators = List.copyOf(operators);
   }
 
-  /// Whether an index of this access method is inverted, whatever it is for.
   public static boolean isInverted(String name) {
     return List.of("gin", "gist", "spgist", "brin").contains(name);
   }
@@ -41,7 +40,7 @@ public record IndexMethod(
     return !operators.isEmpty();
   }
 
-  /// That of the key column at a place; null for `btree` and `hash`.
+  /// Returns null for `btree` and `hash`.
   public @Nullable OperatorClass operatorClass(int place) {
     return classes.isEmpty() ? null : OperatorClasses.named(name, classes.get(place)).orElseThrow();
   }

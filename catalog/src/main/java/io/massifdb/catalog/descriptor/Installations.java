@@ -48,7 +48,7 @@ public record Installations(List<InstalledExtension> extensions, List<SearchObje
         extensions, Each.filter(searchObjects, it -> it.oid() != defined.oid()));
   }
 
-  /// The configurations that have a changed dictionary change with it.
+  /// Changing a dictionary also updates the configurations that use it.
   public Installations with(SearchObject defined) {
     List<SearchObject> all = new ArrayList<>(without(defined).searchObjects);
     if (defined instanceof DefinedDictionary changed) {

@@ -3,7 +3,7 @@ package io.massifdb.catalog.descriptor;
 import io.massifdb.expression.call.Extension;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE EXTENSION has recorded in a database.
+/// An extension installed in a database.
 ///
 /// @param schemaId where its objects appear; 0 for `pg_catalog`
 /// @param ownerId 0 if it was created before format 7; the database's owner then owns it

@@ -11,27 +11,26 @@ import org.jspecify.annotations.Nullable;
 
 /// Which rows of its parent a partition holds.
 public sealed interface PartitionBound {
-  /// Those that no other partition takes.
+  /// The rows that no other partition takes.
   record Default() implements PartitionBound {}
 
   record In(List<Value> values) implements PartitionBound {}
 
-  /// @param to the first key that is outside
+  /// @param to exclusive
   record Range(List<Value> from, List<Value> to) implements PartitionBound {}
 
   record Hash(int modulus, int remainder) implements PartitionBound {}
 
-  /// In their order.
+  /// Declared in sort order.
   enum Limit {
     MINVALUE,
     VALUE,
     MAXVALUE
   }
 
-  /// A value of a key column. It is kept as a row keeps it, so that it outlasts the renaming of an
-  /// enum's label.
+  /// A value of a key column, stored in row encoding so that it survives renaming an enum label.
   ///
-  /// @param row in hexadecimal, a row of that one column
+  /// @param row a row of that one column, in hexadecimal
   record Value(Limit limit, String row) {
     public static Value of(@Nullable Object datum, SqlType type) {
       byte[] row = RowCodec.encode(layout(type), Collections.singletonList(datum));

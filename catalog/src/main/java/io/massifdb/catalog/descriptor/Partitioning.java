@@ -34,7 +34,6 @@ public record Partitioning(
   /// The hidden column of a partitioned table that shows the implicit key of a row's partition.
   public static final String ROW_ID = "........rowid........";
 
-  /// What follows PARTITION BY.
   public enum Strategy {
     RANGE,
     LIST,
@@ -63,7 +62,7 @@ public record Partitioning(
     return withPartitions(Each.filter(partitions, it -> it.tableId() != tableId));
   }
 
-  /// None of the table's indexes is part of one of that parent's yet.
+  /// Also clears the links to parent indexes.
   public Partitioning withParent(long tableId) {
     return new Partitioning(strategy, keyColumnIds, partitions, tableId, Map.of(), leaving, 0);
   }
@@ -73,7 +72,7 @@ public record Partitioning(
         strategy, keyColumnIds, partitions, parentId, others, leaving, leavesId);
   }
 
-  /// Whether rows belong where they belong under the other.
+  /// Whether both route every row to the same partition.
   public boolean routesAs(Partitioning other) {
     return parentId == other.parentId && partitions.equals(other.partitions);
   }
@@ -91,7 +90,7 @@ public record Partitioning(
         strategy, keyColumnIds, partitions, parentId, parentIndexes, other, leavesId);
   }
 
-  /// The table is no partition any more, but keeps its bound until the detach is finalized.
+  /// Starts a detach. The table keeps its bound until the detach is finalized.
   public Partitioning leavingItsParent() {
     return new Partitioning(
         strategy, keyColumnIds, partitions, 0, parentIndexes, leaving, parentId);

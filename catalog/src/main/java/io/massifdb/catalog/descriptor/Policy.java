@@ -23,7 +23,7 @@ public record Policy(
     roleIds = List.copyOf(roleIds);
   }
 
-  /// What it governs, with the letter of `pg_policy`.
+  /// The governed command, with its letter in `pg_policy`.
   public enum Command {
     ALL('*'),
     SELECT('r'),

@@ -1,7 +1,7 @@
 package io.massifdb.catalog.descriptor;
 
-/// What a schema holds. Tables, views, sequences, types (and indexes, which live in their table's
-/// descriptor) share one name space; routines have their own.
+/// An object in a schema. Tables, views, sequences, types and indexes (which live in their table's
+/// descriptor) share one namespace; routines have their own.
 public sealed interface Relation extends Descriptor
     permits TableDescriptor, SequenceDescriptor, TypeDescriptor, RoutineDescriptor {
   long databaseId();
@@ -10,7 +10,7 @@ public sealed interface Relation extends Descriptor
 
   Owner owner();
 
-  /// What messages call it, as `materialized view`.
+  /// Returns the kind as messages spell it, such as `materialized view`.
   default String kindName() {
     return switch (this) {
       case TableDescriptor table ->
@@ -25,7 +25,6 @@ public sealed interface Relation extends Descriptor
     };
   }
 
-  /// The same object under another owner.
   default Relation ownedBy(Owner role) {
     return switch (this) {
       case TableDescriptor table -> table.withOwner(role).withVersion(table.version() + 1);

@@ -59,14 +59,14 @@ public record RoleDescriptor(
         false);
   }
 
-  /// A role that has what nobody asked for anything gets.
+  /// Creates a role with default attributes.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
         id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false,
         false);
   }
 
-  /// The role {@link #DATABASE_OWNER}, under PostgreSQL's number.
+  /// Creates the role [#DATABASE_OWNER], with PostgreSQL's oid.
   public static RoleDescriptor databaseOwner() {
     return plain(DATABASE_OWNER_ID, DATABASE_OWNER);
   }
@@ -88,7 +88,6 @@ public record RoleDescriptor(
     return edit(copy -> copy.scramVerifier = verifier);
   }
 
-  /// Whether the role was made a member of the other, which is not to say through a third.
   public boolean isDirectMemberOf(long roleId) {
     return memberOf.stream().anyMatch(membership -> membership.roleId() == roleId);
   }

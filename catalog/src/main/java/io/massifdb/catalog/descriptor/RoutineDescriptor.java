@@ -34,11 +34,10 @@ public record RoutineDescriptor(
     RoutineOptions options,
     @Nullable String comment)
     implements Relation {
-  /// What everybody may do with a new routine.
+  /// The default privileges of a new routine.
   public static final List<Privilege> OF_EVERYBODY =
       List.of(new Privilege(Privilege.PUBLIC, "execute", false));
 
-  /// How it is called.
   public enum Kind {
     FUNCTION,
     PROCEDURE,
@@ -60,7 +59,7 @@ public record RoutineDescriptor(
     return kind == Kind.OPERATOR;
   }
 
-  /// Of an operator.
+  /// Returns the function that implements this operator.
   public long functionId() {
     return body.references().getFirst();
   }
@@ -132,7 +131,7 @@ public record RoutineDescriptor(
     return next(copy -> copy.comment = text);
   }
 
-  /// Of the same version.
+  /// Keeps the version.
   public RoutineDescriptor withDefinition(
       List<RoutineParameter> newParameters, SqlType newResult, RoutineBody newBody) {
     return edit(copy -> {
@@ -142,12 +141,12 @@ public record RoutineDescriptor(
     });
   }
 
-  /// Of the same version.
+  /// Keeps the version.
   public RoutineDescriptor withBody(RoutineBody newBody) {
     return withDefinition(parameters, result, newBody);
   }
 
-  /// Of the same version, with what the function makes of each of its types.
+  /// Maps each of the routine's types, keeping the version.
   public RoutineDescriptor withTypes(UnaryOperator<SqlType> change) {
     AggregateParts parts = body.aggregate();
     return withDefinition(

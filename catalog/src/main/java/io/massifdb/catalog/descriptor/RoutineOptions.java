@@ -33,7 +33,7 @@ public record RoutineOptions(
     settings = List.copyOf(settings);
   }
 
-  /// Of a routine whose definition says nothing.
+  /// Returns the defaults of CREATE FUNCTION.
   public static RoutineOptions initial(boolean returnsSet) {
     return new RoutineOptions(
         Volatility.VOLATILE,

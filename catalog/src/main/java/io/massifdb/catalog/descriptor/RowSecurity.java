@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// What hides rows of a table or a view from some roles.
+/// The row-level security options and policies of a table or view.
 public record RowSecurity(Set<Option> options, List<Policy> policies) {
   public static final RowSecurity NONE = new RowSecurity(Set.of(), List.of());
 
@@ -17,7 +17,7 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
     policies = List.copyOf(policies);
   }
 
-  /// The first two are of tables, the others of views.
+  /// The first two apply to tables, the others to views.
   public enum Option {
     ENABLED,
     /// The policies hold for the owner too.
@@ -47,7 +47,7 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
     return new RowSecurity(others, policies);
   }
 
-  /// In the place of the one with the same id, or else behind the others.
+  /// Replaces the policy with the same id, or else appends it.
   public RowSecurity with(Policy policy) {
     List<Policy> changed = new ArrayList<>(policies);
     changed.replaceAll(it -> it.id() == policy.id() ? policy : it);
@@ -61,7 +61,7 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
     return new RowSecurity(options, Each.filter(policies, it -> it.id() != policy.id()));
   }
 
-  /// A policy that is left without a role goes.
+  /// Drops policies that are left without a role.
   public RowSecurity keepingRoles(Predicate<Long> kept) {
     return new RowSecurity(
         options,
@@ -75,7 +75,7 @@ public record RowSecurity(Set<Option> options, List<Policy> policies) {
     return Each.any(policies, it -> it.roleIds().contains(roleId));
   }
 
-  /// The table with this in the place of what it has.
+  /// Returns the table with these settings.
   public TableDescriptor on(TableDescriptor table) {
     return table.withProperties(table.properties().withSecurity(this));
   }

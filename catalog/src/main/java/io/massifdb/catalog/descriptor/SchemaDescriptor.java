@@ -37,7 +37,6 @@ public record SchemaDescriptor(
     this(id, databaseId, name, owner, privileges, version, List.of());
   }
 
-  /// A schema on which nothing was granted.
   public SchemaDescriptor(long id, long databaseId, String name, Owner owner, long version) {
     this(id, databaseId, name, owner, List.of(), version);
   }

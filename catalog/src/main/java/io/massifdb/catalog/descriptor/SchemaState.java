@@ -17,7 +17,6 @@ public enum SchemaState {
     return this == PUBLIC;
   }
 
-  /// Whether an insert has to write it.
   public boolean isWritten() {
     return this != DELETE_ONLY;
   }

@@ -26,13 +26,11 @@ public sealed interface SearchObject permits DefinedConfiguration, DefinedDictio
       return reference == TypeKind.REGCONFIG ? CONFIGURATION : DICTIONARY;
     }
 
-    /// As messages call it.
     public String noun() {
       return "text search " + name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /// What both kinds have.
   record Header(long oid, String name, long schemaId, Owner owner, @Nullable String comment) {
     public Header withName(long newSchemaId, String newName) {
       return new Header(oid, newName, newSchemaId, owner, comment);
@@ -73,7 +71,6 @@ public sealed interface SearchObject permits DefinedConfiguration, DefinedDictio
     return with(header().withOwner(newOwner));
   }
 
-  /// As messages call it.
   default String description() {
     return kind().noun() + " " + name();
   }

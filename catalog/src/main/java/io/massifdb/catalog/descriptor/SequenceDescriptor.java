@@ -42,7 +42,7 @@ public record SequenceDescriptor(
     return next(copy -> copy.privileges = newPrivileges);
   }
 
-  /// What CREATE SEQUENCE without options makes.
+  /// Creates a sequence with the defaults of CREATE SEQUENCE.
   public static SequenceDescriptor ascending(
       long id, long databaseId, long schemaId, String name, Owner owner) {
     return new SequenceDescriptor(
@@ -63,7 +63,7 @@ public record SequenceDescriptor(
         List.of());
   }
 
-  /// The same sequence, at its start: the state belongs to the id.
+  /// A new id restarts the sequence, because its state is stored under the id.
   public SequenceDescriptor withId(long newId) {
     return edit(copy -> copy.id = newId);
   }

@@ -49,7 +49,6 @@ public record TableDescriptor(
   /// Virtual columns have ids of their own, so that an index uses up no `attnum` of its table.
   private static final int FIRST_VIRTUAL_ID = 1 << 24;
 
-  /// What a relation of this descriptor is.
   public enum Kind {
     TABLE,
     VIEW,
@@ -150,14 +149,14 @@ public record TableDescriptor(
     return kind == Kind.VIEW;
   }
 
-  /// Whether rows and index entries of both mean the same, and the same rules hold for new ones:
-  /// what differs at most is what they are called, who owns them and what is said about them.
+  /// Whether both store rows and index entries alike and enforce the same rules on new ones. Only
+  /// the table's name, ownership and other metadata may differ.
   public boolean isStoredAs(TableDescriptor other) {
     return isShapedAs(other) && indexes.equals(other.indexes);
   }
 
-  /// As {@link #isStoredAs}, but for secondary indexes, whose steps are small enough for two
-  /// versions side by side.
+  /// Like [#isStoredAs], but ignores secondary indexes, whose schema change steps are safe with two
+  /// versions in use.
   public boolean isShapedAs(TableDescriptor other) {
     return columns.equals(other.columns)
         && primary.equals(other.primary)
@@ -184,7 +183,8 @@ public record TableDescriptor(
     return ids;
   }
 
-  /// The columns that have the row type of one of these tables keep its fields, as `record`.
+  /// Turns columns that have the row type of one of these tables into `record` with the same
+  /// fields.
   public TableDescriptor withoutRowTypesOf(Predicate<Long> tables) {
     return withColumns(
         Each.map(
@@ -225,8 +225,8 @@ public record TableDescriptor(
             () -> new AssertionError("table " + name + " has no column with id " + columnId));
   }
 
-  /// The number by which clients know a visible column, `attnum`: its id, which grows from column
-  /// to column. One whose type was changed has a new id at its old place; then the places count.
+  /// Returns a visible column's `attnum`. This is its id while ids ascend in column order. A column
+  /// whose type was changed has a new id at its old position; then positions are used instead.
   public int columnNumber(int columnId) {
     int place = 0;
     int highest = 0;
@@ -283,7 +283,7 @@ public record TableDescriptor(
         && column(primary.columns().getFirst().columnId()).hidden();
   }
 
-  /// What plans and messages call an index. That of the hidden key has only a placeholder for a
+  /// Returns the index's name for plans and messages. The hidden key's index has only a placeholder
   /// name.
   public String shownName(IndexDescriptor index) {
     return index.id() == primary.id() && hasImplicitKey() ? "row number" : index.name();
@@ -302,7 +302,7 @@ public record TableDescriptor(
     return edit(copy -> copy.owner = newOwner);
   }
 
-  /// Other columns; the next id moves beyond them if need be.
+  /// Also advances the next column id if necessary.
   public TableDescriptor withColumns(List<ColumnDescriptor> newColumns) {
     int next =
         newColumns.stream()
@@ -327,7 +327,7 @@ public record TableDescriptor(
     return Each.filter(columns, column -> column.isExpression() && index.uses(column.id()));
   }
 
-  /// Without the virtual columns and the indexes that use them.
+  /// Also removes the indexes that use them.
   public TableDescriptor withoutVirtualColumns() {
     return withIndexes(
             Each.filter(
@@ -335,7 +335,6 @@ public record TableDescriptor(
         .withColumns(Each.filter(columns, column -> !column.isVirtual()));
   }
 
-  /// The same table with one column exchanged.
   public TableDescriptor withColumn(int columnId, UnaryOperator<ColumnDescriptor> change) {
     return withColumns(
         Each.map(columns, column -> column.id() == columnId ? change.apply(column) : column));
@@ -348,7 +347,7 @@ public record TableDescriptor(
     });
   }
 
-  /// Other secondary indexes; the next id moves beyond them if need be.
+  /// Also advances the next index id if necessary.
   public TableDescriptor withIndexes(List<IndexDescriptor> newIndexes) {
     int next = newIndexes.stream().mapToInt(IndexDescriptor::id).max().orElse(0) + 1;
     return edit(copy -> {
@@ -403,7 +402,7 @@ public record TableDescriptor(
     return withProperties(properties.withPartitioning(partitioning));
   }
 
-  /// Whether its rows lie in its partitions. Its own indexes have no entries then.
+  /// Whether the rows are stored in partitions, in which case the table's own indexes are empty.
   public boolean isPartitioned() {
     return partitioning().strategy() != null;
   }
@@ -420,7 +419,6 @@ public record TableDescriptor(
     return edit(copy -> copy.viewSql = newViewSql);
   }
 
-  /// The table as what holds a materialised view's rows.
   public TableDescriptor asMaterializedView(String sql) {
     return edit(copy -> {
       copy.kind = Kind.MATERIALIZED_VIEW;
@@ -428,7 +426,7 @@ public record TableDescriptor(
     });
   }
 
-  /// A materialised view as the table that it is stored as, for whoever fills it.
+  /// Returns a materialised view's underlying table, so that it can be filled.
   public TableDescriptor asTable() {
     return edit(copy -> {
       copy.kind = Kind.TABLE;
@@ -451,8 +449,8 @@ public record TableDescriptor(
         : Optional.of(primary);
   }
 
-  /// The PRIMARY KEY if it is only an index, although the rows could lie under it. They cannot lie
-  /// under a key that two of them may have for a while, or one that CREATE TABLE could not declare.
+  /// Returns the PRIMARY KEY if it is a secondary index that could become the primary one. A
+  /// deferrable key cannot, nor can one that CREATE TABLE could not declare.
   public Optional<IndexDescriptor> convertibleKey() {
     return primaryKey()
         .filter(key ->

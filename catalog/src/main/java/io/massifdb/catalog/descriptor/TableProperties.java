@@ -7,18 +7,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a table or view has besides columns and constraints.
+/// The properties of a table or view other than columns and constraints.
 ///
-/// @param onCommit what COMMIT does to a temporary table
 /// @param populated false for a materialised view that was never filled
-/// @param comments texts of COMMENT ON
-/// @param privileges what was granted
-/// @param checkOption of a view: what rows may be written through it
-/// @param triggers what its changes fire
-/// @param security its policies; of a view, how it hides rows
-/// @param replication its replica identity, and the publications that list it
-/// @param zone where its rows should lie
-/// @param partitioning its partitions, and whose partition it is
+/// @param checkOption restricts the rows written through a view
+/// @param replication the replica identity, and the publications that list the table
+/// @param zone the placement of the rows
 public record TableProperties(
     OnCommit onCommit,
     boolean populated,
@@ -48,19 +42,17 @@ public record TableProperties(
     privileges = List.copyOf(privileges);
   }
 
-  /// ON COMMIT of a temporary table.
   public enum OnCommit {
     KEEP,
     DELETE_ROWS,
     DROP
   }
 
-  /// WITH CHECK OPTION of a view.
   public enum CheckOption {
     NONE,
     /// New rows must be rows of this view.
     LOCAL,
-    /// And of the views below.
+    /// New rows must also be rows of the underlying views.
     CASCADED
   }
 

@@ -49,7 +49,7 @@ public record TableReplication(Identity identity, String indexName, List<Members
     return new TableReplication(newIdentity, newIndexName, memberships);
   }
 
-  /// In place of the membership in the same publication, if there is one.
+  /// Replaces any membership in the same publication.
   public TableReplication with(Membership membership) {
     List<Membership> all = new ArrayList<>(without(membership.publicationId()).memberships);
     all.add(membership);

@@ -33,13 +33,13 @@ public record TableTriggers(List<Trigger> list, boolean foreignKeysDisabled) {
     return list.stream().anyMatch(it -> it.oid() == oid);
   }
 
-  /// Whether a trigger does the work of such a statement on a view.
+  /// Whether an INSTEAD OF trigger handles the event.
   public boolean replaces(Trigger.Event event) {
     return list.stream()
         .anyMatch(it -> it.time() == Trigger.Time.INSTEAD_OF && it.events().contains(event));
   }
 
-  /// With the trigger added, or in the place of the one that has its oid.
+  /// Adds the trigger, or replaces the one with its oid.
   public TableTriggers with(Trigger trigger) {
     List<Trigger> all = new ArrayList<>(without(it -> it.oid() == trigger.oid()).list);
     all.add(trigger);

@@ -36,7 +36,6 @@ public record Trigger(
   private static final Pattern CONDITION_HEAD =
       Pattern.compile("(?:\"[^\"]*\"|[^\"])*?\\snew\\s+WHERE\\s");
 
-  /// When it fires.
   public enum Time {
     BEFORE,
     AFTER,
@@ -47,7 +46,6 @@ public record Trigger(
     }
   }
 
-  /// What it fires for.
   public enum Event {
     INSERT,
     UPDATE,
@@ -90,7 +88,7 @@ public record Trigger(
     }
   }
 
-  /// What it calls.
+  /// The function that the trigger calls.
   ///
   /// @param functionId 0 for a built-in function
   public record Action(long functionId, @Nullable BuiltIn builtIn, List<String> arguments) {
@@ -107,7 +105,7 @@ public record Trigger(
     }
   }
 
-  /// @param referencedTableId of FROM; 0 for none
+  /// @param referencedTableId the table of the FROM clause; 0 for none
   public record Constraint(ForeignKey.Timing timing, long referencedTableId) {}
 
   public Trigger {

@@ -65,7 +65,6 @@ public record TypeDescriptor(
     return type.domain() != null;
   }
 
-  /// The oid of the type of its arrays.
   public int arrayOid() {
     DomainType domain = type.domain();
     return domain != null ? domain.arrayOid() : type.arrayOid();

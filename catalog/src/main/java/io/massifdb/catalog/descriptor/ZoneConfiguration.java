@@ -19,7 +19,7 @@ public record ZoneConfiguration(
     return equals(INHERITED);
   }
 
-  /// With the parent's value for each field that is not set here.
+  /// Fills each unset field from the parent.
   public Placement under(Placement parent) {
     return isInherited()
         ? parent

@@ -4,13 +4,13 @@ import static java.util.Objects.requireNonNull;
 
 import java.util.List;
 
-/// What is granted on the objects that a role will make (ALTER DEFAULT PRIVILEGES).
+/// The privileges granted on a role's future objects (ALTER DEFAULT PRIVILEGES).
 ///
 /// @param id `pg_default_acl.oid`
-/// @param roleId who makes them
-/// @param schemaId where; 0 for everywhere
-/// @param privileges those of an object made there; for everywhere with what everybody may do with
-///   such an object unless it is taken away
+/// @param roleId the creating role
+/// @param schemaId 0 for all schemas
+/// @param privileges for all schemas, includes PUBLIC's built-in privileges unless they were
+///   revoked
 public record DefaultPrivileges(
     long id, long roleId, long schemaId, Kind kind, List<Privilege> privileges) {
   /// The kinds of objects, with `defaclobjtype` and the privileges that there are.
@@ -43,12 +43,11 @@ public record DefaultPrivileges(
       return letter;
     }
 
-    /// The privileges on such an object.
     public List<String> names() {
       return names;
     }
 
-    /// What everybody may do with it unless it is taken away.
+    /// Returns PUBLIC's built-in privileges on this kind of object.
     public List<Privilege> usual() {
       return usual;
     }
@@ -59,12 +58,11 @@ public record DefaultPrivileges(
     privileges = List.copyOf(privileges);
   }
 
-  /// What holds where nothing was said.
+  /// Returns the privileges before any ALTER DEFAULT PRIVILEGES.
   public static List<Privilege> initial(Kind kind, long schemaId) {
     return schemaId == 0 ? kind.usual() : List.of();
   }
 
-  /// Whether it says nothing.
   public boolean isInitial() {
     return privileges.equals(initial(kind, schemaId));
   }

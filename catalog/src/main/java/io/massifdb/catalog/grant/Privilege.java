@@ -16,18 +16,17 @@ import java.util.function.LongUnaryOperator;
 public record Privilege(long roleId, String name, int columnId, boolean grantable, long grantorId) {
   public static final long PUBLIC = 0;
 
-  /// In the place of a role: the entry grants nothing, but says that the object's owner has given
-  /// the privilege up. It passes to the next owner, as in PostgreSQL.
+  /// A pseudo role id. The entry grants nothing, but records that the owner has given up the
+  /// privilege. It carries over to the next owner, as in PostgreSQL.
   public static final long REVOKED_FROM_OWNER = -1;
 
-  /// What everybody may do with a type or a language unless it is taken away.
+  /// PUBLIC's default privileges on a type or a language.
   public static final List<Privilege> USAGE_FOR_ALL = List.of(ofEverybody("usage"));
 
-  /// What everybody may do with a database unless it is taken away.
+  /// PUBLIC's default privileges on a database.
   public static final List<Privilege> OF_DATABASES =
       List.of(ofEverybody("connect"), ofEverybody("temporary"));
 
-  /// What everybody may do with the schema `public`.
   public static final List<Privilege> OF_PUBLIC_SCHEMA = List.of(ofEverybody("usage"));
 
   public Privilege {
@@ -78,7 +77,7 @@ public record Privilege(long roleId, String name, int columnId, boolean grantabl
     return new Privilege(roleId, name, columnId, option, grantorId);
   }
 
-  /// A list in which each role has each privilege of each grantor once.
+  /// Adds a privilege, keeping one entry per role, privilege and grantor.
   public static List<Privilege> with(List<Privilege> held, Privilege added) {
     List<Privilege> changed = new ArrayList<>();
     boolean grantable = added.grantable();

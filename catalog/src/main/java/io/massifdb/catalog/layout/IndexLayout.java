@@ -174,7 +174,7 @@ public record IndexLayout(
     return Each.map(ids, id -> TableLayout.shownName(table, table.column(id)));
   }
 
-  /// What rows older than the column have in its place.
+  /// Returns the column's value for rows written before it was added.
   private static @Nullable Object missing(ColumnDescriptor column) {
     String text = column.missing();
     return text == null ? null : TextParser.parse(text, column.type(), EvaluationContext.NONE);
@@ -197,7 +197,6 @@ public record IndexLayout(
     return !KeyCodec.isExact(type);
   }
 
-  /// The name of the column that a scan finds there.
   public String columnName(Source source) {
     return switch (source) {
       case Source.KeyPart part -> keyNames.get(part.index());
@@ -224,7 +223,6 @@ public record IndexLayout(
     return condition == ordinal || hasKeyFrom(ordinal) || valueOrdinals.contains(ordinal);
   }
 
-  /// Whether it belongs to an EXCLUDE constraint.
   public boolean excludes() {
     return inverted != null && inverted.excludes();
   }
@@ -243,12 +241,10 @@ public record IndexLayout(
     return new Source.KeyPart(place);
   }
 
-  /// All keys of the index.
   public KeySpan span() {
     return KeySpan.prefix(new Key(KeyCodec.indexPrefix(tableId, indexId)));
   }
 
-  /// The key of the entry of a table row.
   public Key key(@Nullable Object[] row) {
     if (inverted != null) {
       throw new AssertionError("a row has no single entry in " + name);
@@ -263,7 +259,6 @@ public record IndexLayout(
     return new Key(KeyCodec.encode(tableId, indexId, columns, values));
   }
 
-  /// The value of the entry of a table row.
   public byte[] value(@Nullable Object[] row) {
     return RowCodec.encode(valueLayout, pick(row, valueOrdinals));
   }

@@ -131,8 +131,8 @@ public record InvertedLayout(
     return Each.all(parts, part -> Objects.deepEquals(one[part.ordinal()], other[part.ordinal()]));
   }
 
-  /// A query over the terms of a column as one over keys: each span is from its `first` to the last
-  /// key that begins with its `last`.
+  /// Translates a query over a column's terms into one over keys. Each span runs from its `first`
+  /// to the last key that begins with its `last`.
   public TermQuery overKeys(int place, TermQuery query) {
     return overKeys(new byte[] {(byte) place}, query);
   }
@@ -144,7 +144,7 @@ public record InvertedLayout(
           TermQuery.atLeast(count, Each.map(queries, it -> overKeys(head, it)));
       case TermQuery.Span span -> {
         byte[] last = start(join(head, span.last()));
-        // Without its terminator, the key of a term begins those of all longer terms.
+        // Without its terminator, a term's key is a prefix of the keys of all longer terms.
         yield new TermQuery.Span(
             start(join(head, span.first())),
             span.extended() ? Arrays.copyOf(last, last.length - 2) : last,
@@ -163,9 +163,10 @@ public record InvertedLayout(
     return new KeySpan(new Key(span.first()), new Key(span.last()).prefixEnd());
   }
 
-  /// Where the entries lie of all rows that the exclusion constraint may forbid beside this one.
+  /// Returns the spans that hold the entries of all rows that may conflict with this one under the
+  /// exclusion constraint.
   ///
-  /// @param narrow whether to take more spans so that they hold fewer other entries
+  /// @param narrow whether to use more spans, so that they hold fewer unrelated entries
   public List<KeySpan> rivals(@Nullable Object[] row, boolean narrow, EvaluationContext context) {
     byte[] guard = guardHead(row);
     if (guard == null) {
@@ -186,8 +187,8 @@ public record InvertedLayout(
     return spans;
   }
 
-  /// Keys of no entry, which the row shares only with rivals. The most common rival, one with the
-  /// same values, shares them all.
+  /// Returns keys that belong to no entry and that the row shares only with conflicting rows. A row
+  /// with the same values, the most common conflict, shares them all.
   public List<Key> claims(@Nullable Object[] row) {
     byte[] guard = guardHead(row);
     if (guard == null) {
@@ -208,7 +209,7 @@ public record InvertedLayout(
     return keys;
   }
 
-  /// Who satisfies n of m queries satisfies one of any m - n + 1.
+  /// A row that satisfies n of m queries satisfies at least one of any m - n + 1.
   private static void addSpans(TermQuery query, List<KeySpan> spans) {
     if (query instanceof TermQuery.Span span) {
       spans.add(keysOf(span));

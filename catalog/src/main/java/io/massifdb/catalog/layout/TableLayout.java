@@ -97,7 +97,8 @@ public record TableLayout(
     return false;
   }
 
-  /// What stands in error messages and plans: of the column behind an index on an expression that.
+  /// Returns the name for errors and plans. For the column behind an index expression, that is the
+  /// expression.
   static String shownName(TableDescriptor table, ColumnDescriptor column) {
     String expression = column.defaultSql();
     return column.isExpression() && expression != null
@@ -105,7 +106,6 @@ public record TableLayout(
         : column.name();
   }
 
-  /// Position of the column with this id in [#columns].
   public int ordinal(int columnId) {
     for (int i = 0; i < columns.size(); i++) {
       if (columns.get(i).id() == columnId) {
@@ -115,7 +115,6 @@ public record TableLayout(
     throw new AssertionError("table " + name + " has no column with id " + columnId);
   }
 
-  /// The primary index and the secondary ones.
   public List<IndexLayout> indexes() {
     List<IndexLayout> all = new ArrayList<>(secondaries.size() + 1);
     all.add(primary);
@@ -146,8 +145,8 @@ public record TableLayout(
     return new ShownValues(tableId(), Each.map(ordinals, it -> columns().get(it).id()), null);
   }
 
-  /// For messages that have a table at hand but no catalog: its columns and their types by name,
-  /// other objects by oid.
+  /// Renders a text for messages when no catalog is available: the table's columns and their types
+  /// by name, other objects by oid.
   private static String readable(String text, TableDescriptor table) {
     return StoredText.replace(
         text,

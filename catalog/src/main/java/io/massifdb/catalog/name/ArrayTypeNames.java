@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The names of the array types in a schema. Each is its element's with an underscore in front, or
-/// with as many as it takes to reach a name that no type and no earlier array type has.
+/// Names the array types of a schema. An array type's name is its element's name, prefixed with as
+/// many underscores (at least one) as it takes to differ from all types and earlier array types.
 public final class ArrayTypeNames {
   private ArrayTypeNames() {}
 

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Looks up collations. Those of one name in several schemas have the same rules, so that a stored
-/// definition needs no schema to mean one.
+/// Looks up collations. Collations of the same name in different schemas have the same rules, so a
+/// stored definition needs no schema to identify one.
 public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
-  /// A collation of a user's, and where it is.
+  /// A user-defined collation and its schema.
   public record Found(SchemaDescriptor schema, DefinedCollation defined) {
-    /// The owner of the schema once its own is dropped.
+    /// Falls back to the schema's owner if the collation's owner was dropped.
     public Owner owner(CatalogSnapshot catalog) {
       return catalog
           .role(defined.ownerId())
@@ -41,7 +41,7 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     return namesakes(name).stream().findFirst();
   }
 
-  /// The one of this schema if there are several.
+  /// Prefers the given schema if several have the name.
   public Optional<Found> defined(String name, long schemaId) {
     return namesakes(name).stream()
         .filter(it -> it.schema().id() == schemaId)
@@ -94,12 +94,12 @@ public record CatalogCollations(CatalogSnapshot catalog, long databaseId) {
     return found;
   }
 
-  /// The `pg_collation.oid` of a type's collation; `otherwise` when it has none of ICU's.
+  /// Returns the `pg_collation.oid` of the type's ICU collation, or else `otherwise`.
   public long oid(SqlType type, long otherwise) {
     return oid(type, 0, otherwise);
   }
 
-  /// The same for a column of a relation in this schema.
+  /// Prefers a collation defined in the given schema.
   public long oid(SqlType type, long schemaId, long otherwise) {
     Collation collation = type.collation();
     if (collation == null) {

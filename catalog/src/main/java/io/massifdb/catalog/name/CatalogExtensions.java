@@ -33,7 +33,7 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
         .orElse(Installations.NONE);
   }
 
-  /// Where its objects are; null unless it is installed.
+  /// Returns the schema of the extension's objects; null if it is not installed.
   public @Nullable String schema(Extension extension) {
     InstalledExtension installed = installations().find(extension);
     return installed == null ? null : schemaName(installed.schemaId());
@@ -50,10 +50,10 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return catalog.schema(id).map(SchemaDescriptor::name).orElse(SystemSchemas.PG_CATALOG);
   }
 
-  /// Whether a name means the extension's object. Stored definitions say `pg_catalog`, which always
-  /// does, so that they outlast a move of the extension and a restore without it.
+  /// Whether a name in this schema resolves to the extension's object. `pg_catalog` always does.
+  /// Stored definitions use it, so they survive moving the extension or a restore without it.
   ///
-  /// @param schema null for a name without one
+  /// @param schema null for an unqualified name
   public boolean provides(Extension extension, @Nullable String schema) {
     String own = schema(extension);
     return SystemSchemas.PG_CATALOG.equals(schema)
@@ -75,7 +75,7 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
         || (schema != null && SystemSchemas.isSystem(schema));
   }
 
-  /// What stands before the name of one of its objects: nothing, or its schema and a dot.
+  /// Returns the prefix for the extension's objects: empty, or the schema and a dot.
   public String qualifier(Extension extension, List<String> searchPath) {
     String schema = Objects.requireNonNullElse(schema(extension), SystemSchemas.PUBLIC);
     return CatalogNames.withImplicit(searchPath).contains(schema)
@@ -83,7 +83,7 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
         : Quoting.identifier(schema) + ".";
   }
 
-  /// The configuration or dictionary of a user's that a name means, unless a built-in one does.
+  /// Resolves a user-defined configuration or dictionary. Callers check built-in ones first.
   public @Nullable SearchObject defined(
       SearchObject.Kind kind, List<String> name, List<String> searchPath) {
     for (String schema :
@@ -99,7 +99,6 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return null;
   }
 
-  /// The configuration, built in or a user's, that a name means.
   public @Nullable Configuration configuration(List<String> name, List<String> searchPath) {
     Configuration builtIn = Configurations.find(String.join(".", name));
     return builtIn == null
@@ -126,7 +125,6 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return Quoting.identifier(schema) + "." + Quoting.identifier(found.name());
   }
 
-  /// The dictionary, built in or a user's, that a name means.
   public @Nullable Dictionary dictionary(List<String> name, List<String> searchPath) {
     Dictionary builtIn = Configurations.dictionary(name.getLast());
     String schema = name.size() > 1 ? name.get(name.size() - 2) : null;
@@ -152,7 +150,7 @@ public record CatalogExtensions(CatalogSnapshot catalog, long databaseId) {
     return oid.orElse(null);
   }
 
-  /// With its schema unless the search path finds it.
+  /// Returns the name, qualified unless the search path finds it.
   public @Nullable String name(SearchObject.Kind kind, long oid, List<String> searchPath) {
     SearchObject defined = installations().find(oid);
     if (defined != null && defined.kind() == kind) {

@@ -10,26 +10,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What the names of relations and types mean in a statement: one without a schema is looked up
-/// along the search path, and the name of the session's own database may stand in front. `pg_temp`
-/// is the session's schema of temporary tables.
+/// Resolves the names of relations and types in a statement. An unqualified name is looked up along
+/// the search path. A name may begin with the session's own database. `pg_temp` is the session's
+/// temporary schema.
 public final class CatalogNames {
   /// How SQL names the temporary schema of the session.
   public static final String TEMPORARY = "pg_temp";
 
   private CatalogNames() {}
 
-  /// The name of a session's schema of temporary tables.
   public static String temporarySchema(long number) {
     return SchemaDescriptor.TEMPORARY_PREFIX + number;
   }
 
-  /// Whether the schema holds the temporary tables of a session.
   public static boolean isTemporary(String schemaName) {
     return schemaName.startsWith(SchemaDescriptor.TEMPORARY_PREFIX);
   }
 
-  /// Whether the catalog has this relation in a temporary schema.
   public static boolean isTemporary(long relationId, CatalogSnapshot catalog) {
     return catalog
         .relation(relationId)
@@ -44,12 +41,12 @@ public final class CatalogNames {
     return isTemporary(schemaName) && !searchPath.contains(schemaName);
   }
 
-  /// Whether the name means the session's own schema of temporary tables, whatever that is called.
+  /// Whether the name is the alias `pg_temp`.
   public static boolean meansTemporary(String given) {
     return given.equals(TEMPORARY);
   }
 
-  /// The name of the schema that is meant.
+  /// Resolves `pg_temp` to the session's temporary schema; other names are unchanged.
   public static String schema(String given, List<String> searchPath) {
     return meansTemporary(given)
         ? searchPath.stream().filter(CatalogNames::isTemporary).findFirst().orElse(given)

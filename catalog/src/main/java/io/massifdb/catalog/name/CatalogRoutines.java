@@ -42,7 +42,7 @@ public final class CatalogRoutines {
     return found;
   }
 
-  /// A routine keeps users' types as they were at its creation; this gives it those of a catalog.
+  /// Updates the user-defined types in a routine, which stores them as they were at its creation.
   public static RoutineDescriptor current(RoutineDescriptor routine, CatalogSnapshot catalog) {
     return routine.withTypes(type -> current(type, catalog));
   }
@@ -68,7 +68,7 @@ public final class CatalogRoutines {
     };
   }
 
-  /// Its name, with the schema unless the search path leads to it.
+  /// Returns the name, qualified unless the search path finds it.
   public static String visibleName(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
     String name = routine.isOperator() ? routine.name() : Quoting.identifier(routine.name());

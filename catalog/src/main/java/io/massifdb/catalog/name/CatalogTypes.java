@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogTypes {
   private CatalogTypes() {}
 
-  /// The type that a name of the parser's means; any other type is its own meaning. 42704 when
-  /// there is no such type, 42501 when the role may not use its schema.
+  /// Resolves a type name from the parser; other types are returned unchanged. Throws 42704 if
+  /// there is no such type, and 42501 if the role may not use its schema.
   public static SqlType resolve(SqlType type, SearchOrder order, Rights role) {
     return resolve(type, order, schema -> order.requireUsage(schema, role));
   }
@@ -90,14 +90,14 @@ public final class CatalogTypes {
         });
   }
 
-  /// Whether the name of this built-in type is looked up along the search path. The parser settles
-  /// the names of the others, which the first release had.
+  /// Whether this built-in type's name is resolved along the search path. The parser itself
+  /// resolves the types that the first release had.
   public static boolean isLookedUp(SqlType type) {
     return type.kind().category() != 'V'
         && (type.isArray() ? type.elementType() : type).kind().isAdded();
   }
 
-  /// No built-in type has such a name.
+  /// Built-in type names have no upper-case letters.
   public static boolean hasUpperCase(String name) {
     return name.chars().anyMatch(Character::isUpperCase);
   }
@@ -122,7 +122,7 @@ public final class CatalogTypes {
         : SqlType.row(rowType((TableDescriptor) relation));
   }
 
-  /// The built-in type of a name that a user's type may have, too.
+  /// Looks up a built-in type whose name a user-defined type may also have.
   private static @Nullable SqlType added(List<String> parts, CatalogExtensions extensions) {
     SqlType type = SqlType.fromName(parts.getLast());
     String schema = parts.size() > 1 ? parts.get(parts.size() - 2) : null;
@@ -149,7 +149,7 @@ public final class CatalogTypes {
         .findFirst();
   }
 
-  /// The type of this oid, of an array of it too; null when no user defined it.
+  /// Returns the user-defined type, or array of one, with this oid; otherwise null.
   public static @Nullable SqlType byOid(int oid, CatalogSnapshot catalog, long databaseId) {
     TypeDescriptor type = descriptor(oid, catalog, databaseId).orElse(null);
     if (type != null) {
@@ -163,7 +163,8 @@ public final class CatalogTypes {
     return row.oid() == oid ? row : SqlType.declaredArray(row);
   }
 
-  /// An array of arrays is one of more dimensions, whose elements are not those of the domain.
+  /// Rejects a domain over an array: the result would be a multidimensional array, whose elements
+  /// are not of the domain.
   private static SqlType arrayOf(SqlType element) {
     if (element.isArray()) {
       throw new SqlException(

@@ -46,8 +46,9 @@ public record KeyComparison(SqlType child, SqlType parent) {
     return PLAIN_TEXT.contains(one.kind()) && PLAIN_TEXT.contains(other.kind());
   }
 
-  /// Whether a reference means the key that it converts to, even if the conversion loses something,
-  /// such as trailing blanks. Other references must equal their key as they are: noon is no date.
+  /// Whether the referencing value is converted to the key's type, even if that loses something
+  /// such as trailing blanks. Otherwise it must equal the key exactly: a timestamp at noon matches
+  /// no date.
   public boolean convertsChild() {
     return (isString(child) && isString(parent))
         || (parent.kind() == TypeKind.FLOAT4 && child.kind() != TypeKind.FLOAT8);

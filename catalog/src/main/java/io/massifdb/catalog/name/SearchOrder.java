@@ -37,8 +37,8 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return Each.filter(schemas(name), it -> name.size() > 1 || !CatalogNames.isTemporary(it));
   }
 
-  /// The schemas to search for a name that a release added to `pg_catalog` when users could already
-  /// have taken it. An implicit `pg_catalog` then follows their permanent schemas, unless the
+  /// Returns the schemas to search for a built-in name that was added after users could already
+  /// have taken it. An implicit `pg_catalog` then comes after their permanent schemas, unless the
   /// user's object has an owner whom other roles need not trust.
   public List<String> schemasForAddedName(List<String> name, Predicate<Relation> kind) {
     if (name.size() > 1
@@ -55,8 +55,8 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
     return schemas;
   }
 
-  /// A view or a domain runs its owner's code as whoever names it. The owner of a database may
-  /// still take the name of a type, since it can set the search path of every session there.
+  /// Restricted because a view or domain runs its owner's code as the role that uses it. A
+  /// database's owner may still shadow a type, since it can set every session's search path there.
   private boolean mayHideBuiltIn(Relation own) {
     return own.owner().role(catalog).map(RoleDescriptor::superuser).orElse(true)
         || (own instanceof TypeDescriptor
@@ -66,7 +66,6 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
                 .isPresent());
   }
 
-  /// What the first of the schemas has.
   public static <T> Optional<T> first(List<String> schemas, Function<String, Optional<T>> lookUp) {
     for (String schema : schemas) {
       Optional<T> found = lookUp.apply(schema);
@@ -100,10 +99,10 @@ public record SearchOrder(CatalogSnapshot catalog, long databaseId, List<String>
         : first(schemas(name), schema -> catalog.relation(databaseId, schema, last).filter(wanted));
   }
 
-  /// Whether a user's object that the path has found hides a built-in one of its name. It does in
-  /// the same schema, and where the path lacks the extension's schema.
+  /// Whether a user's object found on the path shadows a built-in one of the same name. It also
+  /// does in the same schema, and if the path lacks the extension's schema.
   ///
-  /// @param owner of the built-in object; null for `pg_catalog`
+  /// @param owner the built-in object's extension; null for `pg_catalog`
   public boolean hides(long schemaId, @Nullable Extension owner) {
     String home =
         owner == null

@@ -43,7 +43,7 @@ public final class PartitionConstraint {
         : StoredText.column(column.id());
   }
 
-  /// Of a table, with those of its ancestors; null when any row will do.
+  /// Returns the table's constraint combined with its ancestors'; null if it admits any row.
   public static @Nullable String of(CatalogSnapshot catalog, TableDescriptor table) {
     List<String> all = new ArrayList<>();
     long child = table.id();
@@ -131,7 +131,7 @@ public final class PartitionConstraint {
     return parts.isEmpty() ? ANY : String.join(" AND ", parts);
   }
 
-  /// That the key, from a column on, lies on the inner side of one end of a range.
+  /// Builds the condition that the key, from `column` on, is inside one end of a range.
   private String beyond(List<PartitionBound.Value> end, int column, String side) {
     String key = keys.get(column);
     String value = literal(end.get(column), column);
@@ -145,7 +145,7 @@ public final class PartitionConstraint {
     return key + " " + side + (inclusive ? "= " : " ") + value;
   }
 
-  /// Without a type: it takes that of the key.
+  /// The literal is untyped and takes the key's type.
   private String literal(PartitionBound.Value value, int column) {
     SqlType type = types.get(column);
     return Quoting.literal(

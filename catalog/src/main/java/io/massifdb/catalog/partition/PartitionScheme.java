@@ -29,10 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// The bounds of one partitioned table, ready to be searched. Partitions are numbered from 0 in the
 /// order of their bounds, the default partition last. Immutable.
 public final class PartitionScheme {
-  /// The number of no partition.
   public static final int NONE = -1;
 
-  /// By the identity of descriptors, which never change.
+  /// Keyed by identity, since descriptors are immutable.
   private static final ConcurrentMap<TableDescriptor, PartitionScheme> SCHEMES =
       new MapMaker().weakKeys().makeMap();
 
@@ -93,7 +92,6 @@ public final class PartitionScheme {
     extents.put(from, new Extent(from, to, partition));
   }
 
-  /// Of one end of a range.
   public Place place(List<PartitionBound.Value> end) {
     List<Object> values = new ArrayList<>();
     for (PartitionBound.Value value : end) {
@@ -123,7 +121,6 @@ public final class PartitionScheme {
     return strategy;
   }
 
-  /// Of the key's columns.
   public List<SqlType> types() {
     return types;
   }
@@ -167,8 +164,8 @@ public final class PartitionScheme {
     return NONE;
   }
 
-  /// The partitions by range or list that may hold keys between two places. Keys with a NULL behind
-  /// the first column are in the default partition; the caller must think of those.
+  /// Returns the range or list partitions that may hold keys between two places. The caller must
+  /// account for keys with a NULL after the first column, which are in the default partition.
   public BitSet between(Place from, Place to) {
     BitSet found = new BitSet();
     if (compare(from, to) >= 0) {
@@ -204,7 +201,7 @@ public final class PartitionScheme {
     return found;
   }
 
-  /// The partitions with a further one, which overlaps none of them, at its place in the order.
+  /// Returns the partitions with `added`, which must overlap none, inserted in order.
   public List<Partition> with(Partition added) {
     List<Partition> all = new ArrayList<>(partitions);
     int place =

@@ -17,11 +17,10 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The relatives of a table. Their columns correspond by name, not by id or place.
+/// Navigates a table's tree of partitions. Columns correspond by name, not by id or position.
 public final class PartitionTree {
   private PartitionTree() {}
 
-  /// Null unless the table is a partition.
   public static @Nullable TableDescriptor parent(CatalogSnapshot catalog, TableDescriptor table) {
     return table.isPartition() ? catalog.table(table.partitioning().parentId()).orElse(null) : null;
   }
@@ -93,13 +92,13 @@ public final class PartitionTree {
     return Each.map(identity(table, leaves(catalog, table)), place -> columns.get(place).id());
   }
 
-  /// The ids that visible columns of a table have in a relative.
+  /// Maps the ids of visible columns of `from` to those of `in`, a table of the same tree.
   public static List<Integer> columnIds(
       TableDescriptor from, List<Integer> ids, TableDescriptor in) {
     return Each.map(ids, id -> in.column(from.column(id).name()).orElseThrow().id());
   }
 
-  /// A stored expression of a table as one of a relative.
+  /// Rewrites a stored expression of `from` over the columns of `in`.
   public static String text(TableDescriptor from, String stored, TableDescriptor in) {
     return StoredText.replace(
         stored,
@@ -172,7 +171,6 @@ public final class PartitionTree {
         .flatMap(it -> catalog.table(it.tableId()));
   }
 
-  /// As [#subtree], with the partitions whose detach is pending.
   public static List<TableDescriptor> subtreeWithLeaving(
       CatalogSnapshot catalog, TableDescriptor table) {
     List<TableDescriptor> found = new ArrayList<>(List.of(table));

@@ -8,13 +8,13 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import java.util.Objects;
 
-/// Relates the objects that a transaction sees in the past to the rules of today.
+/// Applies current privileges to the objects that a historical read sees.
 ///
 /// Nobody can revoke a privilege on a dropped object, or narrow the former definition of a view or
-/// a routine. So such an object is open only to its last owner.
+/// a routine. So only its last owner may access such an object.
 ///
-/// @param reader today's rights of the session's role. A view or a SECURITY DEFINER routine does
-///   not replace it, because their owners have not chosen to read the past
+/// @param reader the current rights of the session's role. A view or a SECURITY DEFINER routine
+///   does not replace them, because its owner has not chosen to read the past
 public record PastRead(Rights reader, Source source) {
 
   /// Reads the catalog's history.
@@ -30,7 +30,6 @@ public record PastRead(Rights reader, Source source) {
     return reader.catalog().version() > source.then().version();
   }
 
-  /// The newest version of the relation.
   Relation newest(Relation relation) {
     return hasCatalogChanged()
         ? reader.catalog().relation(relation.id()).orElseGet(() -> dropped(relation))
@@ -44,7 +43,7 @@ public record PastRead(Rights reader, Source source) {
     return found.ownedBy(found.owner().byId(last));
   }
 
-  /// Whether the relation is still what it was, or else the reader owns it.
+  /// Whether the relation's definition is unchanged, or else the reader owns it.
   boolean isOpen(Relation relation) {
     if (reader.isUnrestricted() || !hasCatalogChanged()) {
       return true;

@@ -27,14 +27,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a user may do, by one catalog. A superuser may do everything. A name without a role has
-/// only the privileges of PUBLIC and the objects created under it, unless it is the login of a
+/// A user's rights according to one catalog. A superuser may do everything. A name without a role
+/// has only the privileges of PUBLIC and the objects created under it, unless it is the login of a
 /// session on a server that trusts every user.
 ///
-/// A role has the privileges of the roles that it is a member of, and of those that they are
-/// members of, as far as each on the way inherits; and those of everybody. An owner may do
-/// everything with what he owns. Within a database, its owner is a member of `pg_database_owner`.
-/// Immutable.
+/// A role has the privileges of PUBLIC and, transitively, of the roles that it is a member of, as
+/// long as each role on the way inherits. An owner has all privileges on its objects. Within a
+/// database, its owner is a member of `pg_database_owner`. Immutable.
 public final class Rights {
   private static final long NO_DATABASE = -1;
 
@@ -63,8 +62,7 @@ public final class Rights {
     this.inherited = inherited;
   }
 
-  /// @param trusted whether a user without a role may do everything; else he may do what everybody
-  ///   may
+  /// @param trusted whether a user without a role is unrestricted, or has only PUBLIC's privileges
   public static Rights of(CatalogSnapshot catalog, String user, boolean trusted) {
     RoleDescriptor role = catalog.role(user).orElse(null);
     boolean unrestricted = role == null ? trusted : role.superuser();
@@ -138,7 +136,7 @@ public final class Rights {
     return past == null ? schema : catalog.schema(schema.id()).orElse(schema);
   }
 
-  /// False for an object of the past that no privilege opens; see [PastRead].
+  /// False for a historical object that no privilege gives access to; see [PastRead].
   public boolean isOpen(Relation relation) {
     return past == null || past.isOpen(relation);
   }
@@ -168,7 +166,6 @@ public final class Rights {
     return reached;
   }
 
-  /// The catalog from which these rights come.
   public CatalogSnapshot catalog() {
     return catalog;
   }
@@ -177,9 +174,7 @@ public final class Rights {
     return user;
   }
 
-  /// The error of somebody who has not the right.
-  ///
-  /// @param kind what messages call the thing, as `table`
+  /// @param kind the object's kind as messages spell it, such as `table`
   public static SqlException denied(String kind, String name) {
     return new SqlException(
         SqlState.INSUFFICIENT_PRIVILEGE, "permission denied for " + kind + " " + name);
@@ -210,20 +205,19 @@ public final class Rights {
     return unrestricted || (role != null && role.createDatabase());
   }
 
-  /// The role's id; the owner of everything, where there is none.
+  /// Returns the role's id, or that of PUBLIC for a user without a role.
   public long id() {
     return role == null ? Privilege.PUBLIC : role.id();
   }
 
-  /// Whether the user is this owner or has his rights.
+  /// Whether the user is this owner or inherits its rights.
   public boolean owns(Owner owner) {
     return unrestricted
         || (role == null && owner.isNamed(user))
         || owner.role(catalog).filter(it -> inherited.contains(it.id())).isPresent();
   }
 
-  /// Who has the rights of a schema's owner: that of its database, where it belongs to
-  /// `pg_database_owner`.
+  /// Returns the schema's effective owner, resolving `pg_database_owner` to the database's owner.
   public Owner owner(SchemaDescriptor schema) {
     return schema.owner().is(RoleDescriptor.databaseOwner()) && id() != DATABASE_OWNER_ID
         ? catalog
@@ -247,7 +241,7 @@ public final class Rights {
     return has(predefined.id());
   }
 
-  /// Whether the user may become the role, whether he inherits from it or not.
+  /// Whether the user may become the role, with or without inheriting from it.
   public boolean isMember(RoleDescriptor other) {
     if (unrestricted || role == null) {
       return unrestricted;
@@ -283,7 +277,6 @@ public final class Rights {
                     && inherited.contains(it.roleId()));
   }
 
-  /// Whether the user may pass a privilege on.
   public boolean mayGrant(String privilege, int columnId, Owner owner, List<Privilege> held) {
     return owns(owner)
         || held.stream()

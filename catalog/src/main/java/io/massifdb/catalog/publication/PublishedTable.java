@@ -92,7 +92,7 @@ public record PublishedTable(
             : new PublishedTable(publication, table, List.of(), null, table));
   }
 
-  /// For a partition of this table, or the table itself.
+  /// Applies this entry to a partition of the table, or to the table itself.
   private PublishedTable over(TableDescriptor partition) {
     return new PublishedTable(
         publication,

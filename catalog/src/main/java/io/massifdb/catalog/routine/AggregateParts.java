@@ -18,7 +18,7 @@ public record AggregateParts(
     @Nullable Support finish,
     boolean finishExtra,
     @Nullable Support combine) {
-  /// A user's function by its id, or with the id 0 a built-in one by its name.
+  /// Names a user's function by id, or a built-in one by name with id 0.
   public record Support(long id, String name) {}
 
   /// The ids of the users' functions among its parts.

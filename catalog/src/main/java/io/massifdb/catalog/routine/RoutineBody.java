@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a routine does.
+/// The body of a routine.
 ///
-/// @param source of a standard body its statements, without BEGIN ATOMIC and END. It has the stored
-///   form of a view's query, but format 6 has that only for a single query or expression
-/// @param searchPath under which a standard body that is kept as written is always bound
-/// @param references the ids of what such a body names
-/// @param aggregate null unless the routine is one
+/// @param source for a standard body, its statements without BEGIN ATOMIC and END, in the stored
+///   form of a view's query. Format 6 has that form only for a single query or expression
+/// @param searchPath the path for binding a standard body that is kept as written
+/// @param references the ids of the objects that such a body names
+/// @param aggregate null unless the routine is an aggregate
 public record RoutineBody(
     String language,
     String source,

@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 /// @param name empty if it has none
 /// @param defaultSql in the stored form
 public record RoutineParameter(String name, Mode mode, SqlType type, @Nullable String defaultSql) {
-  /// Which way the value goes.
   public enum Mode {
     IN,
     OUT,

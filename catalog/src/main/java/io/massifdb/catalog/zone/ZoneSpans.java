@@ -15,11 +15,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Lays the zone configurations of a catalog over the key space.
+/// Maps the zone configurations of a catalog onto the key space.
 ///
-/// The keys between two tables hold what was dropped, and tables that are still to be made. They
-/// follow the database of the table before them, so that its tables need no borders between them.
-/// Where another database may come next, they do so only if that costs no replicas and no history.
+/// The keys between two tables belong to dropped or future tables. They take the placement of the
+/// preceding table's database, so that its tables need no range boundaries between them. Where
+/// another database may come next, they do so only if that loses no replicas and no history.
 public final class ZoneSpans {
   private ZoneSpans() {}
 
@@ -45,7 +45,8 @@ public final class ZoneSpans {
     return SpanPlacements.of(ofSystem(usual, replicas), starts);
   }
 
-  /// Every table needs the system's ranges, so those must survive what the safest table survives.
+  /// Every table needs the system ranges, so they get as many replicas as the best replicated
+  /// table.
   private static Placement ofSystem(Placement usual, int mostReplicas) {
     int replicas = usual.constraints().isEmpty() ? mostReplicas : usual.replicas();
     return new Placement(

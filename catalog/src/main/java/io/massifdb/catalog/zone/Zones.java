@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A partition inherits from its parent, another table from its database, and that from the
-/// cluster's default, field by field.
+/// Resolves zone configurations field by field: a partition inherits from its parent, any other
+/// table from its database, and a database from the cluster's default.
 public final class Zones {
   private Zones() {}
 
@@ -41,7 +41,7 @@ public final class Zones {
     };
   }
 
-  /// What holds for the cluster, a database or a table.
+  /// Returns the effective placement of the cluster, a database or a table.
   public static Placement of(CatalogSnapshot catalog, Descriptor object) {
     return own(object).under(ofParent(catalog, object));
   }

@@ -11,7 +11,6 @@ public final class DecodedTransaction implements AutoCloseable {
   private final Timestamp commit;
   private final List<MessageList> lists;
 
-  /** Takes the plugin's messages. */
   public interface Sink {
     /**
      * @param describes whether it is a Type or Relation message, which has no position of its own
@@ -28,14 +27,12 @@ public final class DecodedTransaction implements AutoCloseable {
     return commit;
   }
 
-  /** The messages between Begin and Commit that have positions. */
+  /// Returns the number of messages between Begin and Commit that have positions.
   long size() {
     return lists.stream().mapToLong(MessageList::size).sum();
   }
 
-  /**
-   * @param described by table, the shape that the client was last told; kept up to date here
-   */
+  /// @param described the shape last described to the client, by table; updated by this method
   void send(Map<Long, TableShape> described, Sink sink) {
     long[] lsn = {Lsn.firstRow(commit, size())};
     sink.accept(lsn[0], Messages.begin(commit), false);

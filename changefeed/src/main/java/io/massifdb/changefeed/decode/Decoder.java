@@ -21,11 +21,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gives the published transactions of one database in commit order. It decodes each with the
- * catalog of its own commit. Every replay from any position gives the same messages at the same
- * positions, which clients rely on to resume within a transaction. Confined to one thread.
- */
+/// Returns the published transactions of one database in commit order, decoding each with the
+/// catalog as of its commit. Every replay from any position gives the same messages at the same
+/// positions, which clients rely on to resume within a transaction. Confined to one thread.
 public final class Decoder implements AutoCloseable {
   private final StreamServices services;
   private final long databaseId;
@@ -34,7 +32,7 @@ public final class Decoder implements AutoCloseable {
   private final ChangeFeed feed;
   private final Map<Long, TableShape> described = new TreeMap<>();
 
-  /** What is published once the transaction that is being read has committed. */
+  /// The published schema as of the commit of the transaction being read.
   private PublishedSchema published;
 
   private @Nullable Timestamp aheadAt;
@@ -42,9 +40,8 @@ public final class Decoder implements AutoCloseable {
   private @Nullable TransactionDecoder open;
   private Timestamp position;
 
-  /** The decoder's user. */
   public interface Listener {
-    /** Called often during long work; throws to give up. */
+    /// Called often during long work. It throws to abort the work.
     void tend();
 
     void warn(String message);
@@ -77,7 +74,7 @@ public final class Decoder implements AutoCloseable {
     this.feed = services.feeds().open(new Scope(), start);
   }
 
-  /** Every transaction up to here was returned, or has nothing to publish. */
+  /// Returns the timestamp up to which every transaction was returned or had nothing to publish.
   public Timestamp position() {
     return position;
   }
@@ -87,10 +84,8 @@ public final class Decoder implements AutoCloseable {
     feed.hurryTo(timestamp);
   }
 
-  /**
-   * The next transaction, which the caller closes. Null when the wait has ended or only {@link
-   * #position} has moved.
-   */
+  /// Returns the next transaction, which the caller closes. Returns null if the wait timed out or
+  /// only [#position] moved.
   public @Nullable DecodedTransaction next(Duration wait) {
     while (true) {
       switch (nextEvent(wait)) {
@@ -111,7 +106,7 @@ public final class Decoder implements AutoCloseable {
     }
   }
 
-  /** Hands over a transaction's messages, with a description before each table that needs one. */
+  /// Sends a transaction's messages, with a description before each table that needs one.
   public void send(DecodedTransaction transaction, DecodedTransaction.Sink sink) {
     transaction.send(described, sink);
   }
@@ -158,7 +153,7 @@ public final class Decoder implements AutoCloseable {
     return PublishedTable.find(publication, databaseId, catalog).isPresent();
   }
 
-  /** The feed and this class ask for the same timestamp in turn. */
+  /// Caches the last result, since the feed and this class ask for the same timestamp in turn.
   private PublishedSchema schemaAt(Timestamp at) {
     if (!at.equals(aheadAt)) {
       ahead = published.under(services.history().catalogAt(at));
@@ -178,10 +173,10 @@ public final class Decoder implements AutoCloseable {
       return schemaAt(at).spans();
     }
 
-    /** Rows that were loaded in bulk carry no commit timestamp, so the feed reads them whole. */
+    /// Bulk-loaded rows carry no commit timestamp, so the feed reads their spans whole.
     @Override
     public List<KeySpan> filledAt(Timestamp commit) {
-      // The feed asks ahead of what it has delivered, so the field published may be older.
+      // The feed asks ahead of what it has delivered, so the field `published` may be older.
       PublishedSchema earlier = schemaAt(new Timestamp(commit.value() - 1));
       return schemaAt(commit).tables().values().stream()
           .filter(shape ->

@@ -28,7 +28,7 @@ final class JournalReplay implements AutoCloseable {
   /// For each truncated table, whether that came before all its other changes.
   private final Map<Long, Boolean> truncatedFirst = new HashMap<>();
 
-  /// What the current step has gathered.
+  /// The tables truncated in the current step.
   private final List<TableShape> truncated = new ArrayList<>();
 
   private @Nullable NetChanges rewritten;
@@ -53,7 +53,7 @@ final class JournalReplay implements AutoCloseable {
     return truncatedFirst.getOrDefault(tableId, created);
   }
 
-  /// Takes the stored parts in the order of their positions.
+  /// Adds a stored part of the journal. Parts must arrive in the order of their positions.
   void add(Key key, byte[] value) {
     JournalEntry entry = reader.add(value);
     if (entry == null) {
@@ -121,7 +121,7 @@ final class JournalReplay implements AutoCloseable {
     }
   }
 
-  /// Call it after the last part too.
+  /// Finishes the current step. Must also be called after the last part.
   void endStep() {
     out.truncate(truncated);
     truncated.clear();

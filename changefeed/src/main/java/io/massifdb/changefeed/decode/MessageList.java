@@ -48,7 +48,7 @@ final class MessageList implements AutoCloseable {
     spool.add(numbers.computeIfAbsent(shapes, _ -> numbers.size()), message);
   }
 
-  /// The identity columns of an older version's row, in their places in a newer one.
+  /// Copies the identity columns of an older version's row to their positions in a newer version.
   private static @Nullable Object[] asRowOf(
       TableShape shape, TableShape older, @Nullable Object[] old) {
     if (older.equals(shape)) {

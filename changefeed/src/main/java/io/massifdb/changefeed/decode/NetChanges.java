@@ -12,19 +12,20 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Orders changes whose order is not known, at most one for each row: those of a rewrite, and those
+/// Orders changes whose real order is unknown, at most one per row: those of a rewrite, and those
 /// of a table without a journal. A consumer's constraints hold at every step if it gets the
-/// deletes, then the updates, then the inserts. An update that gives up a value which an earlier
-/// update may have taken becomes a delete and an insert.
+/// deletes, then the updates, then the inserts. An update that frees a unique value which an
+/// earlier update may have taken is split into a delete and an insert.
 final class NetChanges implements AutoCloseable {
-  /// Beyond so many taken values, every further update of a unique value is split.
+  /// Once this many taken values are tracked, every further update of a unique value is split.
   private static final int TAKEN_VALUES_MAX = 100_000;
 
   final MessageList deletes;
   final MessageList updates;
   final MessageList inserts;
 
-  /// Hashes. A collision only splits an update needlessly.
+  /// Hashes of the unique values that updates have taken. A collision only splits an update
+  /// needlessly.
   private final Set<Long> takenValues = new HashSet<>();
 
   NetChanges(Messages messages, SpillSpace space) {
@@ -33,7 +34,7 @@ final class NetChanges implements AutoCloseable {
     this.inserts = new MessageList(messages, space);
   }
 
-  /// Either row is null where there is none.
+  /// `old` is null for an insert, and `row` is null for a delete.
   void add(
       Publication.Action action,
       TableShape older,

@@ -17,13 +17,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a stream's publications publish under one version of the catalog.
- *
- * @param tables by id; a partitioned table is among them if rows are sent under its name
- */
+/// The tables that a stream's publications publish under one catalog version.
+///
+/// @param tables by id; includes a partitioned table if rows are sent under its name
 record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableShape> tables) {
-  /** What stays the same for all of a stream. */
+  /// The inputs that stay the same throughout a stream.
   record Source(
       long databaseId, List<String> publications, StatementPlanner planner, Messages messages) {}
 
@@ -31,7 +29,7 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
     return new PublishedSchema(source, CatalogSnapshot.empty(), Map.of());
   }
 
-  /** The same under a later catalog. */
+  /// Returns the published schema under a later catalog.
   PublishedSchema under(CatalogSnapshot later) {
     Map<Long, TableShape> shapes = new TreeMap<>();
     for (TableDescriptor table : later.tables(source.databaseId())) {
@@ -43,7 +41,8 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
     return new PublishedSchema(source, later, shapes);
   }
 
-  /** Null if the table is not published there. One that has not changed keeps its shape object. */
+  /// Returns null if the table is not published in that catalog. An unchanged table keeps its shape
+  /// object.
   @Nullable TableShape shape(TableDescriptor table, CatalogSnapshot other) {
     List<PublishedTable> sources =
         PublishedTable.of(table, other).stream()
@@ -63,7 +62,7 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
         : new TableShape(sources, other, source.planner(), source.messages());
   }
 
-  /** The rows and the journals. */
+  /// Returns the spans of the tables' rows and journals.
   List<KeySpan> spans() {
     List<KeySpan> spans = new ArrayList<>();
     tables.forEach((id, shape) -> {
@@ -75,7 +74,7 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
     return spans;
   }
 
-  /** What a commit did to the place of a table's rows. */
+  /// How a commit changed where a table's rows are stored.
   enum Move {
     NONE,
     CREATED,

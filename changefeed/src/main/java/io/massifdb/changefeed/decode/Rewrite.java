@@ -31,7 +31,7 @@ record Rewrite(
     ChangeReader reader, TableShape older, TableShape shape, Timestamp commit, Runnable tend) {
   private static final Duration PAGE_BUDGET = Duration.ofSeconds(2);
 
-  /** Hears of a row that differs; either side is null where there is no row. */
+  /// Receives a row that differs. Either side is null if there is no row.
   interface Differences {
     void accept(@Nullable Object @Nullable [] old, @Nullable Object @Nullable [] row);
   }

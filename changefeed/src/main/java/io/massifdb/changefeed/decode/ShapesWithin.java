@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// How tables are published in the middle of one transaction, after some of its DDL.
+/// Finds how a table is published partway through a transaction, after some of its DDL.
 final class ShapesWithin {
   private final PublishedSchema before;
   private final PublishedSchema after;
@@ -24,9 +24,9 @@ final class ShapesWithin {
     this.after = after;
   }
 
-  /// Null if the table was not published then.
+  /// Returns null if the table was not published at that point.
   ///
-  /// @param descriptors from its journal entry
+  /// @param descriptors the descriptors in the table's journal entry
   @Nullable TableShape of(long tableId, List<Descriptor> descriptors) {
     if (descriptors.isEmpty()) {
       return before.tables().get(tableId);
@@ -43,7 +43,8 @@ final class ShapesWithin {
     return Optional.ofNullable(table == null ? null : after.shape(table, catalog));
   }
 
-  /// The earlier catalog with what the transaction created, since columns may have new types.
+  /// Returns the earlier catalog plus the objects that the transaction created, since columns may
+  /// have new types.
   private CatalogSnapshot base() {
     if (base == null) {
       CatalogSnapshot catalog = before.catalog();

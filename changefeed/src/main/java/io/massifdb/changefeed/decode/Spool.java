@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 
-/** Numbered messages in the order of their arrival. All but the newest few lie in a spill file. */
+/// Numbered messages in arrival order. All but the newest are kept in a spill file.
 public final class Spool implements AutoCloseable {
   private static final int MEMORY_BYTES = 512 << 10;
   private static final int ENTRY_BYTES = 48;

@@ -41,7 +41,8 @@ final class TableShape {
   private final List<byte[]> description;
   private final int[] ordinals;
 
-  /** For each published action the filters of which one must hold; none if all rows are sent. */
+  /// For each published action, the filters of which at least one must pass; empty if all rows are
+  /// sent.
   private final Map<Publication.Action, List<CompiledExpression>> filters = new TreeMap<>();
 
   /**
@@ -168,7 +169,7 @@ final class TableShape {
     return filters.containsKey(action);
   }
 
-  /** The row, or null unless it is sent for this action. */
+  /// Returns the row if it is published for this action, and otherwise null.
   @Nullable Object @Nullable [] ifPublished(
       Publication.Action action, @Nullable Object @Nullable [] row) {
     return row != null && publishes(action, row) ? row : null;
@@ -204,7 +205,6 @@ final class TableShape {
             !Objects.deepEquals(row[descriptor.ordinal(id)], old[older.descriptor.ordinal(id)]));
   }
 
-  /** See {@link RowVersions#showSame}. */
   boolean showsSame(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
     return RowVersions.showSame(table.columns(), descriptor, row, older.descriptor, old);
   }

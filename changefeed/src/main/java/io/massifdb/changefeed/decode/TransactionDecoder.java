@@ -67,7 +67,7 @@ final class TransactionDecoder implements AutoCloseable {
     }
   }
 
-  /// Takes the journals first, and then the rows.
+  /// Adds a change. The journals must come before the rows.
   void add(Change change) {
     Key key = change.key();
     if (JournalKeys.contains(key)) {
@@ -79,13 +79,13 @@ final class TransactionDecoder implements AutoCloseable {
       return;
     }
     TableShape older = before.tables().get(tableId);
-    // A table that this transaction dropped or unpublished still sends what it did before.
+    // A table that this transaction dropped or unpublished still sends its earlier changes.
     TableShape shape = after.tables().getOrDefault(tableId, older);
     if (shape == null) {
       return;
     }
     if (!shape.span().contains(key)) {
-      // The row changed before a TRUNCATE, which matters unless the consumer hears of that.
+      // The row changed before a TRUNCATE. Send the change only if the TRUNCATE is not published.
       if (older == null || shape.publishes(Publication.Action.TRUNCATE)) {
         return;
       }
@@ -136,7 +136,7 @@ final class TransactionDecoder implements AutoCloseable {
         commit, List.of(truncations, net.deletes, net.updates, ordered, net.inserts));
   }
 
-  /// Returns whether the table was sent again whole.
+  /// Returns whether the whole table was sent again.
   private boolean addRewrite(TableShape shape) {
     TableShape older = requireNonNull(before.tables().get(shape.descriptor().id()));
     return new Rewrite(reader, older, shape, commit, listener::tend)

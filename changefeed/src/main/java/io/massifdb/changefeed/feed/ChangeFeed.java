@@ -13,21 +13,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Delivers the transactions that commit after a timestamp, whole and in the order of their commit
- * timestamps. It works in windows of time:
- *
- * <pre>
- * choose the end   a little behind the present, so that few open transactions are pushed
- * plan             which spans count when in the window                      ({@link WindowPlan})
- * fill             every range answers its changes; afterwards it can get no more there
- * deliver          sorted by timestamp, which tells transactions apart        ({@link Window})
- * </pre>
- *
- * Its whole state is one timestamp, so a feed on any node goes on after the last {@code Commit} or
- * {@code Resolved} that was handled. It takes no hold on history, and works only within {@link
- * #next}. Confined to one thread.
- */
+/// Delivers the transactions that commit after a timestamp, each complete and in commit order. It
+/// works in time windows:
+///
+/// - Choose an end slightly behind the present, so that few open transactions are pushed.
+/// - Plan which spans to read in which part of the window ([WindowPlan]).
+/// - Read the changes of every range, after which the range accepts no more writes in the window.
+/// - Deliver them sorted by timestamp, which identifies the transaction ([Window]).
+///
+/// The only state is one timestamp, so a feed on any node can resume after the last `Commit` or
+/// `Resolved` that was handled. The feed does not protect history from garbage collection, and does
+/// work only inside [#next]. Confined to one thread.
 public final class ChangeFeed implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ChangeFeed.class);
   private static final long POLL_NANOS_MAX = Duration.ofMillis(100).toNanos();
@@ -39,7 +35,7 @@ public final class ChangeFeed implements AutoCloseable {
   /** Everything at or below it has been delivered. */
   private Timestamp resolved;
 
-  /** The spans after {@code resolved}; null until the scope was asked. */
+  /// The spans to read after `resolved`; null until the scope has been asked.
   private @Nullable List<KeySpan> spans;
 
   private @Nullable Window window;
@@ -54,18 +50,16 @@ public final class ChangeFeed implements AutoCloseable {
     this.dueNanos = nanos();
   }
 
-  /** Reads up to {@code at}, which the oracle has issued, without waiting for the usual lag. */
+  /// Reads up to `at`, which the oracle has issued, without waiting for the usual lag.
   public void hurryTo(Timestamp at) {
     hurried = Timestamp.max(hurried, at);
   }
 
-  /**
-   * The next event, or null if there is none within about {@code wait}. Ranges that do not answer
-   * and commits in progress delay the feed, but do not fail it. After an exception that is not the
-   * scope's, close the feed and open another.
-   *
-   * @throws SnapshotTooOldException if garbage collection has removed what comes next
-   */
+  /// Returns the next event, or null if there is none within about `wait`. Unavailable ranges and
+  /// commits in progress delay the feed but do not fail it. After an exception that did not come
+  /// from the scope, close the feed and open another.
+  ///
+  /// @throws SnapshotTooOldException if garbage collection has removed the next changes
   public @Nullable FeedEvent next(Duration wait) throws InterruptedException {
     if (window == null || !window.isFull()) {
       Deadline deadline = Deadline.in(services.clock(), wait);
@@ -85,7 +79,7 @@ public final class ChangeFeed implements AutoCloseable {
     return event;
   }
 
-  /** One step towards a full window; true when there is one. */
+  /// Does one step of filling the window. Returns true once it is full.
   private boolean fill(Deadline deadline) throws InterruptedException {
     Work.checkpoint();
     try {
@@ -102,7 +96,8 @@ public final class ChangeFeed implements AutoCloseable {
       close(); // a page may be missing from the window
       throw e;
     }
-    // Windows that are costly, as beside a huge open transaction, take at most half of the time.
+    // Pause after an expensive window (next to a huge open transaction, say), so that windows take
+    // at most half of the time.
     long spent = nanos() - begunNanos;
     dueNanos = begunNanos + Math.max(pollNanos(), spent + Math.min(spent, REST_NANOS_MAX));
     return true;

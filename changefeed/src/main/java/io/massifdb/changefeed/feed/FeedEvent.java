@@ -3,12 +3,10 @@ package io.massifdb.changefeed.feed;
 import io.massifdb.kvapi.Change;
 import io.massifdb.kvapi.Timestamp;
 
-/** What a {@link ChangeFeed} delivers: {@code (Begin Row* Commit | Resolved)*}. */
+/// An event of a [ChangeFeed]. The sequence is `(Begin Row* Commit | Resolved)*`.
 public sealed interface FeedEvent {
-  /**
-   * @param triggered the transaction wrote the scope's trigger. It comes even if it has no rows,
-   *     and has those of the spans before and after it
-   */
+  /// @param triggered whether the transaction wrote to the scope's trigger span. Such a transaction
+  ///   is delivered even without rows, and includes the rows of both the old and the new spans
   record Begin(Timestamp commit, boolean triggered) implements FeedEvent {}
 
   /** The net change of one row, with the value before. Rows come in key order. */
@@ -16,6 +14,6 @@ public sealed interface FeedEvent {
 
   record Commit(Timestamp commit) implements FeedEvent {}
 
-  /** Every transaction at or below {@code upTo} has been delivered. */
+  /// Every transaction at or below `upTo` has been delivered.
   record Resolved(Timestamp upTo) implements FeedEvent {}
 }

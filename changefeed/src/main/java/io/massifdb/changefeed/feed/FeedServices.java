@@ -10,7 +10,7 @@ import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.List;
 
-/** What the feeds of a node work with. */
+/// The services and settings that a node's change feeds use.
 public record FeedServices(
     ChangeReader reader,
     MemoryPool memory,

@@ -16,26 +16,23 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Orders changes by timestamp and key, on disk if they are many. A transaction's journals come
- * before its rows, in the order in which it wrote them. All are added before the first is read.
- * Confined to one thread.
- *
- * <pre>
- * key:   timestamp (8), position in the journals (8), key
- * value: writer (8), length of the value (4; -1: none), of the value before (4), both values
- * </pre>
- */
+/// Sorts changes by timestamp and key, on disk if there are many. A transaction's journal entries
+/// come before its rows, in the order written. All changes must be added before the first is read.
+/// Confined to one thread. The sorted entries are:
+///
+/// - key: timestamp (8 bytes), journal position (8), key
+/// - value: writer (8), length of the value (4; -1 for none), length of the previous value (4),
+///   both values
 final class SortedChanges implements AutoCloseable {
   private static final int SAMPLES = 256;
 
-  /** Beyond the sorter's share, for the entry that fills it. */
+  /// Memory allowed beyond the sorter's share, for the entry that overflows it.
   private static final long ENTRY_BYTES_MAX = 1L << 30;
 
   private final EntrySorter sorter;
   private final long bytesPerSample;
 
-  /** The timestamp of one change in every {@code bytesPerSample}. */
+  /// The timestamp of one change in every `bytesPerSample`.
   private final List<Timestamp> samples = new ArrayList<>();
 
   private int samplesMax = SAMPLES;
@@ -83,10 +80,8 @@ final class SortedChanges implements AutoCloseable {
     }
   }
 
-  /**
-   * Where the window should end: at {@code end}, or at the median of the changes if they have
-   * become too many. One transaction is never cut, however large it is.
-   */
+  /// Returns where the window should end: at `end`, or at the median timestamp if there are too
+  /// many changes. A transaction is never split, however large.
   Timestamp affordableEnd(Timestamp end) {
     if (samples.size() < samplesMax) {
       return end;
@@ -107,7 +102,8 @@ final class SortedChanges implements AutoCloseable {
     return first;
   }
 
-  /** Spans that overlap across a change of the scope bring that commit's rows twice. */
+  /// Skips duplicates: the rows of a commit that changes the scope are read twice where the old and
+  /// new spans overlap.
   void remove() {
     Key removed = entry == null ? null : entry.key();
     do {

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The changes of one {@link WindowPlan}: first read from all ranges, then delivered as events. A
- * window that grows too large moves its end back, to a commit. Confined to one thread.
- */
+/// The changes of one [WindowPlan]: first read from all ranges, then delivered as events. A window
+/// that grows too large moves its end back to a commit. Confined to one thread.
 final class Window implements AutoCloseable {
   /** Bounds the pages that are in memory at once. */
   private static final int READS_AT_ONCE = 8;
@@ -38,7 +36,7 @@ final class Window implements AutoCloseable {
 
   private record Read(ChangeQuery query, @Nullable ChangePosition resume) {}
 
-  /** Either a page, or why there is none now. */
+  /// Either a page, or the exception that delayed it.
   private record Outcome(
       Read read, @Nullable ChangePage page, @Nullable TransactionUnavailableException delay) {}
 
@@ -55,11 +53,9 @@ final class Window implements AutoCloseable {
     return uncut.isEmpty() && unread.isEmpty();
   }
 
-  /**
-   * Reads a few more pages; true when all are read.
-   *
-   * @throws TransactionUnavailableException if a page could not be had; a later call tries again
-   */
+  /// Reads a few more pages, and returns true when all are read.
+  ///
+  /// @throws TransactionUnavailableException if a page could not be read; a later call retries it
   boolean fill() {
     while (!uncut.isEmpty()) {
       ChangeQuery query = uncut.getFirst();
@@ -126,7 +122,7 @@ final class Window implements AutoCloseable {
     }
   }
 
-  /** Of a full window. The last event is {@code Resolved}. */
+  /// Returns the next event of a full window. The last event is `Resolved`.
   FeedEvent next() {
     Change change = changes.peek();
     Timestamp commit = open;

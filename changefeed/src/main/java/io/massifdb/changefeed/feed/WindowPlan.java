@@ -20,14 +20,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What to read for the window (from, to]. A span is read once for all the time in which it counts,
- * so a backlog with many DDL commits does not scan a table once for each.
- *
- * @param triggers the commits in the window that wrote the scope's trigger, ascending
- * @param spans from which commit on which spans count; the first entry is at {@code from}
- * @param queries one of mode LIVE reads the spans that were filled at its {@code to}
- */
+/// The reads for the window (from, to]. A span is read once for the whole time that it is in scope,
+/// so a backlog with many DDL commits does not scan a table once per commit.
+///
+/// @param triggers the commits in the window that wrote to the scope's trigger span, ascending
+///   @param spans the spans in scope from each commit on; the first entry is at `from` @param
+///   queries a query of mode LIVE reads the spans that were bulk-loaded at its `to`
 record WindowPlan(
     Timestamp to,
     List<Timestamp> triggers,
@@ -36,10 +34,10 @@ record WindowPlan(
   static final Duration BUDGET = Duration.ofSeconds(2);
   private static final int TRIGGERS_MAX = 1_000;
 
-  /** The time in which a span counts. */
+  /// The time during which a span is in scope.
   private record Stretch(Timestamp from, Timestamp to, ChangeMode mode) {}
 
-  /** The plan ends before {@code wanted} if there are too many triggers. */
+  /// The plan ends before `wanted` if there are too many triggers.
   static WindowPlan of(
       ChangeReader reader, FeedScope scope, List<KeySpan> first, Timestamp from, Timestamp wanted) {
     List<Timestamp> triggers = triggers(reader, scope.trigger(), from, wanted);

@@ -115,7 +115,7 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
     return out.toBytes();
   }
 
-  /** Without the flags for CASCADE and RESTART IDENTITY: every emptied table is listed. */
+  /// Omits the CASCADE and RESTART IDENTITY flags; every emptied table is listed instead.
   public static byte[] truncate(List<Table> tables) {
     ByteWriter out = start('T');
     out.writeInt(tables.size());
@@ -124,7 +124,7 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
     return out.toBytes();
   }
 
-  /** A domain is described by the type below it; the empty schema means {@code pg_catalog}. */
+  /// A domain is described by its base type. The empty schema means `pg_catalog`.
   private byte[] type(SqlType type, CatalogSnapshot catalog) {
     SqlType base = type.base();
     boolean array = base.kind() == TypeKind.ARRAY;

@@ -13,11 +13,9 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What a client asks of the plugin.
- *
- * @param publications sorted, without repetitions
- */
+/// The options that a client passes to the plugin.
+///
+/// @param publications sorted, without duplicates
 public record OutputOptions(List<String> publications, boolean binary) {
   private static final int VERSION_MAX = 3;
   private static final Pattern NAME =
@@ -53,7 +51,7 @@ public record OutputOptions(List<String> publications, boolean binary) {
     return new OutputOptions(names(names), binary);
   }
 
-  /** One text for each set of publications. */
+  /// Returns a text that identifies the set of publications.
   public String key() {
     return String.join("\0", publications);
   }

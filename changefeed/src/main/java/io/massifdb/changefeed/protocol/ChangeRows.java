@@ -16,13 +16,12 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 
-/**
- * The result of {@code pg_logical_slot_peek_binary_changes} and its twin. It is complete before its
- * first row is read, so the slot is free again however slowly the client reads.
- *
- * @param uptoLsn 0 for no limit
- * @param uptoRows 0 for no limit
- */
+/// The result of `pg_logical_slot_peek_binary_changes` or `pg_logical_slot_get_binary_changes`. It
+/// is spooled completely before its first row is read, so a slow client does not keep the slot
+/// busy.
+///
+/// @param uptoLsn 0 for no limit
+/// @param uptoRows 0 for no limit
 record ChangeRows(Spool spool, long uptoLsn, long uptoRows) {
   private static final Duration WAIT = Duration.ofMillis(100);
   private static final List<SqlType> TYPES =

@@ -14,7 +14,7 @@ sealed interface Command {
 
   record Start(String slot, long lsn, Map<String, String> options) implements Command {}
 
-  /** What becomes of the snapshot at which a new slot begins. */
+  /// What to do with the snapshot at which a new slot begins.
   enum Snapshot {
     EXPORT,
     USE,

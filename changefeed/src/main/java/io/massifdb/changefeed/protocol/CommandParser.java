@@ -96,7 +96,7 @@ final class CommandParser {
     return new Command.Start(slot, Lsns.parse(next()), token.equals("(") ? options() : Map.of());
   }
 
-  /** The words that came before PostgreSQL 15's list of options. */
+  /// Parses the keywords that were used before PostgreSQL 15 added the option list.
   private Map<String, String> oldOptions() {
     Map<String, String> options = new LinkedHashMap<>();
     while (true) {
@@ -165,7 +165,7 @@ final class CommandParser {
     }
   }
 
-  /** Returns the token that it leaves; the token is empty at the end. */
+  /// Advances and returns the previous token. The token is empty at the end of the input.
   private String next() {
     String left = token;
     if (tokens.lookingAt()) {

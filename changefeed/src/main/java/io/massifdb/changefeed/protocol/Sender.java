@@ -41,10 +41,10 @@ final class Sender {
   private final SlotLease lease;
   private final OutputOptions options;
 
-  /** Every transaction that commits before it was sent. */
+  /// Every transaction that commits before this position has been sent.
   private long sentLsn;
 
-  /** The client must confirm this position before the slot may pass idle time by itself. */
+  /// The client must confirm this position before the slot may advance over idle time on its own.
   private long awaitedLsn;
 
   private long writeLsn;
@@ -58,7 +58,7 @@ final class Sender {
   private boolean replyOwed;
   private boolean caughtUp;
 
-  /** The client has sent CopyDone, perhaps in the middle of a transaction. */
+  /// Thrown when the client sends CopyDone, possibly in the middle of a transaction.
   private static final class Ended extends RuntimeException {
     Ended() {
       super(null, null, false, false);
@@ -199,11 +199,12 @@ final class Sender {
     report.getLong(); // the client's clock
     replyOwed |= report.get() != 0;
     replyMicros = services.feeds().clock().wallMillis() * 1000;
-    // No client can have more than it was sent.
+    // A client cannot have flushed more than it was sent.
     lease.confirm(Math.min(flushLsn, sentLsn));
   }
 
-  /** A client often confirms its position and disconnects at once. */
+  /// Reads the remaining reports, since a client often confirms its position and disconnects at
+  /// once.
   private void takeLastReports() {
     try {
       for (FrontendMessage message = client.poll(); message != null; message = client.poll()) {

@@ -29,11 +29,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * One session's use of replication slots, for the SQL functions and for the commands of a
- * replication connection. It checks the privilege and owns the session's temporary slots. What it
- * does to a slot is not transactional. Confined to the session's thread.
- */
+/// One session's access to replication slots, for the SQL functions and for the commands of a
+/// replication connection. It checks the privilege and owns the session's temporary slots. Changes
+/// to a slot are not transactional. Confined to the session's thread.
 public final class SessionReplication implements ChangeStreams.Replication {
   public static final String PLUGIN = "pgoutput";
 
@@ -46,9 +44,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
   private final Map<String, SlotLease> temporary = new TreeMap<>();
   private final List<Spool> results = new ArrayList<>();
 
-  /**
-   * @param noRetry keeps the running statement from being run again unseen
-   */
+  /// @param noRetry prevents automatic retries of the running statement
   public SessionReplication(
       SessionContext session,
       StreamServices services,
@@ -120,9 +116,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
     drop(slot, false);
   }
 
-  /**
-   * @param wait for the session that has the slot
-   */
+  /// @param wait whether to wait for a session that holds the slot
   public void drop(String slot, boolean wait) {
     authorize();
     noRetry.run();
@@ -177,7 +171,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
     return rows.iterator();
   }
 
-  /** Runs the body while this session has the slot, which must be readable from its database. */
+  /// Runs the body while this session holds the slot, which must belong to the session's database.
   public void use(String slot, Consumer<SlotLease> body) {
     authorize();
     SlotLease own = temporary.get(slot);

@@ -12,10 +12,8 @@ import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.state.SystemState;
 import java.util.List;
 
-/**
- * Writes values as a session did when its stream began. It uses no transaction, so a stream holds
- * no lease on the catalog.
- */
+/// Formats values with the settings that the session had when its stream began. It uses no
+/// transaction, so a stream holds no catalog lease.
 final class StreamValues implements EvaluationContext {
   private final Zone zone;
   private final TextStyle style;
@@ -41,7 +39,7 @@ final class StreamValues implements EvaluationContext {
     return style;
   }
 
-  /** For the names in values of {@code regclass} and its kin. */
+  /// Resolves the names in values of `regclass` and the other `reg` types.
   @Override
   public CatalogFunctionPort catalog() {
     return new CatalogFunctionImplementations(

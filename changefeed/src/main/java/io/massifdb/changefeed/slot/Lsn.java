@@ -4,23 +4,17 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
 
-/**
- * Maps commit timestamps to PostgreSQL's log sequence numbers. The map needs no state, so all nodes
- * and all slots agree on it. Each timestamp owns a run of positions, and its transaction is laid
- * out from the end of that run downwards:
- *
- * <pre>
- *   ... row n-1   row n   commit   end = of(timestamp)
- *        end-5    end-3   end-2
- * </pre>
- *
- * <p>A millisecond has 2^22 positions. The first 256 timestamps in it get 8,192 each, and the rest
- * get 8. The rows of a larger transaction reach down into the runs of earlier ones. They are odd
- * and commits are even, so a client never takes a row for a commit. Counting from 2020 keeps every
- * position a positive signed long until 2089.
- */
+/// Maps commit timestamps to PostgreSQL's log sequence numbers. The mapping needs no state, so all
+/// nodes and slots agree on it. Each timestamp owns a run of positions, and its transaction is laid
+/// out downward from `end = of(timestamp)`: the commit is at `end-2`, the last row at `end-3`, the
+/// row before it at `end-5`, and so on.
+///
+/// A millisecond has 2^22 positions. Its first 256 timestamps get 8,192 each, and the rest get 8.
+/// The rows of a larger transaction extend down into the runs of earlier timestamps. Rows are odd
+/// and commits are even, so a client never mistakes a row for a commit. Counting from 2020 keeps
+/// every position a positive signed long until 2089.
 public final class Lsn {
-  /** How far below its commit the first row of a transaction can lie. */
+  /// The maximum distance from a transaction's first row to its commit.
   public static final long ROWS_REACH = 1L << 32;
 
   private static final long EPOCH_MILLIS = 1_577_836_800_000L;
@@ -45,17 +39,16 @@ public final class Lsn {
     return (millis << MILLISECOND_BITS) + wide * WIDE + (next.counter() - wide) * NARROW;
   }
 
-  /** The position of a transaction's commit. */
   public static long commit(Timestamp commit) {
     return of(commit) - 2;
   }
 
-  /** The position of a transaction's first row; each further row lies 2 higher. */
+  /// Returns the position of a transaction's first row. Each further row is 2 higher.
   public static long firstRow(Timestamp commit, long rows) {
     return commit(commit) + 1 - 2 * rows;
   }
 
-  /** The last timestamp whose commit lies before the position. A stream resumes after it. */
+  /// Returns the last timestamp whose commit position is before `lsn`. A stream resumes after it.
   public static Timestamp before(long lsn) {
     long position = lsn + 1;
     long offset = position & ((1L << MILLISECOND_BITS) - 1);

@@ -10,12 +10,10 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A slot's entry in the system range. docs/formats/replication.md has its bytes.
- *
- * @param id the timestamp of its creation, which tells it from an earlier slot of the same name
- * @param holder null while no session has it
- */
+/// A slot's entry in the system range. docs/formats/replication.md describes its encoding.
+///
+/// @param id its creation timestamp, which distinguishes it from an earlier slot of the same name
+/// @param holder null while no session holds it
 record Slot(
     String name,
     long id,
@@ -44,7 +42,7 @@ record Slot(
     return HOLD_PREFIX + name + " " + id;
   }
 
-  /** Null once the lease has run out. */
+  /// Returns the holder, or null if there is none or its lease has expired.
   @Nullable Holder holderAt(Timestamp now) {
     return holder != null && now.millis() < holder.expiresMillis() ? holder : null;
   }

@@ -13,21 +13,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One session's exclusive use of a slot. A background task renews it every second, and stores the
- * position with each renewal. Each write checks the holder's token, so a holder that was replaced
- * cannot move the slot, whatever its clock says. The position is stored before the hold on history
- * follows it.
- *
- * <p>The session's thread calls the public methods.
- */
+/// One session's exclusive use of a slot. A background task renews it every second, and stores the
+/// position with each renewal. Each write checks the holder's token, so a replaced holder cannot
+/// move the slot, whatever its clock says. The position is stored before the hold on history is
+/// advanced.
+///
+/// The session's thread calls the public methods.
 public final class SlotLease implements AutoCloseable {
   static final Duration RENEWAL = Duration.ofSeconds(1);
 
   private static final Logger LOG = LoggerFactory.getLogger(SlotLease.class);
   private static final Duration TERM = Duration.ofSeconds(5);
 
-  /** Nobody waits to take a temporary slot over, and it should outlast an election. */
+  /// Longer, because no session waits to take over a temporary slot, and it should survive a leader
+  /// election.
   private static final Duration TEMPORARY_TERM = Duration.ofSeconds(30);
 
   private final Slots slots;
@@ -61,7 +60,7 @@ public final class SlotLease implements AutoCloseable {
             e -> LOG.debug("the lease of a replication slot was not renewed", e));
   }
 
-  /** Null if the entry is not the expected one any more. */
+  /// Takes the lease. Returns null if the stored entry is no longer `expected`.
   static @Nullable SlotLease take(Slots slots, @Nullable Slot expected, Slot slot, int processId) {
     SlotLease lease = new SlotLease(slots, slot, slots.now().value(), processId);
     if (!lease.write(expected, true)) {
@@ -79,17 +78,17 @@ public final class SlotLease implements AutoCloseable {
     return position;
   }
 
-  /** The client has every transaction that commits before this position. */
+  /// Notes that the client has every transaction that commits before this position.
   public void confirm(long lsn) {
     position = position.confirmed(lsn);
   }
 
-  /** See {@link SlotPosition#quietLsn}. */
   public void quiet(long lsn, String publications) {
     position = position.quiet(lsn, publications);
   }
 
-  /** What {@code pg_stat_replication} shows from the next renewal on; null when not streaming. */
+  /// Sets the state that `pg_stat_replication` shows from the next renewal on; null when not
+  /// streaming.
   public void show(SlotStatus.@Nullable Sender state) {
     sender = state;
   }
@@ -123,7 +122,7 @@ public final class SlotLease implements AutoCloseable {
     }
   }
 
-  /** False while renewals fail for so long that another session may have the slot. */
+  /// Returns false if renewals have failed for so long that another session may hold the slot.
   public boolean isCurrent() {
     return slots.clock.monotonicNanos() < validUntilNanos;
   }
@@ -134,7 +133,7 @@ public final class SlotLease implements AutoCloseable {
     writing.lock();
     try {
       while (!slots.remove(own())) {
-        // A renewal whose answer was lost came in between.
+        // A renewal whose reply was lost changed the entry; retry.
       }
     } finally {
       writing.unlock();
@@ -186,7 +185,7 @@ public final class SlotLease implements AutoCloseable {
     writing.lock();
     try {
       while (!(keep && closed) && !write(own(), keep)) {
-        // A renewal whose answer was lost came in between.
+        // A renewal whose reply was lost changed the entry; retry.
       }
     } finally {
       writing.unlock();
@@ -227,7 +226,7 @@ public final class SlotLease implements AutoCloseable {
     }
   }
 
-  /** The stored entry, which must still name this holder. */
+  /// Returns the stored entry. Throws if it no longer names this holder.
   private Slot own() {
     Slot slot = slots.find(taken.name());
     Slot.Holder holder = slot == null ? null : slot.holder();

@@ -2,26 +2,24 @@ package io.massifdb.changefeed.slot;
 
 import io.massifdb.kvapi.Timestamp;
 
-/**
- * How far a slot's consumer has come. Some clients confirm only what they were sent, so a slot on
- * idle tables would fall behind and be lost although nothing waits in it. The sender therefore
- * notes up to where there was nothing to send.
- *
- * @param confirmedLsn the client has every transaction that commits before it
- * @param quietLsn the publications {@code quietFor} have no change from the confirmed position up
- *     to this one
- */
+/// The progress of a slot's consumer. Some clients confirm only what they were sent, so a slot on
+/// idle tables would fall behind and be lost although it has no pending changes. The sender
+/// therefore also records how far there was nothing to send.
+///
+/// @param confirmedLsn the client has every transaction that commits before this position
+/// @param quietLsn the publications `quietFor` have no change between the confirmed position and
+///   this one
 public record SlotPosition(long confirmedLsn, long quietLsn, String quietFor) {
   static SlotPosition at(long lsn) {
     return new SlotPosition(lsn, 0, "");
   }
 
-  /** Where the decoding of these publications goes on. */
+  /// Returns the position at which decoding of these publications resumes.
   public long resumeLsn(String publications) {
     return publications.equals(quietFor) ? Math.max(confirmedLsn, quietLsn) : confirmedLsn;
   }
 
-  /** The slot needs the changes after this timestamp. */
+  /// Returns the timestamp after which the slot still needs changes.
   Timestamp neededAfter() {
     return Lsn.before(Math.max(confirmedLsn, quietLsn));
   }

@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/**
- * Runs on the node that leads the system range. It removes the slots of dead sessions and of
- * dropped databases, applies a changed lag limit to idle slots, and keeps the figures for the
- * metrics. It reads nothing until there is a publication or this node has met a slot.
- */
+/// Maintains the slots, on the node that leads the system range. It removes the slots of dead
+/// sessions and dropped databases, applies a changed lag limit to idle slots, and collects the
+/// metrics. It reads nothing until a publication exists or this node has seen a slot.
 public final class SlotUpkeep implements MetricSource, AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -98,7 +96,7 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
     }
     if (overdue) {
       var _ =
-          slots.holds.kept(now, PAUSE); // marks them lost, which would else wait for a collection
+          slots.holds.kept(now, PAUSE); // marks them lost now instead of at the next garbage collection
     }
     holds.values().stream()
         .filter(it -> it.name().startsWith(Slot.HOLD_PREFIX))

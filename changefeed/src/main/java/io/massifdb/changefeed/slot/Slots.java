@@ -24,11 +24,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The replication slots of the cluster. A slot is an entry in the system range and a hold on
- * history at its position. The hold's bound makes the slot lost, so no other state says so. Every
- * change of an entry is a compare-and-set. Thread-safe.
- */
+/// The replication slots of the cluster. A slot is an entry in the system range and a hold on
+/// history at its position. A slot is lost when its hold exceeds its bound; no other state records
+/// that. Every change to an entry is a compare-and-set. Thread-safe.
 public final class Slots implements AutoCloseable {
   private static final Pattern NAME = Pattern.compile("[a-z0-9_]{1,63}");
   private static final Backoff POLL = Backoff.constant("replication-slot", Duration.ofMillis(50));
@@ -61,10 +59,8 @@ public final class Slots implements AutoCloseable {
     this.scheduler = scheduler;
   }
 
-  /**
-   * Makes a slot that has every change from now on. It is temporary until {@link
-   * SlotLease#makePermanent}, so that a creation which fails halfway leaves nothing behind.
-   */
+  /// Creates a slot that receives every change from now on. It is temporary until
+  /// [SlotLease#makePermanent], so that a creation which fails halfway leaves nothing behind.
   public SlotLease create(String name, long databaseId, int processId) {
     requireValid(name);
     Timestamp now = now();
@@ -97,12 +93,10 @@ public final class Slots implements AutoCloseable {
     }
   }
 
-  /**
-   * Takes a slot for one session. Waits for the lease of a holder that has died.
-   *
-   * @param wait also for a holder that is alive
-   * @throws SqlException 42704 if there is no such slot, 55006 if another session has it
-   */
+  /// Takes a slot for one session. If its holder has died, waits for the lease to expire.
+  ///
+  /// @param wait whether to also wait for a live holder
+  /// @throws SqlException 42704 if there is no such slot, 55006 if another session holds it
   public SlotLease acquire(String name, int processId, boolean wait, Runnable cancelled) {
     used = true;
     long renewalsFrom = clock.monotonicNanos() + SlotLease.RENEWAL.toNanos();
@@ -123,7 +117,8 @@ public final class Slots implements AutoCloseable {
       } else if (!wait
           && holder.expiresMillis() > expiry
           && clock.monotonicNanos() > renewalsFrom) {
-        // Not at once: a client that reconnects may be quicker than the end of its old session.
+        // Fail only after seeing a renewal: a client may reconnect before its old session has
+        // ended.
         throw new SqlException(
             SqlState.OBJECT_IN_USE,
             "replication slot \"%s\" is active for PID %d".formatted(name, holder.processId()));
@@ -137,12 +132,11 @@ public final class Slots implements AutoCloseable {
     }
   }
 
-  /** By which a client tells this cluster from another. */
+  /// Returns the id by which a client distinguishes this cluster from others.
   public long systemId() {
     return systemId;
   }
 
-  /** In the order of their names. */
   public List<SlotStatus> status() {
     List<Slot> slots = all();
     if (slots.isEmpty()) {
@@ -165,7 +159,7 @@ public final class Slots implements AutoCloseable {
               slot.name(),
               slot.databaseId(),
               slot.temporary(),
-              hold == null ? holder == null : hold.lost(), // a holder may be making or dropping it
+              hold == null ? holder == null : hold.lost(), // without a hold, a holder may be creating or dropping the slot
               confirmed - Lsn.ROWS_REACH,
               confirmed,
               lag,
@@ -186,7 +180,7 @@ public final class Slots implements AutoCloseable {
     return closed;
   }
 
-  /** Whether this node has met a slot since it started. */
+  /// Whether this node has seen a slot since it started.
   boolean isUsed() {
     return used;
   }
@@ -228,7 +222,8 @@ public final class Slots implements AutoCloseable {
         Slot.key(slot.name()), expected == null ? null : expected.encode(), slot.encode());
   }
 
-  /** The entry goes first, so that a holder who has come back keeps its history. */
+  /// Removes the entry before the hold, so that a holder that renewed in the meantime keeps its
+  /// history.
   boolean remove(Slot slot) {
     boolean removed = entries.compareAndRemove(Slot.key(slot.name()), slot.encode());
     if (removed) {

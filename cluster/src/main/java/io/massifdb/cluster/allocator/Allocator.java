@@ -65,11 +65,9 @@ public final class Allocator implements AutoCloseable {
 
   private record Published(Map<String, NodeId> homes, long nanos) {}
 
-  /**
-   * @param status asks all nodes, which costs them something; blocks
-   * @param standings as this node has read them last
-   * @param drawn what this node's oracle has issued
-   */
+  /// @param status polls all nodes, which is costly and blocks
+  /// @param standings the node standings as this node last read them
+  /// @param drawn the timestamps that this node's oracle has issued
   public Allocator(
       AllocatorSettings settings,
       Supplier<StatusReport> status,
@@ -106,10 +104,8 @@ public final class Allocator implements AutoCloseable {
     rounds.close();
   }
 
-  /**
-   * The home node of each database that has one, by name. They outlast this node's turn by a few
-   * rounds, until the next allocator has found them again. Any thread.
-   */
+  /// Returns the home node of each database that has one, by name. The result stays valid for a few
+  /// rounds after this node loses the lease, until the next allocator takes over. Thread-safe.
   public Map<String, NodeId> homes() {
     Published last = published;
     return clock.monotonicNanos() - last.nanos > settings.interval().toNanos() * LOOKS_LEFT_OUT
@@ -213,7 +209,7 @@ public final class Allocator implements AutoCloseable {
       }
       case Move.Transfer transfer ->
           List.of(new Request.TransferLease(transfer.start(), transfer.to()));
-      // From the end, so that the range which is split again and again keeps its leader.
+      // Split from the last key, so that the range being split repeatedly keeps its leader.
       case Move.Split split ->
           split.keys().reversed().stream()
               .<Request>map(key -> new Request.Split(key, false))
@@ -221,7 +217,7 @@ public final class Allocator implements AutoCloseable {
     };
   }
 
-  /** Without the range's first key, which is user data. */
+  /// Does not log the range's start key, which is user data.
   private static void logDone(Move move) {
     RangeId range = new RangeId(move.range());
     switch (move) {

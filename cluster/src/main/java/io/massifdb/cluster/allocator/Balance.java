@@ -14,14 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Evens out the number of replicas, in a whole cluster only: a replica moves from a full node to an
- * empty one as long as they differ by more than the slack. Within the slack nothing moves, and a
- * move never turns the difference around, so that it comes to rest. It undoes nothing that
- * placement, load or disk use have asked for.
- */
+/// Evens out replica counts while no node is silent or stalled. A replica moves from a fuller node
+/// to an emptier one as long as they differ by more than the slack. A move never reverses the
+/// difference, so balancing converges. It never undoes a move made for placement, load or disk use.
 final class Balance {
-  /** Of the nodes of one locality so many are tried: the others could take the same ranges. */
+  /// How many nodes to try per locality; the others could only take the same ranges.
   private static final int TAKERS_PER_LOCALITY = 3;
 
   private Balance() {}
@@ -46,13 +43,13 @@ final class Balance {
     }
   }
 
-  /** To a node with fewer than {@code below} replicas. */
+  /// Finds a move from `giver` to a node with fewer than `below` replicas.
   private static @Nullable Move from(Draft draft, NodeId giver, int below) {
     List<NodeId> takers = takers(draft, below);
     if (takers.isEmpty()) {
       return null;
     }
-    // A lease need not move with the replica, and the first ranges are everybody's first stop.
+    // Prefer ranges whose lease can stay, and high ids: every request needs the first ranges.
     List<Range> ranges =
         draft.freeOn(giver).stream()
             .filter(range -> !giver.equals(range.leaseholder()) || !draft.loads().isWarm(range))
@@ -76,7 +73,6 @@ final class Balance {
     return null;
   }
 
-  /** The emptiest first. */
   private static List<NodeId> takers(Draft draft, int below) {
     List<NodeId> emptiestFirst =
         draft.live().stream()

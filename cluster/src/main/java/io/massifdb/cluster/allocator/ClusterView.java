@@ -14,14 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cluster as the allocator sees it in one round. Of a moment ago: every change is checked again
- * where it is made.
- *
- * @param drawsMost the node that needs the timestamp oracle much more than the one which has it
- * @param overloaded nodes that have been so for long enough
- * @param homes of the ranges that have one, by id
- */
+/// The cluster as the allocator sees it in one round. The view may be stale, so each change is
+/// validated again where it is applied.
+///
+/// @param drawsMost the node that needs timestamps much more often than the oracle's node
+/// @param overloaded nodes that have been overloaded long enough to act on
+/// @param homes home nodes by range id
 record ClusterView(
     Map<NodeId, Health> nodes,
     Map<NodeId, Site> sites,
@@ -35,7 +33,6 @@ record ClusterView(
    */
   record Site(Locality locality, Disk.@Nullable Space disk) {}
 
-  /** What may be expected of a node. */
   enum Health {
     /** Answers, and may get replicas and leases. */
     LIVE,
@@ -47,7 +44,7 @@ record ClusterView(
     FULL,
     /** Answers, and is to lose what it has. */
     LEAVING,
-    /** Does not answer, not for long yet. */
+    /// Has stopped answering, but is not yet considered dead.
     SILENT,
     /** Will not answer any more. */
     DEAD;
@@ -56,7 +53,7 @@ record ClusterView(
       return this != SILENT && this != DEAD;
     }
 
-    /** For the time being, it is hoped. */
+    /// Whether the node has a problem that is expected to be temporary.
     boolean isInTrouble() {
       return this == SILENT || this == STALLED;
     }
@@ -66,15 +63,11 @@ record ClusterView(
     }
   }
 
-  /**
-   * A range.
-   *
-   * @param leaseholder null: unknown, so nothing can be done
-   * @param wantedBy the node that nearly all of many requests come from
-   * @param borders between placements, inside the range; {@code placement} is that of its start
-   * @param load requests per second
-   * @param splitKey divides the load; null if no key does, or the range is not hot
-   */
+  /// @param leaseholder null if unknown, in which case the range cannot be changed
+  /// @param wantedBy the gateway that sends nearly all requests of a busy range
+  /// @param borders placement boundaries inside the range; `placement` applies at its start
+  /// @param load requests per second
+  /// @param splitKey divides the load; null if no key does, or the range is not hot
   record Range(
       long id,
       Key start,
@@ -124,7 +117,7 @@ record ClusterView(
     return homes.containsKey(range.id) && node.equals(nearest(range));
   }
 
-  /** Where requests to the range cost the fewest messages; null: anywhere. */
+  /// Returns the node where the range's requests cost the fewest messages; null if any will do.
   @Nullable NodeId nearest(Range range) {
     Homes.Home home = homes.get(range.id);
     if (home != null) {
@@ -133,7 +126,7 @@ record ClusterView(
     return range.id == RangeId.SYSTEM.value() ? drawsMost : range.wantedBy;
   }
 
-  /** Whether the range's zone configuration likes the node as much as its leaseholder. */
+  /// Whether the range's zone configuration ranks the node at least as high as the leaseholder.
   boolean suits(NodeId node, Range range) {
     Placement placement = range.placement;
     return placement.admits(locality(node))
@@ -141,18 +134,17 @@ record ClusterView(
             <= placement.leaseRank(locality(Objects.requireNonNull(range.leaseholder)));
   }
 
-  /** In the order of their numbers. */
+  /// Sorted by node id.
   List<NodeId> live() {
     return nodes.keySet().stream().filter(node -> health(node) == Health.LIVE).sorted().toList();
   }
 
-  /** Whether a change could be agreed upon. */
   boolean hasQuorum(Range range) {
     long answering = range.voters.stream().filter(node -> health(node).answers()).count();
     return range.leaseholder != null && answering > range.voters.size() / 2;
   }
 
-  /** Replicas by node, with those that moves under way will bring. */
+  /// Counts replicas per node, as they will be after the moves in flight.
   Map<NodeId, Integer> replicas(Map<Long, Move> underWay) {
     Map<NodeId, Integer> counts = new TreeMap<>();
     nodes.keySet().forEach(node -> counts.put(node, 0));
@@ -164,7 +156,6 @@ record ClusterView(
     return counts;
   }
 
-  /** Leases by node. */
   Map<NodeId, Integer> leases() {
     Map<NodeId, Integer> counts = new TreeMap<>();
     nodes.keySet().forEach(node -> counts.put(node, 0));

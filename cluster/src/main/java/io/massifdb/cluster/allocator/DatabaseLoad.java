@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The ranges on which the short transactions of one database work, as one round sees them.
 final class DatabaseLoad {
-  /// Another gateway must send so many times what the present node sends, to take its place.
+  /// The factor by which a gateway must out-send the current home to replace it.
   private static final double TIMES_MORE = 1.5;
 
   private final List<Range> ranges = new ArrayList<>();
@@ -52,8 +52,9 @@ final class DatabaseLoad {
     return sent.getOrDefault(node, 0.0);
   }
 
-  /// The node that has it already, or else serves most of it, unless another sends clearly more
-  /// requests. Null if the zone configuration of the busiest range allows no live node.
+  /// Picks the current home, or else the node that serves most of the load, unless another gateway
+  /// sends clearly more requests. Returns null if the zone configuration of the busiest range
+  /// allows no live node.
   @Nullable NodeId bestNode(ClusterView view, @Nullable NodeId before) {
     Range busiest = Collections.max(ranges, Comparator.comparingDouble(Range::load));
     List<NodeId> allowed = view.live().stream().filter(node -> view.suits(node, busiest)).toList();

@@ -46,7 +46,7 @@ final class Disks {
                 / space.capacityBytes();
   }
 
-  /** Whether a replica may come for another reason: the disk stays clear of having to shed it. */
+  /// Whether the node can take the replica without coming close to having to shed it again.
   boolean hasRoom(NodeId node, Range range) {
     double margin = thresholds.diskTolerance() / 2;
     return range.bytes() < LARGE_BYTES

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** A round's decision while it is made: what is under way, and what was decided already. */
+/// The working state of one allocation round: the moves in flight and those decided so far.
 final class Draft {
-  /** Leases that must move may be so many times more than those that had better. */
+  /// The factor by which urgent lease transfers may exceed the normal limit per round.
   private static final int HASTE = 8;
 
   private final ClusterView view;
@@ -31,7 +31,7 @@ final class Draft {
 
   private final Map<NodeId, List<Range>> workableByVoter = new HashMap<>();
 
-  // Kept up to date by each move: counted anew for each range, a round would be quadratic.
+  // Updated with each move; recounting for each range would make a round quadratic.
   private final Map<NodeId, Integer> leases;
   private final Map<NodeId, Integer> replicas;
   private final Map<NodeId, Integer> coming = new HashMap<>();
@@ -67,7 +67,7 @@ final class Draft {
     return settings;
   }
 
-  /** Ranges with which nothing is under way and something could be done. */
+  /// Returns the ranges that can be changed and have no move in flight.
   List<Range> free() {
     return workable.stream().filter(this::isFree).toList();
   }
@@ -177,7 +177,7 @@ final class Draft {
     return range.placement().leaseRank(view.locality(node));
   }
 
-  /** Whether the lease preferences like the node as much as the leaseholder. */
+  /// Whether the lease preferences rank the node at least as high as the leaseholder.
   boolean mayLead(NodeId node, Range range) {
     return leaseRank(node, range) <= leaseRank(Objects.requireNonNull(range.leaseholder()), range);
   }

@@ -10,12 +10,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * How well some nodes would serve as the voters of a range. Less is better, and each part beats all
- * later ones. {@link Repair} improves it, and no rule that balances makes it worse.
- *
- * @param leaseRank of the best lease preference that a voter meets
- */
+/// Scores a set of nodes as the voters of a range. Lower is better, and components are compared in
+/// order. [Repair] improves the score, and no balancing rule worsens it.
+///
+/// @param leaseRank the rank of the best lease preference that a voter meets
 record Fit(int dead, int leaving, Spread spread, int full, int leaseRank)
     implements Comparable<Fit> {
   private static final Comparator<Fit> ORDER =

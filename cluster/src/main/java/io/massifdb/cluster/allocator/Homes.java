@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Clients follow leases and leases follow clients. So a home counts only from its second round on,
 /// and it is easier to keep than to get. Confined to the allocator's thread.
 final class Homes {
-  /// Commits and reads by key per second from which a database gets a home, and keeps it.
+  /// The commits and point reads per second at which a database gets a home.
   private static final double LOAD_TO_GET = 50;
 
   private static final double LOAD_TO_KEEP = 10;
@@ -24,7 +24,7 @@ final class Homes {
   /// Leases gather only up to this part of a node's limit, since the load grows when they do.
   private static final double GATHERING_PART = 0.5;
 
-  /// A node that serves this part of a database has it already.
+  /// A node that serves this fraction of a database's load already counts as hosting it.
   private static final double NEARLY_ALL = 0.9;
 
   /// A database that uses more needs the caches and disks of several nodes.
@@ -33,7 +33,7 @@ final class Homes {
   private static final long SETTLED_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long OUTGROWN_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /// @param isSettled it has lasted long enough to be worth the copy of a range
+  /// @param isSettled whether the home has lasted long enough to be worth moving a replica
   record Home(NodeId node, boolean isSettled) {}
 
   /// @param ofDatabases only homes that can serve most of their database now, for its clients
@@ -74,7 +74,7 @@ final class Homes {
           decision.ofRanges.put(RangeId.SYSTEM.value(), home);
         }
       } else {
-        // A new allocator must not scatter what the one before it has gathered.
+        // A new allocator must not scatter the leases that its predecessor gathered.
         use.ranges().stream()
             .filter(range -> choice.node.equals(range.leaseholder()) && range.wantedBy() == null)
             .forEach(range -> decision.ofRanges.put(range.id(), new Home(choice.node, false)));
@@ -106,8 +106,8 @@ final class Homes {
         <= loadMax * (hasIt ? 1 : GATHERING_PART);
   }
 
-  /// Returns the load that the home can serve with the replicas that it has. A range that nearly
-  /// only one other gateway uses is left to that one.
+  /// Assigns the database's ranges to the home, except those used almost only by another gateway.
+  /// Returns the load that the home can serve with the replicas it already has.
   private static double gather(
       DatabaseLoad use, Home home, ClusterView view, Loads loads, Map<Long, Home> into) {
     double gathered = 0;
@@ -127,7 +127,7 @@ final class Homes {
     return !choices.isEmpty();
   }
 
-  /// Rounds were left out, so nobody knows whether a choice has lasted.
+  /// Called after skipped rounds, when it is unknown whether a choice has lasted.
   void forgetChoices() {
     choices = Map.of();
   }

@@ -11,14 +11,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * Where leases go, each rule within what the earlier ones allow: away from nodes that are leaving
- * or draining; to the best lease preference; to the node from which nearly all requests come, or
- * else to the {@link Homes home} of their database; and, after {@link LoadBalance}, from a node
- * with many to one with fewer while they differ by more than the slack. The lease of the system
- * range, with which the oracle moves, follows a home that has nearly all load, or else the
- * timestamps that are drawn instead of requests and numbers.
- */
+/// Places leases. Each rule works within what the earlier ones allow:
+///
+/// - off nodes that are leaving or draining;
+/// - to the best lease preference;
+/// - to the gateway that sends nearly all requests, or else to the database's home ([Homes]);
+/// - after [LoadBalance], to nodes with fewer leases while counts differ by more than the slack.
+///
+/// The system range's lease carries the oracle. It follows a home that has nearly all load, or else
+/// the demand for timestamps.
 final class Leases {
   private Leases() {}
 
@@ -53,7 +54,7 @@ final class Leases {
     }
   }
 
-  /** The leases of a database move in one round, since a part of them gains little. */
+  /// A database's leases move in one round, because moving only some of them gains little.
   private static void bring(Draft draft, Range range, NodeId to) {
     Homes.Home home = draft.view().homes().get(range.id());
     if (home == null ? !draft.mayTransfer() : !draft.mayTransferInHaste()) {
@@ -71,7 +72,7 @@ final class Leases {
     }
   }
 
-  /** Of the other live voters the most preferred, and then the one with the fewest leases. */
+  /// Picks another live voter: by lease preference, then by fewest leases.
   private static Optional<NodeId> heir(Draft draft, Range range, Predicate<NodeId> fits) {
     return range.voters().stream()
         .filter(

@@ -20,15 +20,14 @@ import org.jspecify.annotations.Nullable;
  * that a part can move. Each move lowers the higher of two loads, so this comes to rest.
  */
 final class LoadBalance {
-  /** A range with less than one of so many requests of its node is not worth a move. */
+  /// A range with less than 1/N of its node's requests is not worth moving.
   private static final int WORTHWHILE_PART = 100;
 
-  /** A range is split if a part this small could move. */
+  /// A range is split if 1/N of its load could move.
   private static final int MOVABLE_PART = 4;
 
-  /**
-   * A range that stays with its only gateway gains less from a split, so it must be this hotter.
-   */
+  /// A range that stays with its only gateway gains less from a split, so it needs N times the
+  /// load.
   private static final int TIMES_WHEN_WANTED = 10;
 
   private final Draft draft;
@@ -93,7 +92,7 @@ final class LoadBalance {
     return false;
   }
 
-  /** To the least loaded node that could take so much of the range. */
+  /// Finds a move to the least loaded node that can take `load`.
   private @Nullable Move moveOf(Range range, double load, boolean toVoter) {
     List<NodeId> takers =
         draft.live().stream()

@@ -24,7 +24,8 @@ final class LoadMemory {
   private final Map<Long, Wish> wishes = new HashMap<>();
   private final Map<NodeId, Long> overloadedSince = new TreeMap<>();
 
-  /** The range's main gateway; if it has none now, the leaseholder if that lately was. */
+  /// Returns the range's main gateway. If it has none now, returns the leaseholder if that recently
+  /// was the main gateway.
   @Nullable NodeId wantedBy(RangeReport range, long nowNanos) {
     NodeId gateway = range.wantedBy();
     if (gateway != null) {
@@ -45,7 +46,7 @@ final class LoadMemory {
             < load.gateways().values().stream().mapToDouble(Float::doubleValue).sum();
   }
 
-  /** Returns those of the nodes that have been overloaded in every round for so long. */
+  /// Returns the nodes that have been overloaded in every round for at least `patience`.
   Set<NodeId> round(List<NodeId> overloaded, Duration patience, long nowNanos) {
     wishes.values().removeIf(wish -> nowNanos - wish.nanos > WANTED_NANOS);
     overloadedSince.keySet().retainAll(overloaded);
@@ -63,7 +64,7 @@ final class LoadMemory {
     return !overloadedSince.isEmpty();
   }
 
-  /** Rounds were left out, so nobody knows whether an overload lasted. */
+  /// Called after skipped rounds, when it is unknown whether an overload has lasted.
   void forgetOverloads() {
     overloadedSince.clear();
   }

@@ -49,7 +49,7 @@ final class Loads {
         .toList();
   }
 
-  /** Whether a lease may come for the sake of numbers: it leaves the whole tolerance free. */
+  /// Whether the node can take the lease to even out counts without using any load tolerance.
   boolean hasRoom(NodeId node, Range range) {
     return !isWarm(range) || of(node) + range.load() <= limit / (1 + thresholds.loadTolerance());
   }

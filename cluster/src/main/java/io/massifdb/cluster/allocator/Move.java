@@ -16,11 +16,9 @@ sealed interface Move {
 
   String why();
 
-  /**
-   * The range gets other voters; learners that are none of them go.
-   *
-   * @param leader is to get the lease afterwards
-   */
+  /// Changes the range's voters and removes learners that are not among them.
+  ///
+  /// @param leader gets the lease afterwards
   record Change(
       long range,
       Key start,
@@ -33,7 +31,7 @@ sealed interface Move {
       this(range, start, present, wanted, null, why);
     }
 
-    /** Sorted: they go into a message, and a simulated cluster sends the same in each process. */
+    /// Sorts the sets, because they go into a message and simulation must be deterministic.
     public Change {
       present = Collections.unmodifiableSortedSet(new TreeSet<>(present));
       wanted = Collections.unmodifiableSortedSet(new TreeSet<>(wanted));
@@ -47,6 +45,6 @@ sealed interface Move {
   /** Each of the keys starts a range. */
   record Split(long range, Key start, List<Key> keys, String why) implements Move {}
 
-  /** Another voter leads. */
+  /// Moves the lease to another voter.
   record Transfer(long range, Key start, NodeId to, String why) implements Move {}
 }

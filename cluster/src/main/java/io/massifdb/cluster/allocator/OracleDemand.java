@@ -7,23 +7,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which node needs the timestamp oracle most: a leaseholder draws one for nearly every transaction
- * that begins at its ranges, and a draw on the oracle's own node costs no message. Another node
- * counts when it draws clearly more than the oracle's, not few, and at two looks in a row.
- *
- * <p>That comes to rest. Gateways beside the oracle draw for themselves, the others leave it to the
- * leaseholder; so a node that has the oracle draws at least as many as it did before, and the one
- * that lost it no more than its leases ask for, which were fewer. Confined to the allocator's
- * thread.
- */
+/// Finds the node that needs the timestamp oracle most. A leaseholder allocates a timestamp for
+/// nearly every transaction that begins at its ranges, which costs no message on the oracle's own
+/// node. Another node qualifies if it allocates many timestamps, clearly more than the oracle's
+/// node, in two consecutive samples.
+///
+/// This converges. Gateways on the oracle's node allocate for themselves, and the others leave it
+/// to the leaseholder. So a node that gains the oracle allocates at least as many as before, and
+/// the node that lost it only as many as its leases need, which was fewer. Confined to the
+/// allocator's thread.
 final class OracleDemand {
-  /** The oracle's move costs everybody some milliseconds: fewer draws are not worth it. */
+  /// Moving the oracle stalls all nodes for some milliseconds, which a lower rate does not repay.
   private static final long PER_SECOND_MIN = 100;
 
   private static final double TIMES_MORE = 1.25;
 
-  /** More draws per second than this are not the upkeep of an idle cluster. */
+  /// An idle cluster's background work allocates at most this many timestamps per second.
   private static final long IN_USE_PER_SECOND = 10;
 
   private boolean isInUse;
@@ -31,10 +30,9 @@ final class OracleDemand {
   private long beforeNanos;
   private @Nullable NodeId seen;
 
-  /**
-   * @param drawn since the start
-   * @return null: the oracle is well where it is
-   */
+  /// Returns the node that the oracle should move to, or null if it should stay.
+  ///
+  /// @param drawn totals since the node started
   @Nullable NodeId look(DrawnTimestamps drawn, long nowNanos) {
     long seconds = Math.max(1, (nowNanos - beforeNanos) / 1_000_000_000);
     Map<NodeId, Long> draws = new TreeMap<>();
@@ -60,7 +58,7 @@ final class OracleDemand {
     return again ? most : null;
   }
 
-  /** Whether clients were at work before the last look. */
+  /// Whether the last sample showed client activity.
   boolean isInUse() {
     return isInUse;
   }

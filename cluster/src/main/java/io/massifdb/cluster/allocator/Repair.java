@@ -15,11 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ranges that are not as their placement says: they are split at its borders, learners that
- * somebody left behind go, and the voters become those that a {@link VoterSearch} finds. Ranges
- * that lack a voter come first. A range loses voters only if it has too many.
- */
+/// Repairs ranges that violate their placement: splits them at placement boundaries, removes
+/// leftover learners, and changes the voters to those that [VoterSearch] finds. Ranges that lack a
+/// voter come first. A range loses voters only if it has too many.
 final class Repair {
   /** Ranges of one shape have the same choices, as long as all their voters are live. */
   private record Shape(Placement placement, Map<Locality, Long> voters) {}
@@ -86,10 +84,8 @@ final class Repair {
         : null;
   }
 
-  /**
-   * Whether a node that is away for a moment would keep one zone from getting a majority. A range
-   * with a dead voter waits only for the silent, who are soon back or dead too.
-   */
+  /// Whether waiting for a temporarily absent node would keep one zone from getting a majority. A
+  /// range with a dead voter waits only for silent nodes, which will soon be back or dead.
   private boolean isWorthWaiting(Range range, Set<NodeId> wanted) {
     if (!isFragile(range, wanted) || isFragile(range, range.voters())) {
       return false;

@@ -6,10 +6,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * How long nodes have been silent, on this node's clock. Counted anew when rounds were left out:
- * somebody else may have heard what this node did not. Confined to the allocator's thread.
- */
+/// Tracks how long nodes have been silent, on this node's clock. Restarts after skipped rounds,
+/// because another allocator may have heard from them meanwhile. Confined to the allocator's
+/// thread.
 final class Silences {
   private final Map<NodeId, Long> heardNanos = new TreeMap<>();
   private final Duration gapMax;

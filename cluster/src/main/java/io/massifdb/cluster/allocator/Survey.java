@@ -93,7 +93,7 @@ final class Survey {
       NodeId node, NodeReport said, StatusReport report, Predicate<NodeId> isDead) {
     boolean leaving = report.standings().get(node) == NodeStanding.DECOMMISSIONING;
     if (report.unreachable().contains(node)) {
-      // Who was to leave anyway is not waited for.
+      // Do not wait for a node that was being decommissioned anyway.
       return leaving || isDead.test(node) ? Health.DEAD : Health.SILENT;
     }
     if (leaving) {

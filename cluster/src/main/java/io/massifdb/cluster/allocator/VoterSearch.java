@@ -16,11 +16,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the voters that a range should have: from those that it has to the wanted number, then by
- * the best exchange of one voter for as long as that improves the {@link Fit}. The range goes there
- * in one joint change, so it passes through none of the steps.
- */
+/// Finds the voters that a range should have. It resizes the current set to the wanted number, then
+/// exchanges one voter at a time while that improves the [VoterScore]. The range reaches the result
+/// in one joint change and skips the intermediate steps.
 final class VoterSearch {
   private final Draft draft;
   private final ClusterView view;
@@ -50,7 +48,7 @@ final class VoterSearch {
   Set<NodeId> best() {
     Set<NodeId> voters = resized();
     if (voters.size() == 1 && range.placement().replicas() > 1) {
-      return voters; // it is first given company
+      return voters; // add more voters first
     }
     Set<NodeId> next = bestOf(exchanges(voters));
     while (next != null && fit(next).isBetterThan(fit(voters))) {
@@ -69,7 +67,7 @@ final class VoterSearch {
     }
     int possible =
         voters.size() + (int) candidates.stream().filter(node -> !range.isOn(node)).count();
-    // Short of the wanted number, an even one survives no more failures than one fewer.
+    // Below the wanted count, use an odd number: one more voter would tolerate no more failures.
     int size = possible >= wanted ? wanted : possible - (1 - possible % 2);
     while (voters.size() < size) {
       Set<NodeId> present = voters;
@@ -85,7 +83,7 @@ final class VoterSearch {
         .flatMap(in -> leavers.stream().map(out -> with(without(voters, out), in)));
   }
 
-  /** One voter must stay in a change. A single one gets company, and goes in the next round. */
+  /// One voter must stay in a change. A sole voter is joined by the new one and leaves next round.
   private Set<NodeId> firstStepTo(Set<NodeId> goal) {
     List<NodeId> stayers =
         range.voters().stream().filter(node -> view.health(node).answers()).sorted().toList();
@@ -117,7 +115,7 @@ final class VoterSearch {
                 .thenComparingInt(node -> -draft.replicasOn(node)));
   }
 
-  /** Of equals the first. */
+  /// On a tie, returns the first.
   private @Nullable Set<NodeId> bestOf(Stream<Set<NodeId>> choices) {
     return choices.min(Comparator.comparing(this::fit)).orElse(null);
   }

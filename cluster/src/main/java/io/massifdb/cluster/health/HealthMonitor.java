@@ -97,7 +97,6 @@ public final class HealthMonitor implements AutoCloseable {
     return store.stall().map(cause -> "the node is stalled: " + cause).or(this::probeFailure);
   }
 
-  /** It has started, and has no {@link #trouble}. */
   public boolean isServing() {
     return ready && trouble().isEmpty();
   }

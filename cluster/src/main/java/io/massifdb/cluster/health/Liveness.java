@@ -17,7 +17,6 @@ import java.util.Set;
 public record Liveness(Set<NodeId> down, int lostPeers, int wantedVoters) {
   static final Liveness UNCHECKED = new Liveness(Set.of(), 0, 0);
 
-  /** By {@link RangeHealth.State}. */
   public record RangeCounts(int ranges, int underReplicated, int unavailable) {}
 
   /**

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Pings the other members and logs who is lost and who is back. Confined to one thread. */
+/// Pings the other members and logs when one is lost or returns. Confined to one thread.
 final class Peers {
   private static final int MISSES_MAX = 3;
 

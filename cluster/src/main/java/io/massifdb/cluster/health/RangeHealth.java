@@ -15,7 +15,7 @@ import java.util.Locale;
  * @param votersWanted 0 while the cluster is too small for the allocator to add voters
  */
 public record RangeHealth(List<NodeId> unreachable, int votersWanted, SpanPlacements placements) {
-  /** How a range stands. One without a quorum is not counted as under-replicated too. */
+  /// A range without a quorum does not also count as under-replicated.
   public enum State {
     OK,
     UNDER_REPLICATED,
@@ -36,7 +36,6 @@ public record RangeHealth(List<NodeId> unreachable, int votersWanted, SpanPlacem
     return new RangeHealth(report.unreachable(), active >= wanted ? wanted : 0, placements);
   }
 
-  /** For the range that starts at the key. */
   int votersWanted(Key start) {
     return votersWanted == 0 ? 0 : placements.at(start).replicas();
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record SqlProbe(KvSender sender, TimestampSource timestamps) {
   private static final Duration BUDGET = Duration.ofSeconds(2);
 
-  /** What is missing; null if nothing is. Blocks. */
+  /// Returns what is unavailable, or null if the probe succeeds. Blocks.
   @Nullable String run() {
     String trouble = read(Keys.SYSTEM_START, "the system range");
     if (trouble == null) {

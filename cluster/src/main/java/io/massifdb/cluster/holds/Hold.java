@@ -6,13 +6,11 @@ import io.massifdb.kvapi.SpanUnion;
 import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 
-/**
- * Keeps reads of some spans at {@code at}, and of their changes after it, possible. It also keeps
- * the catalog.
- *
- * @param owner who may move or release it
- * @param lost its bound was passed, and it keeps nothing any more
- */
+/// Protects history from garbage collection, so that the spans and the catalog stay readable at
+/// `at`, along with their later changes.
+///
+/// @param owner who may advance or release the hold
+/// @param lost whether the hold has passed its bound and no longer protects anything
 public record Hold(
     String name, String owner, List<KeySpan> spans, Timestamp at, HoldBound bound, boolean lost) {
   public Hold {
@@ -38,7 +36,7 @@ public record Hold(
     return new Hold(name, owner, spans, at, bound, true);
   }
 
-  /** Does it keep all that the other one does? */
+  /// Whether this hold protects everything that `other` does.
   boolean covers(Hold other) {
     return !at.isAfter(other.at)
         && other.spans.stream()

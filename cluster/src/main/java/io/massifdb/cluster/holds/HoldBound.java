@@ -4,12 +4,10 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When a hold is lost, so that an owner who has gone does not keep history for ever.
- *
- * @param ageMax how far the hold's timestamp may fall behind the present
- * @param expiry when it ends wherever it stands
- */
+/// Limits a hold's life, so that an owner that disappears does not keep history forever.
+///
+/// @param ageMax how far the hold's timestamp may fall behind the present
+/// @param expiry when the hold ends, whatever its timestamp
 public record HoldBound(@Nullable Duration ageMax, @Nullable Timestamp expiry) {
   public HoldBound {
     if (ageMax == null && expiry == null) {

@@ -47,7 +47,7 @@ public final class Holds implements HistoryKeepers {
   private static final Logger LOG = LoggerFactory.getLogger(Holds.class);
   private static final Duration RANGE_BUDGET = Duration.ofSeconds(30);
 
-  /** A lost hold that its owner does not release stays so long, for an operator to see. */
+  /// How long an unreleased lost hold stays visible to operators.
   private static final Duration LOST_KEPT = Duration.ofDays(7);
 
   private final KvSender sender;
@@ -56,9 +56,7 @@ public final class Holds implements HistoryKeepers {
   private final Runnable requireVersion;
   private volatile Supplier<@Nullable Retention> retention = () -> Retention.UNIFORM;
 
-  /**
-   * @param requireVersion throws while a node may not respect holds
-   */
+  /// @param requireVersion throws while some node may be too old to respect holds
   public Holds(KvSender sender, ChangeReader ranges, Runnable requireVersion) {
     this.sender = sender;
     this.entries = new MetaEntries(sender);
@@ -66,10 +64,8 @@ public final class Holds implements HistoryKeepers {
     this.requireVersion = requireVersion;
   }
 
-  /**
-   * Gives tables retentions of their own. The source is asked before any history is given up; while
-   * it answers null or throws, none is.
-   */
+  /// Sets the source of per-table retention. It is consulted before any history is collected; while
+  /// it returns null or throws, nothing is collected.
   public void retainBy(Supplier<@Nullable Retention> source) {
     retention = source;
   }
@@ -96,7 +92,7 @@ public final class Holds implements HistoryKeepers {
     try {
       ranges.announceHold(new KeySpans(SpanUnion.of(spans)), hold.at(), RANGE_BUDGET);
     } catch (TransactionException refused) {
-      // The hold that was replaced is still good if the new one has kept its history meanwhile.
+      // The replaced hold is still valid if the new one has protected its history meanwhile.
       var _ =
           (replaced != null && hold.covers(HoldCodec.decode(replaced)))
               ? entries.compareAndSet(key, encoded, replaced)
@@ -114,7 +110,7 @@ public final class Holds implements HistoryKeepers {
     return move(name, owner, to, null);
   }
 
-  /** The same, and gives it another bound. */
+  /// Advances the hold and replaces its bound.
   public Hold advance(String name, String owner, Timestamp to, HoldBound bound) {
     return move(name, owner, to, bound);
   }
@@ -137,11 +133,9 @@ public final class Holds implements HistoryKeepers {
     }
   }
 
-  /**
-   * The hold, which was good when this call began.
-   *
-   * @throws HoldLostException if it is lost or missing
-   */
+  /// Returns the hold, which was valid when this call began.
+  ///
+  /// @throws HoldLostException if it is lost or missing
   public Hold check(String name, String owner) {
     return good(entries.get(HoldCodec.key(name)), name, owner);
   }
@@ -183,7 +177,7 @@ public final class Holds implements HistoryKeepers {
     return Optional.ofNullable(entries.get(HoldCodec.key(name))).map(HoldCodec::decode);
   }
 
-  /** By name, lost ones too. */
+  /// Returns all holds, including lost ones, sorted by name.
   public List<Hold> all() {
     return entries.scan(HoldCodec.PREFIX).stream()
         .map(entry -> HoldCodec.decode(Objects.requireNonNull(entry.value())))

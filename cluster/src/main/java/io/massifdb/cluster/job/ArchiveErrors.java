@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.archive.ArchiveException;
 
-/** What a statement answers when a destination or a file cannot be used. */
+/// Translates failures of a backup destination or file into SQL errors.
 public final class ArchiveErrors {
   private static final SqlState UNDEFINED_FILE = new SqlState("58P01");
 

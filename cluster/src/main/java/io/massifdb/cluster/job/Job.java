@@ -4,11 +4,9 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import java.util.Objects;
 
-/**
- * The record of a resumable job. Times are the oracle's.
- *
- * @param committed it has passed its point of no return, see {@link JobRun#commitTo()}
- */
+/// The record of a resumable job. Times come from the oracle.
+///
+/// @param committed whether it has passed its point of no return; see [JobRun#markCommitted()]
 public record Job(
     long id,
     JobKind kind,
@@ -28,13 +26,11 @@ public record Job(
     public static final Target NONE = new Target(0, 0);
   }
 
-  /**
-   * Who runs the job.
-   *
-   * @param node 0 before any node has taken it
-   * @param epoch grows whenever a node takes the job, which fences the previous one
-   * @param untilMillis from then on another node may take it
-   */
+  /// A node's right to run the job.
+  ///
+  /// @param node 0 before any node has claimed the job
+  /// @param epoch increases with every new claim, which fences off the previous node
+  /// @param untilMillis when the claim expires, so that another node may take over
   public record Claim(int node, long epoch, long untilMillis) {
     static final Claim NONE = new Claim(0, 0, 0);
 
@@ -43,12 +39,10 @@ public record Job(
     }
   }
 
-  /**
-   * How the job ends. The error is known from the moment when it begins to revert.
-   *
-   * @param finishedMillis 0 until it has ended
-   * @param errorState empty unless it failed
-   */
+  /// The job's result or error. The error is set as soon as the job starts to revert.
+  ///
+  /// @param finishedMillis 0 until the job has ended
+  /// @param errorState empty unless the job failed
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Outcome(
       long finishedMillis, String errorState, String error, String hint, byte[] result) {
@@ -103,12 +97,12 @@ public record Job(
     return outcome.error();
   }
 
-  /** What its runner returned. */
+  /// Returns the result of the job's runner.
   public byte[] result() {
     return outcome.result();
   }
 
-  /** Throws the job's error, or 57014 if somebody has paused or cancelled it. */
+  /// Throws the job's error, or 57014 if it was paused or cancelled.
   public void requireSuccess() {
     if (status == JobStatus.FAILED) {
       String hint = outcome.hint().isEmpty() ? null : outcome.hint();
@@ -121,7 +115,7 @@ public record Job(
     }
   }
 
-  /** Whether a node should take it. */
+  /// Whether the job has work left and its claim has expired.
   boolean isAbandoned(long nowMillis) {
     return (status == JobStatus.RUNNING || status == JobStatus.REVERTING)
         && claim.untilMillis() <= nowMillis;

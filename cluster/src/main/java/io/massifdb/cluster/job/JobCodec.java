@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.cluster.proto.JobProto.JobRecord;
 
-/** The bytes of a {@link Job}. */
+/// Encodes and decodes a [Job].
 final class JobCodec {
   private JobCodec() {}
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What a node knows of finished jobs, for its metrics. Thread-safe. */
+/// Counts finished jobs for this node's metrics. Thread-safe.
 public final class JobCounts {
   private record Ending(JobKind kind, JobStatus status) {}
 
@@ -24,12 +24,13 @@ public final class JobCounts {
     successMillis.merge(kind, millis, Math::max);
   }
 
-  /** How many jobs have ended so on this node since it started. */
+  /// Returns how many jobs have ended with this status on this node since it started.
   public long ended(JobKind kind, JobStatus status) {
     return endings.getOrDefault(new Ending(kind, status), 0L);
   }
 
-  /** Null if this node knows of none. The node that leads the system range knows the latest. */
+  /// Returns null if this node knows of no success. The leader of the system range knows the
+  /// latest.
   public @Nullable Long lastSuccessMillis(JobKind kind) {
     return successMillis.get(kind);
   }

@@ -3,15 +3,13 @@ package io.massifdb.cluster.job;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 
-/**
- * What a new job is to do.
- *
- * @param id from the catalog's counter
- * @param description is shown to users, so it holds no secret
- * @param owner the role that started it
- * @param details for its {@link JobRunner} alone. They may hold secrets: nothing shows them, and
- *     they are deleted when the job ends
- */
+/// Describes a new job.
+///
+/// @param id an id from the catalog's counter
+/// @param description is shown to users, so it must hold no secret
+/// @param owner the role that started the job
+/// @param details the input of its [JobRunner]. They may hold secrets: they are never shown, and
+///   are deleted when the job ends.
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record JobDefinition(
     long id, JobKind kind, String description, String owner, Job.Target target, byte[] details) {

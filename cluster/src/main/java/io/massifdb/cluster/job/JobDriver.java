@@ -15,21 +15,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes a job that this node has claimed to its end: runs it, tries again after transient errors,
- * cleans up after the others, and renews the claim meanwhile.
- */
+/// Runs a job that this node has claimed until it ends. It retries after transient errors, cleans
+/// up after other errors, and keeps renewing the claim.
 final class JobDriver {
   private static final Logger LOG = LoggerFactory.getLogger(JobDriver.class);
 
-  /** How long a dead node holds a job up. */
+  /// The length of a claim, and so how long a dead node delays a job.
   static final Duration CLAIM = Duration.ofSeconds(10);
 
   private static final Duration RENEWAL = Duration.ofSeconds(2);
   private static final Duration PAUSE_MIN = Duration.ofMillis(100);
   private static final Duration PAUSE_MAX = Duration.ofSeconds(10);
 
-  /** Runs in a row without a checkpoint. The pauses between them add up to over two minutes. */
+  /// How many consecutive runs may fail without a checkpoint. Their pauses add up to over two
+  /// minutes.
   private static final int ATTEMPTS = 20;
 
   private final JobStore store;
@@ -78,7 +77,7 @@ final class JobDriver {
             return;
           }
         } catch (JobStoppedException _) {
-          // The record says what comes next.
+          // The next iteration reads the job's new status.
         }
       }
     } catch (RuntimeException e) {
@@ -119,7 +118,7 @@ final class JobDriver {
     return ended;
   }
 
-  /** Leaves the job to whoever takes it when the claim has run out. */
+  /// Stops running the job. Another node takes it over when the claim expires.
   void abandon() {
     ended.complete(true);
     JobRun run = current;
@@ -128,7 +127,7 @@ final class JobDriver {
     }
   }
 
-  /** Stops the run if the job's record no longer asks for it. */
+  /// Stops the run if the job's stored status has changed.
   void notice(Job job) {
     paused = job.status() == JobStatus.PAUSED;
     JobRun run = current;
@@ -159,11 +158,9 @@ final class JobDriver {
     }
   }
 
-  /**
-   * Empty if the job has ended or is another's.
-   *
-   * @param idle nothing runs, so a paused job is given up
-   */
+  /// Extends the claim. Returns empty if the job has ended or another node has claimed it.
+  ///
+  /// @param idle whether no run is active, so that the claim on a paused job can be released
   private Optional<Job> renew(boolean idle) {
     long until = store.nowMillis() + CLAIM.toMillis();
     try {
@@ -184,13 +181,13 @@ final class JobDriver {
     try {
       while (!ended.isDone() && !Thread.currentThread().isInterrupted()) {
         try {
-          // The write also fails whatever an earlier run still has on its way to the record.
+          // This write also makes any write of an earlier run fail that is still in flight.
           Job job = renew(/* idle= */ true).orElse(null);
           if (job == null || job.status() == JobStatus.PAUSED || step(job)) {
             return;
           }
         } catch (JobStoppedException _) {
-          // The record says what comes next.
+          // The next iteration reads the job's new status.
         } catch (RuntimeException e) {
           LOG.info("job will try again: id={}, reason={}", id, JobErrors.toSql(e).message());
           Duration pause = PAUSE_MIN.multipliedBy(1L << Math.min(failures++, 10));
@@ -202,7 +199,7 @@ final class JobDriver {
     }
   }
 
-  /** True when the job has ended. */
+  /// Runs or reverts the job once, and returns whether it has ended.
   private boolean step(Job job) {
     JobRun run = new JobRun(store, job, checkpoints);
     current = run;
@@ -224,7 +221,8 @@ final class JobDriver {
       fail(run, e);
       return false;
     } catch (AssertionError e) {
-      // Left to end the thread, it would end the same job on one node after another.
+      // Uncaught, it would kill this thread, and then the job's thread on every node that takes
+      // over.
       fail(run, new IllegalStateException(e));
       return false;
     }

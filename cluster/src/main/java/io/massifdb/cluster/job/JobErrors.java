@@ -8,9 +8,9 @@ import io.massifdb.txnlayer.LockNotAvailableException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.routing.RoutingUnavailableException;
 
-/** Says which errors a job gets over by trying again, and what users are told of the others. */
+/// Decides which errors a job retries, and converts the others into SQL errors.
 public final class JobErrors {
-  /** What the transaction layer says of a range that it cannot reach. */
+  /// The transaction layer's SQLSTATE for an unreachable range.
   private static final SqlState UNAVAILABLE = new SqlState("58000");
 
   /// Marks an exception of a higher module after which a job tries again.
@@ -40,7 +40,7 @@ public final class JobErrors {
         || state.equals(SqlState.ADMIN_SHUTDOWN.code());
   }
 
-  /** The SQLSTATE of a transient error would make a client blame its connection, or try again. */
+  /// Replaces a transient SQLSTATE, which would make a client blame its connection or retry.
   static SqlException toFinal(RuntimeException failure) {
     SqlException error = toSql(failure);
     return isTransient(error) ? new SqlException(UNAVAILABLE, error.message()) : error;

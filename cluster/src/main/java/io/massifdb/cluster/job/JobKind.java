@@ -1,6 +1,6 @@
 package io.massifdb.cluster.job;
 
-/** What a resumable job does. Records hold the constant's name. */
+/// The kinds of resumable jobs. Records store the constant's name.
 public enum JobKind {
   BACKUP,
   RESTORE,

@@ -6,11 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One call of a {@link JobRunner}, and its access to the job's state. Each change checks in its
- * transaction that this node still owns the job, and else throws {@link JobStoppedException}.
- * Thread-safe.
- */
+/// One call of a [JobRunner], and its access to the job's state. Every change checks in its
+/// transaction that this node still owns the job, and otherwise throws [JobStoppedException].
+/// Thread-safe.
 public final class JobRun {
   private final JobStore store;
   private final Job job;
@@ -37,7 +35,7 @@ public final class JobRun {
     return job;
   }
 
-  /** Those of the {@link JobDefinition}. */
+  /// Returns the details of the [JobDefinition].
   public byte[] details() {
     return store.details(id());
   }
@@ -47,7 +45,7 @@ public final class JobRun {
     return store.checkpoints(id());
   }
 
-  /** Adds a checkpoint durably. If it throws, the checkpoint may be stored all the same. */
+  /// Adds a checkpoint durably. The checkpoint may have been stored even if the call throws.
   public void checkpoint(byte[] entry, JobProgress progress) {
     long number = numbers.incrementAndGet();
     store.change(transaction -> {
@@ -84,15 +82,13 @@ public final class JobRun {
     update(transaction, UnaryOperator.identity());
   }
 
-  /**
-   * Passes the point of no return: nobody can pause or cancel the job any more, and nothing cleans
-   * up after it.
-   */
+  /// Passes the point of no return. The job can no longer be paused or cancelled, and is not
+  /// cleaned up if it fails.
   public void commitTo() {
     store.change(this::commitTo);
   }
 
-  /** The same when the transaction commits. It takes the place of {@link #fence}. */
+  /// Passes the point of no return when the transaction commits. It includes [#fence].
   public void commitTo(Transaction transaction) {
     update(transaction, Job::asCommitted);
   }
@@ -109,7 +105,8 @@ public final class JobRun {
             .orElseThrow(() -> new JobStoppedException(id()));
   }
 
-  /** Returns the record if it still says what it said when this run began. */
+  /// Returns the record if its epoch and status are unchanged since this run began, and throws
+  /// otherwise.
   Job owned(Job stored) {
     if (stored.claim().epoch() != job.claim().epoch() || stored.status() != job.status()) {
       throw new JobStoppedException(id());

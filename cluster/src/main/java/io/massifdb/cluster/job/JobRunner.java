@@ -5,16 +5,12 @@ package io.massifdb.cluster.job;
  * Jobs#run} on the thread of a statement.
  */
 public interface JobRunner {
-  /**
-   * Does the work and returns a small result. It is called again after a crash, a pause or a
-   * transient error, and should then go on from {@link JobRun#checkpoints}.
-   */
+  /// Does the work and returns a small result. It is called again after a crash, a pause or a
+  /// transient error, and should then resume from [JobRun#checkpoints].
   byte[] run(JobRun run);
 
-  /**
-   * Removes what a job that failed or was cancelled has made, unless the job has passed its point
-   * of no return. It is called again after a crash or a transient error.
-   */
+  /// Removes what a failed or cancelled job has created. It is not called after the point of no
+  /// return, and is called again after a crash or a transient error.
   void cleanUp(JobRun run);
 
   /// Whether this node may claim a job whose claim has run out. It must not wait for locks.

@@ -2,19 +2,14 @@ package io.massifdb.cluster.job;
 
 import java.util.Locale;
 
-/**
- * Where a resumable job stands. Records hold the constant's name.
- *
- * <pre>
- * PAUSED <-> RUNNING -> SUCCEEDED
- *    |          |
- *    '----> REVERTING -> FAILED or CANCELED
- * </pre>
- */
+/// The status of a resumable job. Records store the constant's name.
+///
+/// A job moves between RUNNING and PAUSED, and from RUNNING to SUCCEEDED. From either it can go to
+/// REVERTING, which ends in FAILED or CANCELED.
 public enum JobStatus {
   RUNNING,
   PAUSED,
-  /** It failed or was cancelled, and removes what it has made. */
+  /// The job has failed or was cancelled, and is removing what it created.
   REVERTING,
   SUCCEEDED,
   FAILED,
@@ -24,7 +19,7 @@ public enum JobStatus {
     return this == SUCCEEDED || this == FAILED || this == CANCELED;
   }
 
-  /** As users see it. */
+  /// Returns the name that users see.
   public String text() {
     return name().toLowerCase(Locale.ROOT);
   }

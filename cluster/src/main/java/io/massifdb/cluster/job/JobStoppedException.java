@@ -1,6 +1,7 @@
 package io.massifdb.cluster.job;
 
-/** A run must end: its job was paused, cancelled or taken by another node, or this node stops. */
+/// Ends a run because its job was paused, cancelled or claimed by another node, or because this
+/// node is stopping.
 public final class JobStoppedException extends RuntimeException {
   JobStoppedException(long id) {
     super("job " + id + " no longer runs here", null, false, false);

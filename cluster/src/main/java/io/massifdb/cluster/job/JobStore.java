@@ -47,7 +47,6 @@ final class JobStore {
   private final LegacyIndexJobs legacy;
   private final Predicate<FormatFeature> formats;
 
-  /** The unfinished jobs, and when a job of each kind last succeeded. */
   record Overview(List<Job> active, Map<JobKind, Long> successMillis) {}
 
   JobStore(
@@ -136,12 +135,13 @@ final class JobStore {
     transaction.put(entry(job.id(), job.claim().epoch(), number), content, null);
   }
 
-  /** Changes an unfinished job in a transaction of its own; empty if there is none. */
+  /// Changes an unfinished job in its own transaction. Returns empty if there is none.
   Optional<Job> update(long id, UnaryOperator<Job> change) {
     return records.write(transaction -> update(transaction, id, change));
   }
 
-  /** The transaction commits only if nobody else has changed the record meanwhile. */
+  /// Changes an unfinished job. The transaction commits only if no other has changed the record
+  /// meanwhile.
   Optional<Job> update(Transaction transaction, long id, UnaryOperator<Job> change) {
     NewestValue stored = transaction.getNewest(key(ACTIVE, id), LockStrength.EXCLUSIVE);
     if (stored.value() == null) {
@@ -189,7 +189,7 @@ final class JobStore {
     }
   }
 
-  /** The work may run several times, also after it has committed. */
+  /// The work may run several times, even after it has committed.
   void change(Consumer<Transaction> work) {
     records.change(work);
   }

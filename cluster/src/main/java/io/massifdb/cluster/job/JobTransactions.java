@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Short transactions over the records of jobs and schedules. The work may run several times, also
- * after it has committed. Thread-safe.
- */
+/// Runs short transactions on the records of jobs and schedules. The work may run several times,
+/// even after it has committed. Thread-safe.
 public final class JobTransactions {
   private static final int ATTEMPTS = 10;
   private static final Backoff RETRY =

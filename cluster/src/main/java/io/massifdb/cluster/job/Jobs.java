@@ -68,7 +68,6 @@ public final class Jobs implements AutoCloseable {
     runners.put(kind, runner);
   }
 
-  /** Begins to look for abandoned jobs. */
   public void startAdopting() {
     rounds.start(scheduler);
   }
@@ -83,7 +82,7 @@ public final class Jobs implements AutoCloseable {
     return counts;
   }
 
-  /** Stores the job unless one of its id exists, and runs it on this node. */
+  /// Stores the job unless its id exists, and runs it on this node.
   public Job start(JobDefinition definition) {
     var _ = store.create(definition, Job.Claim.NONE);
     adopt(definition.id());
@@ -102,7 +101,7 @@ public final class Jobs implements AutoCloseable {
     (finished.isDone() ? finished.join() : await(job.id(), cancelled)).requireSuccess();
   }
 
-  /** Stores the job with the transaction's commit, after which the caller should {@link #adopt}. */
+  /// Stores the job when the transaction commits. The caller should then call [#adopt].
   public void create(Transaction transaction, JobDefinition definition) {
     store.create(transaction, Job.of(definition, store.nowMillis()), definition.details());
   }
@@ -165,16 +164,14 @@ public final class Jobs implements AutoCloseable {
     return store.overview().active();
   }
 
-  /** By id, the finished ones included. */
+  /// Returns all jobs in order of id, including finished ones.
   public List<Job> all() {
     return store.all();
   }
 
-  /**
-   * Returns the job when it has ended or is paused.
-   *
-   * @param cancelled asked again and again; throws to give up waiting, while the job goes on
-   */
+  /// Waits until the job has ended or is paused.
+  ///
+  /// @param cancelled is polled, and throws to stop waiting; the job keeps running
   public Job await(long id, Runnable cancelled) {
     while (true) {
       JobDriver driver = drivers.get(id);
@@ -203,7 +200,7 @@ public final class Jobs implements AutoCloseable {
     move(id, "resume", JobStatus.RUNNING, Set.of(JobStatus.PAUSED));
   }
 
-  /** The job stops within a few seconds, and then removes what it has made. */
+  /// The job stops within a few seconds, and then removes what it has created.
   public void cancel(long id) {
     move(id, "cancel", JobStatus.REVERTING, Set.of(JobStatus.RUNNING, JobStatus.PAUSED));
   }

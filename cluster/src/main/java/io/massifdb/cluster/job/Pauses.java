@@ -7,7 +7,8 @@ import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** The waits of jobs. An interrupt means that the node stops, and ends them with 57P01. */
+/// Waits on behalf of jobs. An interrupt means that the node is stopping, and ends the wait with
+/// 57P01.
 public final class Pauses {
   private Pauses() {}
 
@@ -17,7 +18,7 @@ public final class Pauses {
     }
   }
 
-  /** True if the future is done before the time has passed. */
+  /// Returns whether the future completed in time.
   public static boolean await(Clock clock, CompletableFuture<?> future, Duration duration) {
     try {
       return clock.await(future, duration);

@@ -12,22 +12,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers to {@link ClusterRequest}. */
 public sealed interface ClusterReply {
-  /**
-   * {@code clusterId} empty and number 0 before initialisation; {@code founders} empty likewise.
-   *
-   * @param awaited the one who asks is a founder that nobody has seen since
-   */
+  /// Before initialisation, `clusterId` and `founders` are empty and the node id is 0.
+  ///
+  /// @param awaited whether the caller is a founder that has not been seen since initialisation
   record Identified(
       String clusterId, NodeDescriptor node, List<NodeDescriptor> founders, boolean awaited)
       implements ClusterReply {}
 
   record Bootstrapped() implements ClusterReply {}
 
-  /** {@code already}: an earlier request did it, and this one's password is not in effect. */
+  /// @param already an earlier request initialised the cluster, so this one's password was ignored
   record Initialised(String clusterId, boolean already, String defaultIsolation)
       implements ClusterReply {}
 
-  /** {@code missing} says of each node that the cluster cannot be founded without what is wrong. */
+  /// @param missing one problem for each node that prevents initialisation
   record InitState(boolean initialised, List<String> missing) implements ClusterReply {}
 
   record Joined(
@@ -42,7 +40,7 @@ public sealed interface ClusterReply {
       List<NodeId> stalled,
       Map<NodeId, NodeReport> nodes)
       implements ClusterReply {
-    /** Of nodes that say nothing of themselves. */
+    /// Creates a report without per-node details.
     public StatusReport(
         List<NodeDescriptor> members,
         List<RangeReport> ranges,
@@ -52,7 +50,6 @@ public sealed interface ClusterReply {
       this(members, ranges, unreachable, standings, stalled, Map.of());
     }
 
-    /** Replicas of a node, as the ranges name them. */
     public long replicasOn(NodeId node) {
       return ranges.stream().filter(range -> range.replicas().contains(node)).count();
     }
@@ -62,10 +59,10 @@ public sealed interface ClusterReply {
     }
   }
 
-  /** The active format version, and what each node has published that it speaks. */
+  /// The active format version, and the versions that each node supports.
   record Versions(int active, Map<NodeId, VersionRange> spoken) implements ClusterReply {}
 
-  /** Texts by the names of their files. */
+  /// File contents by file name.
   record Diagnostics(Map<String, String> files) implements ClusterReply {}
 
   record RangeChecked(String outcome, String detail) implements ClusterReply {}

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What nodes and the command line ask a node on the channel CLUSTER. */
+/// Requests that nodes and the command line send to a node on the CLUSTER channel.
 public sealed interface ClusterRequest {
-  /** {@code address} of the one who asks; empty for those who do not want to join. */
+  /// @param address the caller's address; empty if it does not want to join
   record Identify(String address) implements ClusterRequest {}
 
   /** Makes a fresh node a member; idempotent for the same cluster id. */
@@ -31,28 +31,25 @@ public sealed interface ClusterRequest {
   /** Asks for the format versions of the cluster and its members. */
   record Versions() implements ClusterRequest {}
 
-  /** Asks for a member's part of a debug bundle. The node that is asked passes it on. */
+  /// Asks for a member's part of a debug bundle. The receiver forwards the request.
   record Diagnostics(NodeId node) implements ClusterRequest {
-    /** Stands for the node that is asked, which need not be a member yet. */
+    /// Means the receiving node, which need not be a member yet.
     public static final NodeId ASKED_NODE = new NodeId(0);
   }
 
   /** Decommissions or recommissions a node. */
   record SetStanding(NodeId node, NodeStanding standing) implements ClusterRequest {}
 
-  /** Moves a replica of a range from one node to another. */
   record MoveReplica(long range, NodeId from, NodeId to) implements ClusterRequest {}
 
-  /** Moves the lease of a range. */
   record MoveLease(long range, NodeId to) implements ClusterRequest {}
 
-  /** Drains a node, or undoes that. The node that is asked passes it on. */
+  /// Drains a node, or undoes that. The receiver forwards the request.
   record Drain(NodeId node, boolean undo) implements ClusterRequest {
     /** Longer than any drain. */
     public static final Duration TIME_MAX = Duration.ofMinutes(65);
   }
 
-  /** Finalizes an upgrade. */
   record Finalize() implements ClusterRequest {}
 
   /** Compares the replicas of a range. Without a {@code trusted} node the majority is right. */

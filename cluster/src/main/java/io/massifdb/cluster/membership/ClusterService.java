@@ -8,12 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a running member does on behalf of {@link Membership}. */
 public interface ClusterService {
-  /**
-   * Registers a new member and gives it a number; empty when it turned out to be one already.
-   * Blocks.
-   *
-   * @param isFresh whether who listens at an address has no identity
-   */
+  /// Registers a new member and assigns its id. Returns empty if it is a member already. Blocks.
+  ///
+  /// @param isFresh whether the node at an address has no identity yet
   Optional<NodeDescriptor> admit(NodeDescriptor candidate, Predicate<String> isFresh);
 
   /**
@@ -32,19 +29,19 @@ public interface ClusterService {
 
   boolean isSuperuserPassword(String password);
 
-  /** What this node has read of the registry, now or in an earlier life. */
+  /// Returns what this node has read from the registry, possibly before a restart.
   KnownCluster known();
 
   /** Decommissions or recommissions a node. Blocks. */
   ClusterReply setStanding(NodeId node, NodeStanding standing);
 
-  /** Blocks until the replica has moved, or not. */
+  /// Blocks until the move succeeds or fails.
   ClusterReply moveReplica(long range, NodeId from, NodeId to);
 
   /** Blocks shortly. */
   ClusterReply moveLease(long range, NodeId to);
 
-  /** Blocks. Answers with the versions, or with why not. */
+  /// Blocks. Returns the versions, or a refusal with the reason.
   ClusterReply finalizeUpgrade();
 
   /** The format versions as this node read them last. */

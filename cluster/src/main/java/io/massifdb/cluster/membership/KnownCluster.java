@@ -5,12 +5,10 @@ import io.massifdb.kvapi.RangeDescriptor;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a node that starts finds the others: by then none of the founders may be left.
- *
- * @param members as the registry listed them
- * @param systemRange null: where the founders had it
- */
+/// Lets a starting node find the others, even if no founder is left.
+///
+/// @param members as the registry listed them
+/// @param systemRange null if it is still in its initial place
 public record KnownCluster(List<NodeDescriptor> members, @Nullable RangeDescriptor systemRange) {
   public static final KnownCluster NOTHING = new KnownCluster(List.of(), null);
 

@@ -63,7 +63,7 @@ public final class Membership {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Drainer drainer = _ -> notRunning();
 
-  /** Drains this node, or undoes that. Blocks. */
+  /// Drains this node, or undoes that. Blocks.
   public interface Drainer {
     ClusterReply drain(boolean undo) throws InterruptedException;
   }
@@ -115,7 +115,7 @@ public final class Membership {
     return identity;
   }
 
-  /** The node runs: requests that need it are served from now on. */
+  /// Starts serving the requests that need a running node.
   public void serve(ClusterService running, Drainer ofNode) {
     drainer = ofNode;
     service.complete(running);
@@ -135,7 +135,7 @@ public final class Membership {
     var _ = transport.call(address, Channel.CLUSTER, identify, CALL);
   }
 
-  /** The node cannot start: whoever waits for it gets the reason. */
+  /// Reports a failed start to all callers that wait for the node.
   public void fail(RuntimeException reason) {
     service.completeExceptionally(reason);
   }
@@ -212,7 +212,7 @@ public final class Membership {
         own.clusterId(), self.numbered(own.self()), own.founders(), awaited);
   }
 
-  /** Founders that have not been seen since the beginning. */
+  /// Returns the founders that have not been seen since initialisation.
   private List<NodeDescriptor> awaited(Identity own) {
     KnownCluster known = known();
     return own.founders().stream()
@@ -293,7 +293,7 @@ public final class Membership {
     }
     Identity own = identity.join();
     spreadBootstrap(own);
-    // Only the first catalog takes a password. An init that was cut short may have left none.
+    // Only the first catalog takes a password. An interrupted init may not have written it.
     ClusterService running = service.join();
     running.completeInitialisation(password, isolation);
     if (!running.isInitialised()) {
@@ -364,7 +364,7 @@ public final class Membership {
     }
   }
 
-  /** Founders that miss it all the same find out by themselves through their join list. */
+  /// A founder that misses the bootstrap finds the cluster through its own join list.
   private void spreadBootstrap(Identity own) throws InterruptedException {
     ClusterRequest request = new ClusterRequest.Bootstrap(own.clusterId(), own.founders());
     for (NodeDescriptor founder : awaited(own)) {

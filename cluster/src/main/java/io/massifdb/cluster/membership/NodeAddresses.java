@@ -22,7 +22,7 @@ public final class NodeAddresses implements AddressBook {
   private final ReentrantLock learning = new ReentrantLock();
   private volatile int hosts;
 
-  /** Kept ready: every message asks for it. */
+  /// Precomputed, because every message needs it.
   private volatile Map<NodeId, String> rpcAddresses = Map.of();
 
   @Override
@@ -30,7 +30,7 @@ public final class NodeAddresses implements AddressBook {
     return Optional.ofNullable(rpcAddresses.get(node));
   }
 
-  /** Who came later under the same address has it: the other one is gone. */
+  /// If two nodes registered one address, the newer node owns it.
   private boolean isLatest(NodeId node, String address) {
     return members.tailMap(node, false).values().stream()
         .noneMatch(later -> later.rpcAddress().equals(address));
@@ -55,7 +55,7 @@ public final class NodeAddresses implements AddressBook {
     }
   }
 
-  /** The different hosts in the members' addresses; all of loopback is one. */
+  /// Counts the distinct hosts of the members; all loopback addresses count as one.
   public int hosts() {
     return hosts;
   }
@@ -66,7 +66,7 @@ public final class NodeAddresses implements AddressBook {
     return host.startsWith("127.") || host.equals("[::1]") ? "localhost" : host;
   }
 
-  /** In the order of their numbers. */
+  /// Sorted by node id.
   public List<NodeDescriptor> all() {
     return List.copyOf(members.values());
   }

@@ -3,7 +3,7 @@ package io.massifdb.cluster.membership;
 import io.massifdb.kvapi.seam.Disk;
 import org.jspecify.annotations.Nullable;
 
-/** Why this node should get no replicas or leases, as its parts have said. Thread-safe. */
+/// The reasons why this node should get no replicas or leases, set by its components. Thread-safe.
 public final class NodeCondition {
   private volatile boolean draining;
   private volatile boolean full;
@@ -20,12 +20,12 @@ public final class NodeCondition {
     full = now;
   }
 
-  /** As {@link #setDraining}. */
+  /// Has the same effect as [#setDraining].
   public void setDamaged(boolean now) {
     damaged = now;
   }
 
-  /** Other damaged nodes put their repair off. */
+  /// Makes other damaged nodes postpone their repair.
   public void setRebuilding(boolean now) {
     rebuilding = now;
   }

@@ -29,10 +29,10 @@ public final class NodeDirectory {
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-  /** Answers that are older say too little about the present. */
+  /// The age after which answers are stale.
   private static final Duration OUTDATED = Duration.ofSeconds(3);
 
-  /** How long a node that is silent may hold up the first reader after a pause. */
+  /// How long a silent node may delay the first reader after an idle period.
   private static final Duration PATIENCE = Duration.ofMillis(100);
 
   private static final long NEVER = Long.MIN_VALUE;
@@ -124,7 +124,7 @@ public final class NodeDirectory {
             it -> it.getValue().state() == Presence.State.SERVING && !silent.contains(it.getKey()));
   }
 
-  /** Asks the other nodes now, and waits for their answers half a second at most. */
+  /// Polls the other nodes now and waits at most half a second for their answers.
   public void awaitNews() throws InterruptedException {
     askedNanos.set(clock.monotonicNanos());
     var _ = clock.await(askAll(), INTERVAL);
@@ -146,7 +146,7 @@ public final class NodeDirectory {
     return isCutOff(members(known), known);
   }
 
-  /** What the node said last; null when it has not answered yet. */
+  /// Returns the node's last answer, or null if it has not answered yet.
   public @Nullable Presence presence(NodeId node) {
     refresh();
     return node.equals(transport.self()) ? own() : heard.get(node);
@@ -190,7 +190,7 @@ public final class NodeDirectory {
         presence == null
             ? silent.add(node)
             : !presence.equals(heard.put(node, presence)) || silent.contains(node);
-    if (isNews) { // else each round would make the list once for each node
+    if (isNews) { // otherwise each round would rebuild the list once per node
       if (presence != null) {
         silent.remove(node);
       }
@@ -220,8 +220,8 @@ public final class NodeDirectory {
         if (presence == null && silent.contains(node)) {
           presence = new Presence(Presence.State.UNAVAILABLE, "");
         }
-        // Left out: a node that cannot identify itself to a client, and one that is being asked.
-        // A node that is cut off would take the others for dead, so it names itself alone.
+        // Omit nodes that cannot identify themselves to a client or have not answered yet. A
+        // partitioned node would report the others as dead, so it lists only itself.
         if (presence == null || presence.state() == Presence.State.UNKNOWN || (cutOff && !self)) {
           continue;
         }
@@ -234,7 +234,7 @@ public final class NodeDirectory {
       }
       told.values().retainAll(up);
       homes = told;
-      // Each answer to a client compares it with what was told: the same string costs no time.
+      // Keep the same instance: every reply to a client compares it with the list last sent.
       String rendered = all.toString();
       if (!rendered.equals(text)) {
         text = rendered;

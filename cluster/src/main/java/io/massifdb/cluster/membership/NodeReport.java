@@ -18,6 +18,6 @@ public record NodeReport(
     boolean damaged,
     boolean rebuilding,
     Disk.@Nullable Space disk) {
-  /** Also stands for a node of a release that does not say. */
+  /// Also used for nodes whose release sends no report.
   public static final NodeReport WELL = new NodeReport(false, false, false, false, null);
 }

@@ -3,7 +3,7 @@ package io.massifdb.cluster.membership;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
 import io.massifdb.kvapi.NodeId;
 
-/** What people call the state of a node. */
+/// Names the state of a node for display.
 public final class NodeStates {
   public static final String LIVE = "live";
   public static final String UNREACHABLE = "unreachable";

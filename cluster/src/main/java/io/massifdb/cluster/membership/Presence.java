@@ -3,12 +3,10 @@ package io.massifdb.cluster.membership;
 import io.massifdb.kvapi.NodeId;
 import java.util.Map;
 
-/**
- * What a node says of itself to the others, for their clients. It is never stored.
- *
- * @param zone empty for none
- * @param homes the home node of each database that has one, if this node has decided that lately
- */
+/// The status that a node reports to its peers, which pass it on to clients. Never stored.
+///
+/// @param zone empty for none
+/// @param homes the home node of each database, if this node's allocator recently chose them
 public record Presence(State state, String zone, Map<String, NodeId> homes) {
   public Presence(State state, String zone) {
     this(state, zone, Map.of());
@@ -16,7 +14,7 @@ public record Presence(State state, String zone, Map<String, NodeId> homes) {
 
   /** Whether the node takes SQL clients. */
   public enum State {
-    /** It is of a release that does not say. */
+    /// The node's release does not report its state.
     UNKNOWN,
     /** It is starting, or its store is stalled. */
     UNAVAILABLE,

@@ -9,10 +9,8 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Work that one node of the cluster does now and then: the one that leads the system range. A round
- * that fails is tried again after the next pause; two nodes may work at once while the lease moves.
- */
+/// A periodic task that runs on the leaseholder of the system range. A failed round is retried
+/// after the next pause. Two nodes may run it at once while the lease moves.
 public final class LeaderTask implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderTask.class);
 
@@ -34,7 +32,7 @@ public final class LeaderTask implements AutoCloseable {
     task.startInBackground(scheduler);
   }
 
-  /** A round under way should end soon. */
+  /// A running round should end soon once this is true.
   public boolean isClosed() {
     return task.isClosed();
   }

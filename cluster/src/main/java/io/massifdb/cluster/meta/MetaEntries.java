@@ -45,10 +45,8 @@ public final class MetaEntries {
     throw unavailable(answer);
   }
 
-  /**
-   * True when the entry changed from {@code expected} to {@code value}. A change whose outcome was
-   * lost is looked up: values must therefore be distinguishable (counters, timestamps).
-   */
+  /// Returns whether the entry changed from `expected` to `value`. An ambiguous outcome is resolved
+  /// by reading the entry back, so values must be distinguishable (counters, timestamps).
   public boolean compareAndSet(Key key, byte @Nullable [] expected, byte[] value) {
     return switch (sender.send(new Request.MetaPut(key, value, expected), BUDGET)) {
       case Answer.Done _ -> true;
@@ -59,7 +57,7 @@ public final class MetaEntries {
     };
   }
 
-  /** As {@link #compareAndSet}, but a change whose outcome was lost counts as not made. */
+  /// Like [#compareAndSet], but reports an ambiguous outcome as failure.
   public boolean compareAndSetOnce(Key key, byte @Nullable [] expected, byte[] value) {
     return switch (sender.send(new Request.MetaPut(key, value, expected), BUDGET)) {
       case Answer.Done _ -> true;
@@ -68,7 +66,7 @@ public final class MetaEntries {
     };
   }
 
-  /** {@code found}: the entry that the put met; null also if the answer was lost. */
+  /// @param found the previous value; null if there was none or the outcome is unknown
   public record Outcome(boolean applied, byte @Nullable [] found) {}
 
   /** As {@link #compareAndSetOnce}, for an entry that begins with a counter. */
@@ -93,10 +91,10 @@ public final class MetaEntries {
     };
   }
 
-  /** Sets the entry, whatever it was. */
+  /// Sets the entry unconditionally.
   public void put(Key key, byte[] value) {
     while (!compareAndSet(key, get(key), value)) {
-      // Somebody else changed it in between: once more.
+      // A concurrent writer changed it; retry.
     }
   }
 
@@ -105,7 +103,7 @@ public final class MetaEntries {
         SqlState.CANNOT_CONNECT_NOW, "the system range cannot be reached: " + answer);
   }
 
-  /** Reads a span of any size in pages, which are no snapshot together. */
+  /// Reads a span of any size in pages, which do not form a consistent snapshot.
   public void forEach(KeySpan span, Consumer<KeyValue> action) {
     for (KeySpan rest = span; ; ) {
       Answer answer = sender.send(new Request.MetaScan(rest, false, PAGE), BUDGET);

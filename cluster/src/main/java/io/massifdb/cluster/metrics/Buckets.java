@@ -4,7 +4,6 @@ import java.util.Arrays;
 
 /** The state of a histogram: a count for each bucket, not cumulative. Immutable. */
 public final class Buckets {
-  /** Of a histogram that does not exist. */
   public static final Buckets NONE = new Buckets(new double[0], new long[0]);
 
   private final double[] bounds;
@@ -25,7 +24,7 @@ public final class Buckets {
     return Arrays.stream(counts).sum();
   }
 
-  /** Both together. Where the bounds differ, an observation goes to the next bound above. */
+  /// Adds two histograms. Where the bounds differ, an observation goes to the next higher bound.
   public Buckets plus(Buckets other) {
     if (bounds.length == 0) {
       return other;
@@ -38,7 +37,8 @@ public final class Buckets {
     return new Buckets(bounds, total);
   }
 
-  /** What was observed since. A count that fell means a restart, and then all of this is new. */
+  /// Returns the observations since `earlier`. A lower count means a restart, and then all
+  /// observations are new.
   public Buckets minus(Buckets earlier) {
     if (!Arrays.equals(bounds, earlier.bounds)) {
       return this;

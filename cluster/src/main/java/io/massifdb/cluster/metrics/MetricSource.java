@@ -1,9 +1,7 @@
 package io.massifdb.cluster.metrics;
 
-/**
- * Reports values that something else keeps. It is asked only at a scrape, on any thread, and waits
- * for no other node.
- */
+/// Reports metrics that another component maintains. It is called only during a scrape, on any
+/// thread, and must not wait for another node.
 @FunctionalInterface
 public interface MetricSource {
   void report(Scrape scrape);

@@ -21,7 +21,7 @@ public final class MetricValues {
 
   /** One line of the text format. The values of labels are escaped as they are there. */
   public record Sample(String name, Map<String, String> labels, double value) {
-    /** What the text format has between the braces. */
+    /// Returns the labels as the text format writes them between the braces.
     public String labelText() {
       return labels.entrySet().stream()
           .map(label -> label.getKey() + "=\"" + label.getValue() + '"')
@@ -33,7 +33,6 @@ public final class MetricValues {
     this.samples = samples;
   }
 
-  /** Reads what {@link Metrics#text} wrote. */
   public static MetricValues parse(byte[] text) {
     return new MetricValues(
         new String(text, UTF_8)
@@ -66,17 +65,17 @@ public final class MetricValues {
     return samples;
   }
 
-  /** Over all labels; NaN if the node has no such metric. */
+  /// Sums a metric over all labels; NaN if the node has no such metric.
   public double sum(String name) {
     return total(named(name));
   }
 
-  /** Over the samples that have the label's value; NaN if there are none. */
+  /// Sums the samples that have this label value; NaN if there are none.
   public double sum(String name, String label, String value) {
     return total(named(name).filter(sample -> value.equals(sample.labels().get(label))));
   }
 
-  /** Over all labels; {@link Buckets#NONE} if the node has no such histogram. */
+  /// Sums a histogram over all labels; [Buckets#NONE] if the node has no such histogram.
   public Buckets buckets(String histogram) {
     SortedMap<Double, Long> cumulative = new TreeMap<>();
     for (Sample bucket : named(histogram + "_bucket").toList()) {

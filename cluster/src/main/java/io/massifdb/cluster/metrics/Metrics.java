@@ -12,11 +12,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongConsumer;
 
-/**
- * The metrics of one node; each node of a process has its own registry. What statements do is
- * counted here, and everything else is read from a {@link MetricSource} when somebody asks. No
- * exemplars: their sampling runs on a thread and a clock of the library. Thread-safe.
- */
+/// The metrics of one node; each node in a process has its own registry. Statement metrics are
+/// counted here, and all others are read from a [MetricSource] at each scrape. Exemplars are off,
+/// because the library samples them with its own thread and clock. Thread-safe.
 public final class Metrics implements Clock.Observer {
   private static final double[] SECONDS = {
     0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10,
@@ -75,7 +73,7 @@ public final class Metrics implements Clock.Observer {
           "massif_sql_statement_seconds",
           "Time from the statement's arrival to its last row and its implicit commit");
 
-  // Looked up once: each statement counts.
+  // Looked up once, since every statement updates them.
   private final CounterDataPoint successes = statements.labelValues("ok");
   private final CounterDataPoint failures = statements.labelValues("error");
   private final CounterDataPoint commits = transactions.labelValues("commit");
@@ -156,12 +154,10 @@ public final class Metrics implements Clock.Observer {
     planShapes.inc();
   }
 
-  /** Adds metrics that are read when they are asked for. */
   public void source(MetricSource source) {
     sources.add(source);
   }
 
-  /** A value that is read when it is asked for. */
   public void gauge(String name, String help, DoubleSupplier value) {
     source(scrape -> {
       if (scrape.includes(name)) {
@@ -170,7 +166,7 @@ public final class Metrics implements Clock.Observer {
     });
   }
 
-  /** A count that something else keeps; it is read when it is asked for. */
+  /// Adds a counter that another component maintains and that is read at each scrape.
   public void counter(String name, String help, DoubleSupplier value) {
     source(scrape -> {
       if (scrape.includes(name)) {
@@ -179,7 +175,7 @@ public final class Metrics implements Clock.Observer {
     });
   }
 
-  /** A histogram of seconds. What is returned takes nanoseconds. */
+  /// Adds a histogram of seconds. The returned consumer takes nanoseconds.
   public LongConsumer timer(String name, String help) {
     return inNanos(histogram(name, help));
   }

@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * One reading of a node's metrics, to which each {@link MetricSource} adds its own. Labels never
- * hold names or values of users: anybody may read the metrics.
- */
+/// One reading of a node's metrics, to which each [MetricSource] adds its own. Labels never contain
+/// users' names or data, since anyone may read the metrics.
 public final class Scrape {
   private static final String TOTAL = "_total";
   private static final String INFO = "_info";
@@ -25,9 +23,7 @@ public final class Scrape {
   private final Set<String> names;
   private final List<MetricSnapshot> snapshots = new ArrayList<>();
 
-  /**
-   * @param names of the metrics that are asked for; empty for all
-   */
+  /// @param names the metrics requested; empty for all
   Scrape(Set<String> names) {
     this.names = names;
   }
@@ -52,7 +48,6 @@ public final class Scrape {
     gauge(name, help, (double) value);
   }
 
-  /** 1 or 0. */
   public void flag(String name, String help, boolean value) {
     gauge(name, help, value ? 1 : 0);
   }
@@ -77,7 +72,7 @@ public final class Scrape {
     }
   }
 
-  /** A constant 1 whose label tells something. */
+  /// Adds an info metric: the constant 1, with the information in a label.
   public void info(String name, String help, String label, String value) {
     if (includes(name)) {
       add(

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Judges ranges by their placements and by where the members stand, whether they answer or not. */
+/// Checks ranges against their placements, using the localities of all members, live or not.
 public final class Conformance {
   private final SpanPlacements placements;
   private final Map<NodeId, Locality> localities = new TreeMap<>();

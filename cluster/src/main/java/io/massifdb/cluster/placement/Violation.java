@@ -4,7 +4,6 @@ import java.util.Locale;
 
 /** One way in which a range differs from its placement. */
 public record Violation(Kind kind, String detail) {
-  /** The names are shown in lower case. */
   public enum Kind {
     NOT_SPLIT,
     TOO_FEW_REPLICAS,

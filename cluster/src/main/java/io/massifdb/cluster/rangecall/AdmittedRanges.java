@@ -9,11 +9,9 @@ import io.massifdb.kvapi.port.RangeService;
 import java.util.Collections;
 import java.util.concurrent.CancellationException;
 
-/**
- * Runs a batch at this node's store as part of the calling thread's work. A batch cannot give way
- * while it holds latches, so it does so before and after. Inside the store, only an interrupt
- * cancels work.
- */
+/// Runs a batch at this node's store as part of the calling thread's work. A batch cannot yield
+/// while it holds latches, so it yields before and after. Inside the store, only an interrupt
+/// cancels work.
 final class AdmittedRanges implements RangeService {
   /** Batches of a few keys do not queue: commits, pushes and directory lookups are among them. */
   private static final int SMALL_REQUESTS_MAX = 16;

@@ -6,14 +6,13 @@ import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.trace.Span;
 import java.util.stream.Collectors;
 
-/** What the spans of a batch say about it: kinds and counts, never keys or messages. */
+/// Adds a batch's attributes to its trace span: kinds and counts, never keys or messages.
 final class BatchSpan {
   static final String SEND = "range send";
   static final String EXECUTE = "range execute";
 
   private BatchSpan() {}
 
-  /** Returns the result. */
   static BatchResult describe(Span span, BatchRequest batch, BatchResult result) {
     if (!span.isRecording()) {
       return result;

@@ -38,7 +38,7 @@ public final class CallCodec {
 
   private CallCodec() {}
 
-  /** Marks a call as one of a bundle, of which so many are left, itself included. */
+  /// Marks a call as part of a bundle with `left` calls remaining, including this one.
   static byte[] bundled(byte[] call, int left) {
     if (left > Byte.MAX_VALUE) {
       throw new IllegalArgumentException("a bundle of " + left + " calls");
@@ -91,7 +91,7 @@ public final class CallCodec {
         : null;
   }
 
-  /** Of a call or a control message. */
+  /// Reads the id of a call or a control message.
   static CallId id(byte[] message) {
     ByteBuffer in = ByteBuffer.wrap(message);
     return new CallId(in.getLong(), in.getInt());

@@ -1,9 +1,6 @@
 package io.massifdb.cluster.rangecall;
 
-/**
- * Names one try of a batch among those of one sender.
- *
- * @param batch the same for all tries
- * @param attempt counts the tries
- */
+/// Identifies one attempt of a batch, per sender.
+///
+/// @param batch the same for all attempts
 record CallId(long batch, int attempt) {}

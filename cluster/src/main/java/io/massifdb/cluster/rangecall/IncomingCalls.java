@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Starts a thread for each call of another node. Calls that left as a {@link Bundle} arrive in a
- * row, and start as one when the last has come. If that was lost, they start with the sender's next
- * call or with {@link #startAll}. Thread-safe.
- */
+/// Starts a thread for each call from another node. Calls sent as a [Bundle] arrive consecutively
+/// and start together when the last arrives. If the last is lost, they start with the sender's next
+/// call or with [#startAll]. Thread-safe.
 final class IncomingCalls {
   private final Scheduler scheduler;
   private final Map<Integer, List<Runnable>> heldBySender = new ConcurrentHashMap<>();

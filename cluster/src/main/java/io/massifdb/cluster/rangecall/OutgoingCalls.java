@@ -35,7 +35,7 @@ record OutgoingCalls(Transport transport, NodeId node)
       link(
           send(calls.size() == 1 ? payload : CallCodec.bundled(payload, calls.size() - i)), answer);
       if (answer.isCancelled()) {
-        // The caller's own notice may have left before the call.
+        // The caller's cancellation may have been sent before the call itself.
         transport.send(node, Transport.Channel.KV_CONTROL, CallCodec.cancel(CallCodec.id(payload)));
       }
     }

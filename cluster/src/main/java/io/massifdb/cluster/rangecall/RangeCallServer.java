@@ -115,7 +115,8 @@ public final class RangeCallServer {
     }
   }
 
-  /** Only a read can be refused afterwards; the answers to writes are bounded before they apply. */
+  /// Replaces an oversized answer by a refusal. Only reads need this; the answers to writes are
+  /// bounded before they apply.
   private static byte[] fitting(byte[] answer, byte[] payload) {
     if (answer.length <= Transport.PAYLOAD_BYTES_MAX) {
       return answer;
@@ -142,7 +143,7 @@ public final class RangeCallServer {
     }
   }
 
-  /** A cancelled call is ambiguous to a sender that still listens, so that it tries again. */
+  /// Reports a cancelled call as ambiguous, so that a sender that is still waiting retries.
   private BatchResult execute(RunningCall call, byte[] payload) {
     BatchRequest batch = CallCodec.batch(payload);
     if (!changesRange(batch)) {
@@ -161,7 +162,7 @@ public final class RangeCallServer {
     }
   }
 
-  /** These have several steps and limit their own time; stopping half way helps nobody. */
+  /// Such requests have several steps and their own timeouts, so they are not interrupted.
   private static boolean changesRange(BatchRequest batch) {
     for (Request request : batch.requests()) {
       if (request instanceof Request.Split

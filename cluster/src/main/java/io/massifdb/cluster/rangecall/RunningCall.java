@@ -40,7 +40,7 @@ final class RunningCall {
     }
   }
 
-  /** The sender itself cancels it. */
+  /// Cancels the call at the sender's request.
   void withdraw() {
     withdrawn = true;
     cancel();

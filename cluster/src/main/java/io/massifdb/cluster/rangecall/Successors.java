@@ -15,11 +15,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/**
- * Finds out whether a node that keeps a batch waiting has lost the lease to another. Silence alone
- * is no reason to give up: the node may be busy, and the batch may have got far. Lives for one
- * call; confined to its thread.
- */
+/// Finds out whether a node that has not answered a batch has lost the lease. Silence alone is no
+/// reason to give up: the node may be busy, and the batch nearly done. Used for one call; confined
+/// to its thread.
 final class Successors {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -50,8 +48,8 @@ final class Successors {
       if (node.equals(silent) || found.get()) {
         continue;
       }
-      // A transfer to the one who is asked changes nothing: a leader says yes, others say who
-      // leads.
+      // Asking a replica for a transfer to itself changes nothing: the leader agrees, others name
+      // the leader.
       List<Request> question = List.of(new Request.TransferLease(range.span().start(), node));
       BatchRequest batch =
           new BatchRequest(range.id(), range.epoch(), null, question, TIMEOUT.toMillis());

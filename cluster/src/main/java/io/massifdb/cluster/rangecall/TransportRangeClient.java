@@ -26,12 +26,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends batches to other nodes over the transport, and to this node by a plain call. While an
- * answer is outstanding it polls the other node, and waits beyond the timeout for as long as the
- * batch makes progress, but not for a silent node that has a successor. When it gives up, it
- * cancels the batch. Thread-safe.
- */
+/// Sends batches to other nodes over the transport, and to this node by a direct call. While
+/// waiting, it polls the other node and extends the timeout as long as the batch makes progress. It
+/// stops waiting for a silent node that has lost the lease. When it gives up, it cancels the batch.
+/// Thread-safe.
 public final class TransportRangeClient implements RangeClient {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -183,10 +181,8 @@ public final class TransportRangeClient implements RangeClient {
     return true;
   }
 
-  /**
-   * Cancels the batch. If it has been away for long, its last answer is awaited for a moment: only
-   * the range can tell that the statement was waiting for a lock, and for whose.
-   */
+  /// Cancels the batch. If it has been in flight for long, waits briefly for its final answer: only
+  /// the range knows whether the statement was waiting for a lock, and for whose.
   private BatchResult interrupted(
       NodeId node, CallId id, CompletableFuture<byte[]> answer, long awayNanos) {
     String why = "interrupted while waiting for " + node;

@@ -21,13 +21,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * How the survivors of a cluster go on: a pure function of their surveys, so the file of a plan is
- * just those. Every node without a survey is lost.
- *
- * <p>The survivors get a new cluster id. Nodes of different clusters refuse each other, so neither
- * a lost node that returns nor a survivor that missed the plan can ever take part again.
- */
+/// The plan by which a cluster's survivors continue. It is a pure function of their surveys, so a
+/// plan's file holds only those. Every node without a survey is lost.
+///
+/// The survivors get a new cluster id. Nodes of different clusters refuse each other, so neither a
+/// lost node that returns nor a survivor that missed the plan can ever take part again.
 public final class RecoveryPlan {
   private final SortedMap<NodeId, Survey> surveys = new TreeMap<>();
   private final RangePlan ranges;
@@ -109,7 +107,7 @@ public final class RecoveryPlan {
     return HexFormat.of().formatHex(SurveyFile.sha256(file), 0, 16);
   }
 
-  /** Every node that a survivor has heard of, so that no number is given a second time. */
+  /// Returns every node known to any survivor, so that no node id is reused.
   public List<NodeDescriptor> members() {
     Map<NodeId, NodeDescriptor> members = new TreeMap<>();
     Stream.concat(

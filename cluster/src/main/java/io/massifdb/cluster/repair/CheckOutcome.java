@@ -2,7 +2,7 @@ package io.massifdb.cluster.repair;
 
 import java.util.Locale;
 
-/** What the check of a range came to. */
+/// The outcome of comparing a range's replicas.
 public enum CheckOutcome {
   /** All voters have the same checksum. */
   CONSISTENT,

@@ -16,16 +16,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks one range after the other, in the order of their keys and spread evenly over the interval,
- * on the node that leads the system range. That range keeps the position, so that a pass outlasts
- * restarts, and the ranges that have diverged, of which every node warns.
- */
+/// Checks ranges one at a time in key order, spread evenly over the interval, on the system range's
+/// leaseholder. The system range stores the position, so that a pass survives restarts. It also
+/// stores the ranges that have diverged, about which every node warns.
 final class CheckRounds {
   /** The wall time of the last check (8), and the key from which the next range is taken. */
   private static final Key POSITION = Key.of(0x01, 0x98);
 
-  /** + range id (8): its replicas differ. */
+  /// Followed by a range id (8), marks a range whose replicas differ.
   private static final Key DIVERGED = Key.of(0x01, 0x99);
 
   private static final Duration STEP_MAX = Duration.ofSeconds(1);
@@ -52,7 +50,7 @@ final class CheckRounds {
     Stream.of(CheckOutcome.values()).forEach(outcome -> outcomes.put(outcome.label(), 0L));
   }
 
-  /** Of the checks that this node ran. */
+  /// Counts the outcomes of the checks that this node ran.
   Map<String, Long> outcomes() {
     return outcomes;
   }
@@ -135,7 +133,7 @@ final class CheckRounds {
       if (range != null) {
         var _ = check(range, null);
       } else if (status.unreachable().isEmpty()) {
-        note(id, false); // it was merged, and the pass comes to the merged range
+        note(id, false); // it was merged; the pass will check the merged range
       }
     }
   }

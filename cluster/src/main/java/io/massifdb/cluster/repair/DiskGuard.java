@@ -37,7 +37,7 @@ final class DiskGuard {
 
   private final RepairParts node;
 
-  /** By full node, this one too. */
+  /// The notices of nodes with a full disk, including this one.
   private final Map<NodeId, Notice> notices = new ConcurrentSkipListMap<>();
 
   private final AtomicBoolean transferring = new AtomicBoolean();
@@ -130,7 +130,8 @@ final class DiskGuard {
     FullDiskPlan plan = FullDiskPlan.of(node.self(), plannedFor, status, node.store().replicas());
     full(node.self(), plan.closed());
     tell(new RepairMessage.Full(plan.closed()));
-    // Before that version the others cannot say that they are full, and all might stop following.
+    // Before that version, nodes cannot report a full disk, so all of them might pause the same
+    // range.
     pause(node.settings().isActive(FormatFeature.REPAIR) ? plan.paused() : Set.of());
     if (!plan.leases().isEmpty() && transferring.compareAndSet(false, true)) {
       node.scheduler().spawn("leases of a full disk", () -> transfer(plan.leases()));

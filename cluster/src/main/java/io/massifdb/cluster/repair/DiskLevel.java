@@ -3,7 +3,7 @@ package io.massifdb.cluster.repair;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.settings.ClusterSettings;
 
-/** How a disk stands, by what is available on it compared with its reserve. */
+/// How full a disk is, by its available space relative to its reserve.
 enum DiskLevel {
   ROOM,
   /** Less than twice the reserve: the node takes no new replicas and sheds what it can. */
@@ -21,7 +21,8 @@ enum DiskLevel {
     return percent == 0 ? 0 : Math.min(wanted, settings.get(RepairSettings.RESERVE_MAX));
   }
 
-  /** A level is left only a tenth of the reserve above its threshold: compactions come and go. */
+  /// Leaves a level only a tenth of the reserve above its threshold, so that compactions do not
+  /// make it flap.
   DiskLevel next(Disk.Space space, ClusterSettings settings) {
     long reserve = reserveBytes(space.capacityBytes(), settings);
     long available = space.availableBytes();

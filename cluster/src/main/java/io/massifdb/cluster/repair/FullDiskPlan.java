@@ -20,18 +20,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node with a full disk does about each of its ranges of tables.
- *
- * <p>If a majority of the voters answers and has room, writes go on without this node: it gives up
- * the lease and takes no entries, as if they were lost on the way. It does follow a range that has
- * become smaller than its own replica, which is how a DROP frees its disk. Without such a majority
- * the node is needed, so it follows, and gateways add no data to the range.
- *
- * @param closed spans to which nothing may be added
- * @param paused ranges of which the node takes neither entries nor snapshots
- * @param leases where its leases are to go
- */
+/// Decides what a node with a full disk does with each of its table ranges.
+///
+/// If a majority of the voters answers and has room, writes continue without this node: it gives up
+/// the lease and drops entries, as if they were lost in transit. It still follows a range that has
+/// become smaller than its own replica, which is how a DROP frees its disk. Without such a majority
+/// the node is needed, so it follows, and gateways add no data to the range.
+///
+/// @param closed spans to which nothing may be added
+/// @param paused ranges for which the node accepts neither entries nor snapshots
+/// @param leases the lease transfers to make
 record FullDiskPlan(List<KeySpan> closed, Set<RangeId> paused, List<Request.TransferLease> leases) {
   /** So small a range costs little to follow, and may be merged, which needs all its replicas. */
   private static final long SMALL_BYTES = 1 << 20;
@@ -70,7 +68,7 @@ record FullDiskPlan(List<KeySpan> closed, Set<RangeId> paused, List<Request.Tran
     return new FullDiskPlan(WriteGate.union(closed), paused, leases);
   }
 
-  /** A replica that lags may still cover ranges that were cut from it since. */
+  /// A lagging replica may still cover ranges that have since been split off.
   private static boolean isWorthFollowing(
       RangeReport range, @Nullable ReplicaStatus own, NavigableMap<Key, Long> sizes) {
     if (own == null) {

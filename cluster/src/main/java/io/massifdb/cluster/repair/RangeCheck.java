@@ -46,7 +46,7 @@ final class RangeCheck {
     this.random = node.random().split("checks");
   }
 
-  /** How often replicas differed at first sight. */
+  /// Counts first comparisons that found a difference, confirmed or not.
   long differences() {
     return differences.get();
   }
@@ -121,7 +121,7 @@ final class RangeCheck {
     return new Comparison(voters, checksums);
   }
 
-  /** Only the leaseholder takes it. */
+  /// Tries each voter, because only the leaseholder accepts the marker.
   private boolean mark(RangeId range, long marker, List<NodeId> voters)
       throws InterruptedException {
     for (NodeId voter : voters) {

@@ -53,7 +53,7 @@ sealed interface RepairMessage {
     return out.toBytes();
   }
 
-  /** What cannot be read is {@link No}. */
+  /// Decodes an unreadable message as [No].
   static RepairMessage decode(byte[] bytes) {
     ByteSource in = new ByteSource(bytes);
     try {

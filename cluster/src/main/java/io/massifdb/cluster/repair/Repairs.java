@@ -53,7 +53,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
     node.transport().register(Channel.REPAIR, this::receive);
   }
 
-  /** Without it the node only answers the checks of others. */
+  /// Starts the background work. Without it, the node only answers other nodes' checks.
   public void start() {
     tasks.forEach(task -> task.start(node.scheduler()));
   }
@@ -159,7 +159,6 @@ public final class Repairs implements MetricSource, AutoCloseable {
     node.condition().setRebuilding(replicas > 0);
   }
 
-  /** How many checks this node ran with that outcome. */
   public long checks(CheckOutcome outcome) {
     return rounds.outcomes().getOrDefault(outcome.label(), 0L);
   }

@@ -196,14 +196,16 @@ public final class StoreRepair {
     }
   }
 
-  /** True when the node may stop: until then it still votes, and serves what only it has. */
+  /// Hands over leases and returns whether the node may stop. Until then it still votes, and serves
+  /// the data that only it has.
   private boolean giveWay(Repairs repairs) throws InterruptedException {
     RepairParts node = repairs.parts();
     repairs.setDamaged();
     Set<NodeId> down = node.health().liveness().down();
     var _ = node.store().handOverLeases(HAND_OVER, heir -> !down.contains(heir));
     if (wantsRestart()) {
-      // Each node says that it is damaged before it asks, so of two at least one sees the other.
+      // Each node reports its damage before it asks, so of two damaged nodes at least one sees the
+      // other.
       Set<NodeId> unsound = unsound(down, node.status().get());
       if (node.store().descriptors().stream().allMatch(it -> canSpare(it, node.self(), unsound))) {
         return true;
@@ -213,7 +215,8 @@ public final class StoreRepair {
     return false;
   }
 
-  /** The nodes whose replicas may be missing or corrupt. A silent one may be at its own repair. */
+  /// Returns the nodes whose replicas may be missing or corrupt. A silent node may be repairing
+  /// itself.
   static Set<NodeId> unsound(Set<NodeId> down, StatusReport status) {
     Set<NodeId> unsound = new TreeSet<>(down);
     unsound.addAll(status.unreachable());

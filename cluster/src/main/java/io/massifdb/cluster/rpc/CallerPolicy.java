@@ -10,7 +10,6 @@ import java.util.List;
 
 /** Decides what the other side of an incoming connection may do. It runs on an event loop. */
 public interface CallerPolicy {
-  /** Every caller may do everything. */
   CallerPolicy OPEN =
       (_, _) ->
           (Granted) (_, handler, from, payload, reply) -> handler.handle(from, payload, reply);
@@ -22,7 +21,6 @@ public interface CallerPolicy {
    */
   Decision decide(List<X509Certificate> chain, InetSocketAddress address);
 
-  /** The outcome for one connection. */
   sealed interface Decision {}
 
   /** The caller is told the reason, and the connection is closed. */

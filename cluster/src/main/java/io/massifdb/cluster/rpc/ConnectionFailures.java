@@ -11,11 +11,10 @@ import java.security.cert.CertificateNotYetValidException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Says in an operator's words why a connection between nodes did not come about. */
+/// Explains to an operator why a connection between nodes failed.
 final class ConnectionFailures {
   private ConnectionFailures() {}
 
-  /** Why the socket did not connect. */
   static String ofConnect(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure) {
@@ -27,7 +26,7 @@ final class ConnectionFailures {
     };
   }
 
-  /** Why TLS failed, of the other side as "it"; null for any other failure. */
+  /// Explains a TLS failure, calling the other side "it". Returns null for any other failure.
   static @Nullable String ofTls(Throwable failure) {
     SSLException tls = find(failure, SSLException.class);
     if (tls == null || tls instanceof SslHandshakeTimeoutException) {

@@ -20,7 +20,8 @@ public record EventLoops(
   /** The fewer loops there are, the more messages each finds when it wakes. */
   private static final int PROCESSORS_PER_LOOP = 4;
 
-  /** Loops on threads of their own, which only read, hand over and write. They run everywhere. */
+  /// Creates loops with dedicated threads that only read, dispatch and write. Works on any
+  /// platform.
   public static EventLoops portable(String name) {
     int processors = Runtime.getRuntime().availableProcessors();
     return portable(

@@ -8,10 +8,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells by the first bytes of an outgoing connection that the other side is no RPC port, or not of
- * our kind. It then leaves the pipeline.
- */
+/// Detects from the first reply bytes that the other side is not a MassifDB RPC port, or differs in
+/// its use of TLS. It then leaves the pipeline.
 final class FirstAnswer extends ChannelInboundHandlerAdapter {
   private static final int BYTES = 5;
 

@@ -10,11 +10,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What this node says when it connects, and whom it accepts. The accepting side answers a greeting
- * as if it were call {@link #GREETING_ID}: with an empty reply, or with the reason of its refusal.
- * Thread-safe.
- */
+/// Builds this node's greeting and decides which callers to accept. The accepting side answers a
+/// greeting as if it were call [#GREETING_ID]: with an empty reply, or with the reason for
+/// refusing. Thread-safe.
 final class Handshake {
   static final long GREETING_ID = 0;
 
@@ -103,7 +101,7 @@ final class Handshake {
         .formatted(name, versions, activeVersion);
   }
 
-  /** A refused node tries again and again; the log says it once. */
+  /// Logs each message once, because a refused node keeps retrying.
   void warnOnce(String message) {
     if (warnings.size() >= WARNINGS_REMEMBERED) {
       warnings.clear();

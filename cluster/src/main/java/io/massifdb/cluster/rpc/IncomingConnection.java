@@ -57,7 +57,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       return;
     }
     if (from.newestVersion() < transport.handshake().activeVersion()) {
-      context.close(); // It hears the reason when it connects again.
+      context.close(); // The caller is told the reason when it reconnects.
       return;
     }
     switch (FrameCodec.decode(body)) {
@@ -137,7 +137,6 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     context.close();
   }
 
-  /** Answers from any thread. */
   private final class ConnectionReply implements Reply {
     private final long id;
 
@@ -159,7 +158,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
-  /** Of a send. */
+  /// Discards replies to a one-way message.
   private enum NoReply implements Reply {
     INSTANCE;
 

@@ -46,7 +46,7 @@ public final class NettyTransport implements Transport {
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
   private final Map<String, Peer> peers = new ConcurrentHashMap<>();
 
-  /** Connections of others; what comes after they were closed is closed at once. */
+  /// Accepted connections. One that is added after the group is closed is closed at once.
   private final ChannelGroup incoming = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   private final io.netty.channel.@Nullable Channel listener;
@@ -62,7 +62,7 @@ public final class NettyTransport implements Transport {
     this(configuration, clock, addresses, EventLoops.portable("rpc"), true);
   }
 
-  /** As above, on loops that the caller closes afterwards. */
+  /// Uses the given loops, which the caller must close.
   public NettyTransport(
       TransportConfiguration configuration, Clock clock, AddressBook addresses, EventLoops loops) {
     this(configuration, clock, addresses, loops, false);
@@ -80,7 +80,8 @@ public final class NettyTransport implements Transport {
     this.eventLoops = eventLoops;
     this.ownsLoops = ownsLoops;
     for (Lane lane : Lane.values()) {
-      // What goes to several peers at once wakes one thread: a turn of Raft does that all the time.
+      // One loop per lane, so that a send to several peers, as Raft does constantly, wakes one
+      // thread.
       loops.put(lane, eventLoops.group().next());
     }
     this.listener = configuration.listen().isEmpty() ? null : bind();
@@ -123,7 +124,6 @@ public final class NettyTransport implements Transport {
     return closed;
   }
 
-  /** The port that is listened on. */
   public int port() {
     if (listener == null) {
       throw new IllegalStateException("does not listen");
@@ -237,7 +237,7 @@ public final class NettyTransport implements Transport {
     }
     peers.values().forEach(Peer::close);
     selfCalls.close();
-    // An event loop that stops between two looks at its state leaves its sockets open for ever.
+    // An event loop that stops between two checks of its state would leak its sockets.
     incoming.close();
     closeOwnLoops();
   }

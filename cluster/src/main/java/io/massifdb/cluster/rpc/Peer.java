@@ -52,7 +52,7 @@ final class Peer {
   private final AtomicLong lastId = new AtomicLong();
   private final AtomicBoolean sweeping = new AtomicBoolean();
 
-  /** Frames on their way over the loop; until they have passed, later ones take the same way. */
+  /// Counts frames queued on the event loop. Later frames queue behind them, to keep the order.
   private final AtomicInteger onDetour = new AtomicInteger();
 
   private final Queue<Frame> waiting = new ArrayDeque<>();
@@ -67,10 +67,9 @@ final class Peer {
   /** What was wrong with the last attempt to connect, where that is known. */
   private @Nullable String diagnosis;
 
-  /**
-   * A node that is told of a new active version marks its directory before it reads on, and one of
-   * an older release closes the connection. So neither stores what it must not.
-   */
+  /// Announces a new active version before any later frame. The receiver marks its data directory
+  /// before reading on, or closes the connection if its release is older. So neither stores data
+  /// that its format does not allow.
   private record Connection(
       io.netty.channel.Channel channel,
       FrameOutput output,
@@ -118,7 +117,7 @@ final class Peer {
     pending.put(id, new Pending(answer, deadline));
     open.write(frame);
     if (!open.equals(connection)) {
-      // Those that were pending when it was lost have been told, perhaps before this one was there.
+      // The connection's pending calls may have been failed before this one was registered.
       fail(id, "connection to " + address + " was lost", true);
     }
     scheduleSweep();
@@ -322,7 +321,6 @@ final class Peer {
     }
   }
 
-  /** What comes back on the connection. */
   private final class Answers extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf body) {

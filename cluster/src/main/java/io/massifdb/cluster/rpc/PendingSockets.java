@@ -11,14 +11,11 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The handler of a listening channel that bounds its sockets until they have logged in, in time and
- * in number.
- *
- * <p>At the bound it closes the oldest socket, silent ones first, so that idle sockets cannot keep
- * clients out. While all sockets are too young for that, it stops accepting: a burst of real
- * clients waits in the backlog and loses nobody.
- */
+/// Limits the number and lifetime of a listener's sockets that have not logged in.
+///
+/// At the limit it closes the oldest socket, silent ones first, so that idle sockets cannot keep
+/// clients out. While all sockets are too young to close, it stops accepting, so a burst of real
+/// clients waits in the backlog and none is dropped.
 @SuppressWarnings("FutureReturnValueIgnored") // closing a channel reports to nobody
 public final class PendingSockets extends ChannelInboundHandlerAdapter {
   private static final AttributeKey<PendingSockets> OWNER =
@@ -45,7 +42,7 @@ public final class PendingSockets extends ChannelInboundHandlerAdapter {
     this.timeoutNanos = timeout.toNanos();
   }
 
-  /** The channel is no longer bounded. From any thread. */
+  /// Exempts the channel from the limits. Thread-safe.
   public static void loggedIn(Channel channel) {
     PendingSockets owner = channel.attr(OWNER).get();
     if (owner != null) {

@@ -17,7 +17,6 @@ public record TransportConfiguration(
     @Nullable SslContext serverTls,
     @Nullable SslContext clientTls,
     CallerPolicy callers) {
-  /** Lets every caller do everything. */
   public TransportConfiguration(
       String listen,
       Duration connectTimeout,

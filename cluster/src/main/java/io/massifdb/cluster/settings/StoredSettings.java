@@ -38,9 +38,7 @@ public final class StoredSettings {
   private long readLoaded;
   private SortedMap<String, String> loaded = new TreeMap<>();
 
-  /**
-   * @param tellOthers makes the nodes that answer {@link #reload}
-   */
+  /// @param tellOthers makes all reachable nodes call [#reload]
   public StoredSettings(
       MetaEntries entries, ClusterSettings settings, ClusterVersion version, Runnable tellOthers) {
     this.tellOthers = tellOthers;
@@ -54,10 +52,8 @@ public final class StoredSettings {
     return decode(entries.scan(Keys.SETTINGS));
   }
 
-  /**
-   * Gives this node the stored values. Returns the entry of the active version, which lies just
-   * before them, so that one request serves both.
-   */
+  /// Loads the stored settings into this node. Also returns the active version's entry, which
+  /// directly precedes them, so that one request reads both.
   public byte @Nullable [] reload() {
     long read = readsBegun.incrementAndGet();
     List<KeyValue> pairs =

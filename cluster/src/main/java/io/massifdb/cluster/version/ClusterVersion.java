@@ -47,10 +47,10 @@ public final class ClusterVersion {
   private static final Duration INTERVAL = Duration.ofSeconds(5);
   private static final Duration RETRY = Duration.ofSeconds(1);
 
-  /** Builds that speak no more than this leave no way back, so nobody has to finalize it. */
+  /// Versions up to this one allow no rollback, so they activate without being finalized.
   private static final int LAST_RAISED_UNASKED = 4;
 
-  /** Who has a say in the active version. Both methods may block. */
+  /// The members that constrain the active version. Both methods may block.
   public interface Members {
     /** All nodes that ever got a number, running or not. */
     List<NodeId> all();
@@ -75,9 +75,7 @@ public final class ClusterVersion {
   private volatile boolean finalizesItself;
   private volatile boolean pending;
 
-  /**
-   * @param unfit is told why, should this node turn out not to speak the active version
-   */
+  /// @param unfit receives the reason if this node does not support the active version
   public ClusterVersion(
       NodeId self,
       VersionRange spoken,
@@ -94,7 +92,7 @@ public final class ClusterVersion {
     this.reader = () -> entries.get(Keys.ACTIVE_VERSION);
   }
 
-  /** Reads the entry of the active version by a request that fetches other things too. */
+  /// Sets the request that reads the active version, so that it can fetch other entries too.
   public void readThrough(Supplier<byte @Nullable []> request) {
     reader = request;
   }
@@ -118,11 +116,10 @@ public final class ClusterVersion {
     return pending && !isActive(spoken.newest());
   }
 
-  /**
-   * Makes the newest version of this build the active one, for good. Blocks.
-   *
-   * @throws SqlException 55000 while a member, running or not, was last started with an older build
-   */
+  /// Permanently activates this build's newest version. Blocks.
+  ///
+  /// @throws SqlException 55000 while a member, running or not, was last started with an older
+  ///   build
   public void finalizeUpgrade() {
     finalizeUpgrade(spoken.newest());
   }
@@ -163,7 +160,8 @@ public final class ClusterVersion {
     return older;
   }
 
-  /** The version is active, as the system range or a member says. May wait for the disk once. */
+  /// Records that the version is active, according to the system range or a member. May block once
+  /// on a disk write.
   public void learn(int version) {
     if (isActive(version) || !spoken.contains(version)) {
       return;
@@ -194,7 +192,7 @@ public final class ClusterVersion {
     return active.get() >= version;
   }
 
-  /** As {@link #isActive}, but it looks again, and blocks, before it says no. */
+  /// Like [#isActive], but re-reads the version, blocking, before it returns false.
   public boolean confirmActive(FormatFeature feature) {
     return confirmActive(feature.version());
   }
@@ -206,12 +204,10 @@ public final class ClusterVersion {
     return isActive(version);
   }
 
-  /**
-   * Refuses a statement until the feature is active. It looks again, and blocks, before it refuses.
-   *
-   * @param request what the user asked for, as {@code BACKUP}
-   * @throws SqlException 55000
-   */
+  /// Refuses a statement unless the feature is active. Re-reads the version first, which blocks.
+  ///
+  /// @param request the statement's name, such as `BACKUP`
+  /// @throws SqlException 55000
   public void require(FormatFeature feature, String request) {
     if (!confirmActive(feature)) {
       throw new SqlException(
@@ -223,14 +219,14 @@ public final class ClusterVersion {
     }
   }
 
-  /** For a cluster that is being initialised: it has no data of older versions, nor such nodes. */
+  /// Only for a cluster being initialised, which has no older data or nodes.
   public void activateNewest() {
     if (entries.compareAndSet(Keys.ACTIVE_VERSION, null, encode(spoken.newest()))) {
       learn(spoken.newest());
     }
   }
 
-  /** As read last, and at least the oldest version that this node speaks. */
+  /// Returns the version last read, and at least the oldest that this node supports.
   public int active() {
     return active.get();
   }

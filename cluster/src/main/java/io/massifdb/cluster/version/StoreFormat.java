@@ -14,7 +14,7 @@ public final class StoreFormat {
   /** The newest version that this build writes; it reads all earlier ones. */
   public static final int CURRENT = VersionRange.THIS_BUILD.newest();
 
-  /** What this build writes until the cluster has a newer active version. */
+  /// The version that this build writes until a newer one is active.
   public static final int LEAST_WRITTEN = 4;
 
   private static final String NAME = "format";

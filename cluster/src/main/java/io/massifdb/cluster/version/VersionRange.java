@@ -4,11 +4,10 @@ import io.massifdb.kvapi.FormatFeature;
 
 /** The format versions that a build speaks with other nodes; both ends are included. */
 public record VersionRange(int oldest, int newest) {
-  /** What this build speaks. */
   public static final VersionRange THIS_BUILD =
       new VersionRange(FormatFeature.BASE.version(), FormatFeature.newest().version());
 
-  /** What a build speaks that tells no versions. */
+  /// Assumed for a build that announces no versions.
   public static final VersionRange FIRST_RELEASE = new VersionRange(1, 1);
 
   public VersionRange {

@@ -23,10 +23,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * What a CASCADE took along, for the client to read: everything that is gone but for what was asked
- * for and what belonged to it.
- */
+/// Builds the "drop cascades to" notice. It lists all dropped objects except those that the
+/// statement names and their own parts.
 public final class Cascades {
   private final DdlContext context;
   private final List<String> gone = new ArrayList<>();
@@ -35,10 +33,10 @@ public final class Cascades {
     this.context = context;
   }
 
-  /**
-   * @param asked ids of the relations that the statement names
-   * @param context before the change
-   */
+  /// Adds the notice to the change.
+  ///
+  /// @param asked the ids of the relations that the statement names
+  /// @param context the context before the change
   public static SchemaChange told(SchemaChange change, Set<Long> asked, DdlContext context) {
     Cascades cascades = new Cascades(context);
     change.catalog().changesSince(context.catalog()).stream()
@@ -126,13 +124,13 @@ public final class Cascades {
     }
   }
 
-  /** What goes with a column of its own table is not told. */
+  /// An object that is dropped with a column of its own table is not reported.
   private static boolean isWhole(List<Integer> columnIds, TableDescriptor table) {
     return columnIds.stream()
         .allMatch(id -> table.findColumn(id).filter(it -> !it.hidden()).isPresent());
   }
 
-  /** With its schema where the search path does not lead to it. */
+  /// Qualifies the name if its schema is not on the search path.
   private String name(Relation relation) {
     String schema =
         context.catalog().schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");

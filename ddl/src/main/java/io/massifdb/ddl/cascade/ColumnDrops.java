@@ -56,7 +56,7 @@ public final class ColumnDrops {
     return withoutColumn(table, column, drop.cascade(), context);
   }
 
-  /** With all that depends on it. */
+  /// Drops the column and everything that depends on it.
   public static SchemaChange withoutColumn(
       TableDescriptor table, int columnId, DdlContext context) {
     return withoutColumn(table, table.column(columnId), true, context);
@@ -140,7 +140,8 @@ public final class ColumnDrops {
     return found;
   }
 
-  /** The column goes with all that needs it: indexes, checks, generated columns, references. */
+  /// Removes the column and the parts of its table that need it: indexes, checks, generated
+  /// columns, foreign keys, triggers and policies.
   private static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
     TableDescriptor result = table;
     for (Definition each : Definition.of(table)) {

@@ -21,13 +21,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/// CASCADE drops a composite type as a whole where PostgreSQL drops one field. That must not cost a
-/// table the values of the other fields, nor a check, default, index, trigger or policy.
+/// Refuses cascades that would lose more than in PostgreSQL. CASCADE drops a whole composite type
+/// where PostgreSQL drops one field. That must not drop the other fields' values from a table, nor
+/// a check, default, index, trigger or policy.
 public final class CompositeCascades {
   private CompositeCascades() {}
 
-  /// @param named what the statement drops in any case, besides the members of dropped schemas
-  /// @param context before the change
+  /// @param named the objects that the statement drops in any case, besides the members of dropped
+  ///   schemas
+  /// @param context the context before the change
   public static void requireHarmless(
       CatalogSnapshot after, Predicate<Relation> named, DdlContext context) {
     Predicate<Relation> asked = named.or(it -> after.schema(it.schemaId()).isEmpty());
@@ -43,7 +45,7 @@ public final class CompositeCascades {
     }
   }
 
-  /// The row type of a table that stays is such a composite type, too.
+  /// Applies the same rule to the row type of a table that is not dropped.
   private static void requireRowsKept(
       TableDescriptor table, CatalogSnapshot before, CatalogSnapshot after) {
     for (ColumnDescriptor column : before.table(table.id()).orElse(table).visibleColumns()) {
@@ -68,7 +70,8 @@ public final class CompositeCascades {
     }
   }
 
-  /// Follows the domains, routines and views that went with the type to what they took along.
+  /// Follows the domains, routines and views that were dropped with the type to their own
+  /// dependents.
   private static void requireNoDefinition(
       TypeDescriptor type,
       Predicate<Relation> asked,

@@ -31,9 +31,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/**
- * What else goes when a relation goes: definitions that refer to it, sequences that belong to it.
- */
+/// Drops a relation together with what depends on it: definitions that refer to it, and sequences
+/// that it owns.
 public final class Dependencies {
   private Dependencies() {}
 
@@ -42,10 +41,8 @@ public final class Dependencies {
     return withoutRelation(relation, cascade, Set.of(), context);
   }
 
-  /**
-   * @param leaving the relations that the same statement drops: that they depend on this one is no
-   *     obstacle
-   */
+  /// @param leaving the relations that the same statement drops, whose dependencies do not block
+  ///   this drop
   public static CatalogSnapshot withoutRelation(
       Relation relation, boolean cascade, Set<Long> leaving, DdlContext context) {
     if (relation instanceof TypeDescriptor type) {
@@ -68,7 +65,7 @@ public final class Dependencies {
     } else if (relation instanceof SequenceDescriptor sequence) {
       catalog = withoutOwned(sequence, catalog);
     }
-    // They go first, so that views that read each other end the search.
+    // The relations are removed first, so that the search ends even if views read each other.
     for (Relation each : gone) {
       catalog = catalog.withoutRelation(each.id());
     }
@@ -94,10 +91,8 @@ public final class Dependencies {
     return all;
   }
 
-  /**
-   * RESTRICT for all that a statement drops, before it drops any: one may take another along, and
-   * with it what depends on that one.
-   */
+  /// Checks RESTRICT for all relations of a statement before any is dropped. Dropping one may
+  /// remove another, and so hide that one's dependents.
   public static void requireNoOtherDependents(Set<Long> leaving, CatalogSnapshot catalog) {
     for (long id : leaving) {
       catalog
@@ -106,9 +101,7 @@ public final class Dependencies {
     }
   }
 
-  /**
-   * @param gone a relation, and then its partitions and the sequences that they own
-   */
+  /// @param gone a relation, followed by its partitions and the sequences that they own
   private static void requireNoDependents(
       List<Relation> gone, Set<Long> leaving, CatalogSnapshot catalog) {
     Relation relation = gone.getFirst();
@@ -141,10 +134,8 @@ public final class Dependencies {
     return constraint != null && constraint.referencedTableId() == dropped.id();
   }
 
-  /**
-   * The tables whose foreign keys may refer to rows of these: they, and those that they are
-   * partitions of.
-   */
+  /// Returns the tables through which foreign keys may refer to the dropped rows: the dropped
+  /// tables and their partitioned ancestors.
   private static List<TableDescriptor> referencedThrough(
       List<Relation> gone, CatalogSnapshot catalog) {
     List<TableDescriptor> tables = new ArrayList<>();
@@ -156,7 +147,7 @@ public final class Dependencies {
     return tables;
   }
 
-  /** An identity column keeps its sequence, CASCADE or not. */
+  /// The sequence of an identity column cannot be dropped, even with CASCADE.
   public static void requireNoIdentity(SequenceDescriptor sequence, CatalogSnapshot catalog) {
     TableDescriptor table = catalog.table(sequence.ownerTableId()).orElse(null);
     ColumnDescriptor owner =
@@ -174,9 +165,7 @@ public final class Dependencies {
     }
   }
 
-  /**
-   * @param table the dropped one, or a relative in its tree of partitions
-   */
+  /// @param table the dropped table, or an ancestor or partition of it
   private static void requireNoReferences(
       Relation dropped, TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
     for (TableDescriptor child : catalog.referencing(table.id())) {
@@ -194,11 +183,9 @@ public final class Dependencies {
     }
   }
 
-  /**
-   * Without the foreign keys of other tables to this one.
-   *
-   * @param columnId only those to this column; 0 for all
-   */
+  /// Removes the foreign keys that refer to the table.
+  ///
+  /// @param columnId restricts this to keys that refer to one column; 0 for all
   public static CatalogSnapshot withoutReferencesTo(
       TableDescriptor table, int columnId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
@@ -216,7 +203,7 @@ public final class Dependencies {
     return result;
   }
 
-  /** The column that owned the sequence owns none. */
+  /// Clears the reference to the sequence in the column that owns it.
   private static CatalogSnapshot withoutOwned(
       SequenceDescriptor sequence, CatalogSnapshot catalog) {
     return catalog
@@ -234,12 +221,9 @@ public final class Dependencies {
         .orElse(catalog);
   }
 
-  /**
-   * The catalog without the definitions that refer to an object, and without what cannot stand
-   * without them.
-   *
-   * @param columnId 0 for any use of the object
-   */
+  /// Drops the definitions that refer to an object, and whatever cannot exist without them.
+  ///
+  /// @param columnId restricts this to users of one column; 0 for all
   public static CatalogSnapshot without(long objectId, int columnId, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (Definition found : context.catalog().dependents(objectId)) {
@@ -257,7 +241,7 @@ public final class Dependencies {
     return catalog;
   }
 
-  /** The catalog without the parts of one relation that depend on a dropped object. */
+  /// Drops the parts of one relation that depend on a dropped object.
   public static CatalogSnapshot withoutPartsOf(
       long relationId, Predicate<Referenced> dropped, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();

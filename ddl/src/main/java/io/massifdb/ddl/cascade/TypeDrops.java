@@ -28,7 +28,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** DROP TYPE and DROP DOMAIN; CASCADE takes the columns of the type along. */
+/// Implements DROP TYPE and DROP DOMAIN. CASCADE also drops the columns of the type.
 public final class TypeDrops {
   private TypeDrops() {}
 
@@ -90,7 +90,7 @@ public final class TypeDrops {
     return withoutType(type, drop.cascade(), context);
   }
 
-  /** A range type and its multirange type go together. The type may be gone already. */
+  /// Drops a range type together with its multirange type. The type may have been dropped already.
   public static SchemaChange withoutType(TypeDescriptor type, boolean cascade, DdlContext context) {
     List<Long> ids =
         type.type().user() instanceof RangeDefinition range
@@ -160,7 +160,8 @@ public final class TypeDrops {
     }
   }
 
-  /** A column of another table's rows loses only a field, when that table loses its column. */
+  /// Skips columns of another table's row type, which lose only a field when that table loses its
+  /// column.
   private static @Nullable ColumnDescriptor firstToDrop(TableDescriptor table, SqlType type) {
     return table.visibleColumns().stream()
         .filter(it -> TypeUses.uses(it.type(), type))
@@ -172,7 +173,7 @@ public final class TypeDrops {
         .orElse(null);
   }
 
-  /** A dropped column stays in the descriptor, of its type, as long as others may write it. */
+  /// Ignores dropped columns, which stay in the descriptor with their type.
   static @Nullable ColumnDescriptor visible(TableDescriptor table, SqlType type) {
     return table.visibleColumns().stream()
         .filter(column -> TypeUses.uses(column.type(), type))
@@ -180,7 +181,7 @@ public final class TypeDrops {
         .orElse(null);
   }
 
-  /** Without the columns of the table's row type. */
+  /// Drops the columns of the table's row type.
   public static CatalogSnapshot withoutColumnsOf(
       TableDescriptor table, Set<Long> leaving, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();

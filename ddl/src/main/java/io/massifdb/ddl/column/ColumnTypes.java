@@ -14,7 +14,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import java.util.List;
 
-/** Puts types where a statement has names of types. */
+/// Resolves the type names in CREATE TABLE and ALTER TABLE.
 public final class ColumnTypes {
   private ColumnTypes() {}
 
@@ -46,7 +46,7 @@ public final class ColumnTypes {
     };
   }
 
-  /// The type keeps COLLATE "C" and its like until the column's descriptor takes it over.
+  /// The type carries COLLATE "C" and similar collations until the column's descriptor stores them.
   private static SqlType declared(SqlType written, DdlContext context) {
     return collatedAs(written, context.resolveForColumn(written), context);
   }
@@ -58,7 +58,7 @@ public final class ColumnTypes {
         : type;
   }
 
-  /// The name that a descriptor keeps of a collation by code points, or empty.
+  /// Returns the name under which a descriptor stores a code point collation, or an empty string.
   public static String keptCollation(String name, DdlContext context) {
     String listed = BuiltInCollations.listedName(name);
     return listed.isEmpty() || context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_1000)

@@ -12,16 +12,14 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Trees;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether a default is the same for all rows of a statement, such as {@code 5} or {@code now()}.
- */
+/// Recognizes and evaluates defaults that are the same for all rows of a statement, such as `5` or
+/// `now()`.
 public final class ConstantDefaults {
   private ConstantDefaults() {}
 
-  /**
-   * Whether the column's descriptor can hold the value for older rows. It holds text that is read
-   * without a catalog, and that RESTORE does not renumber, so the ids of objects go into the rows.
-   */
+  /// Whether the column's descriptor can hold the value for existing rows. It holds text that is
+  /// parsed without a catalog and that RESTORE does not renumber, so object ids must be written
+  /// into the rows instead.
   public static boolean fitsDescriptor(SqlType type) {
     RowType row = type.row();
     return type.isArray()

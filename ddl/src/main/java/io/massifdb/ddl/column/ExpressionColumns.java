@@ -15,15 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/**
- * The hidden columns that stand for the expressions and predicates of indexes, and for expressions
- * in partition keys. Those of indexes are virtual. Before format 7 they were stored in the rows,
- * and they stay so until DDL builds an index on them again.
- */
+/// Manages the hidden columns that stand for the expressions and predicates of indexes, and for
+/// expressions in partition keys. Those of indexes are virtual. Before format 7 they were stored in
+/// the rows, and they stay stored until DDL rebuilds an index on them.
 public final class ExpressionColumns {
   private ExpressionColumns() {}
 
-  /** {@code fresh}: stored and not there before, so that rows must get their value. */
+  /// @param fresh whether the column is new and stored, so that existing rows must be backfilled
   public record Added(TableDescriptor table, ColumnDescriptor column, boolean fresh) {
     public SchemaChange fill(SchemaChange change) {
       return fresh
@@ -105,7 +103,7 @@ public final class ExpressionColumns {
         : table.withColumn(column.id(), ExpressionColumns::dropped);
   }
 
-  /** An expression that no index needs any more must not fail a write. */
+  /// Removes the expression columns that no index uses, since their evaluation could fail a write.
   public static TableDescriptor withoutUnused(TableDescriptor table) {
     TableDescriptor result = table;
     for (ColumnDescriptor column : table.columns()) {
@@ -117,10 +115,8 @@ public final class ExpressionColumns {
     return result;
   }
 
-  /**
-   * Rows address their columns by position, so a dropped one keeps its place, under no name of the
-   * user's.
-   */
+  /// Rows store their columns by position, so a dropped column keeps its place under an internal
+  /// name.
   public static ColumnDescriptor dropped(ColumnDescriptor column) {
     return column
         .withName("........dropped." + column.id() + "........")

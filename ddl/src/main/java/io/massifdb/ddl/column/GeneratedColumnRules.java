@@ -15,10 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * What may stand in GENERATED ALWAYS AS (...): columns that are not generated, and functions that
- * are immutable.
- */
+/// Checks that GENERATED ALWAYS AS (...) uses only non-generated columns and immutable functions.
 public final class GeneratedColumnRules {
   private GeneratedColumnRules() {}
 
@@ -59,10 +56,8 @@ public final class GeneratedColumnRules {
         && StoredText.ownColumns(sql).contains(column.id());
   }
 
-  /**
-   * The columns that an expression names before its table exists. It sees one row and has no
-   * sub-query, so a name can mean nothing else.
-   */
+  /// Finds the columns that an expression names, before its table exists. The expression sees one
+  /// row and has no sub-query, so a name can only mean a column.
   public static List<ColumnDescriptor> columnsNamedIn(
       Expr expression, List<ColumnDescriptor> columns) {
     Set<String> named = new HashSet<>();

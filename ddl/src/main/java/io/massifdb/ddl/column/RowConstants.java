@@ -19,18 +19,19 @@ import io.massifdb.sqlfrontend.tree.FromItem;
 import java.util.List;
 import java.util.Objects;
 
-/// Definitions that write values of a table's row type, as `'(1,a)'::item` or `ROW(1, 'a')::item`.
-/// Such a value knows its fields by place, so a change of the table's columns concerns it.
+/// Handles the definitions that construct values of a table's row type, such as `'(1,a)'::item` or
+/// `ROW(1, 'a')::item`. Their fields are positional, so a change of the table's columns affects
+/// them.
 public final class RowConstants {
   private RowConstants() {}
 
-  /// The values get NULL for a column that was added.
+  /// Extends such values with NULL for an added column.
   ///
-  /// @param context before the column was added
+  /// @param context the context before the column was added
   public static CatalogSnapshot widened(
       TableDescriptor table, CatalogSnapshot after, DdlContext context) {
     for (Definition reader : readers(table, context)) {
-      // The names of the columns behind the function's would shift.
+      // The columns that follow the function's columns would shift.
       if (DefinitionTree.any(
           reader,
           node ->
@@ -52,7 +53,8 @@ public final class RowConstants {
     return catalog;
   }
 
-  /// @throws SqlException 0A000 when a definition writes such a value
+  /// @throws SqlException 0A000 if a definition constructs such a value, or reads the table's rows
+  ///   through a function
   public static void requireNone(TableDescriptor table, DdlContext context) {
     for (Definition reader : readers(table, context)) {
       throw readThroughFunction("drop a column of", table, reader);
@@ -67,8 +69,8 @@ public final class RowConstants {
     }
   }
 
-  /// The queries that call a function which returns the table's rows. They name its columns by
-  /// place.
+  /// Returns the queries that call a function which returns the table's rows. They refer to its
+  /// columns by position.
   private static List<Definition> readers(TableDescriptor table, DdlContext context) {
     return context.catalog().dependents(table.id()).stream()
         .filter(it ->

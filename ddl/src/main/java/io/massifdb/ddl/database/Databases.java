@@ -74,7 +74,7 @@ public final class Databases {
                     1)));
   }
 
-  /** Who OWNER names. The other options say what holds for every database here. */
+  /// Returns the role that OWNER names. The other options are only checked for their names here.
   private static String databaseOwner(Map<String, String> options, DdlContext context) {
     for (String option : options.keySet()) {
       if (!DATABASE_OPTIONS.contains(option)) {
@@ -132,12 +132,10 @@ public final class Databases {
                 SqlState.INVALID_CATALOG_NAME, "database \"" + last(name) + "\" does not exist"));
   }
 
-  /**
-   * ALTER DATABASE … SET and ALTER ROLE … SET.
-   *
-   * @param name of the parameter; null for all
-   * @param value null takes it away
-   */
+  /// Implements ALTER DATABASE … SET and ALTER ROLE … SET.
+  ///
+  /// @param name the parameter, or null for all
+  /// @param value null to reset it
   public static SchemaChange set(
       Ddl.AlterSettings statement,
       @Nullable String name,
@@ -176,7 +174,7 @@ public final class Databases {
     return role.withSettings(changed(role.settings(), databaseId, name, value, context));
   }
 
-  /** RESET ALL leaves what its user may not set. */
+  /// RESET ALL keeps the settings that the user may not change.
   private static List<DefaultSetting> changed(
       List<DefaultSetting> settings,
       long databaseId,
@@ -191,7 +189,7 @@ public final class Databases {
         .toList();
   }
 
-  /** Without a database, and without what roles begin with there. */
+  /// Removes a database and the settings that roles have for it.
   public static CatalogSnapshot without(DatabaseDescriptor database, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog.withoutDatabase(database.id());
     for (RoleDescriptor role : catalog.roles()) {

@@ -18,11 +18,13 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.List;
 import java.util.function.Function;
 
-/** Keeps the texts of views, defaults, checks and index expressions in their stored form. */
+/// Converts the texts of views, defaults, checks and index expressions to their stored form, in
+/// which names are resolved.
 public final class Definitions {
   private Definitions() {}
 
-  /** With its definitions resolved under the context's catalog, which need not hold it yet. */
+  /// Resolves the table's definitions in the context's catalog, which need not contain the table
+  /// yet.
   public static TableDescriptor resolved(TableDescriptor table, DdlContext context) {
     Deparser deparser = context.deparser();
     return (TableDescriptor)
@@ -30,16 +32,14 @@ public final class Definitions {
             table, it -> StoredText.isResolved(it.text()) ? it.text() : deparser.stored(it));
   }
 
-  /**
-   * Resolves the expressions that a step of DDL has put into tables as they were written.
-   *
-   * @param context before the step
-   */
+  /// Resolves the expressions that a DDL step has stored in tables as the user wrote them.
+  ///
+  /// @param context the context before the step
   public static SchemaChange settled(SchemaChange change, DdlContext context) {
     CatalogSnapshot catalog = change.catalog();
     Deparser deparser = context.with(catalog).deparser();
     for (TableDescriptor table : change.catalog().tablesChangedSince(context.catalog())) {
-      // What was as written before is of an earlier release, and could not be resolved.
+      // A text that was already unresolved comes from an earlier release and could not be migrated.
       List<Definition> old =
           context.catalog().table(table.id()).map(Definition::of).orElse(List.of());
       TableDescriptor settled =
@@ -63,7 +63,8 @@ public final class Definitions {
         && (first.kind() == Definition.Kind.CHECK || first.number() == second.number());
   }
 
-  /** As in PostgreSQL, DEFAULT NULL is no default unless a conversion stands above it. */
+  /// As in PostgreSQL, DEFAULT NULL means no default, unless the column's type needs a conversion
+  /// of it.
   private static TableDescriptor withoutNullDefaults(TableDescriptor table) {
     TableDescriptor result = table;
     for (ColumnDescriptor column : table.columns()) {
@@ -81,12 +82,13 @@ public final class Definitions {
     return result;
   }
 
-  /** A definition with names in place of its references, to be resolved over other columns. */
+  /// Returns a definition with names in place of its references, so that it can be resolved against
+  /// other columns.
   public static String byName(Definition definition, DdlContext context) {
     return context.deparser().shown(definition, Style.PLAIN);
   }
 
-  /** Resolves what an earlier release kept as written in the context's database. */
+  /// Resolves the definitions that an earlier release stored unresolved in the context's database.
   public static CatalogSnapshot migrated(DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (Relation found : context.catalog().unresolved(context.databaseId())) {
@@ -113,7 +115,7 @@ public final class Definitions {
         : context.catalog();
   }
 
-  /** After a sequence got another id. */
+  /// Updates the definitions that refer to a sequence whose id has changed.
   public static CatalogSnapshot following(long from, long to, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     for (Definition dependent : catalog.dependents(from)) {
@@ -123,7 +125,8 @@ public final class Definitions {
     return result;
   }
 
-  /** With other texts for the owner's definitions; those of a domain are in its columns too. */
+  /// Rewrites the owner's definitions. For a domain it also updates the copies in columns of that
+  /// type.
   public static CatalogSnapshot rewritten(
       Relation owner, Function<Definition, String> change, CatalogSnapshot catalog) {
     Relation changed = Definition.rewritten(owner, change);

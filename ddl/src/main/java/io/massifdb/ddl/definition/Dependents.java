@@ -16,11 +16,13 @@ import io.massifdb.systemcatalog.dependency.Dependent;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The definitions that refer to what is dropped: RESTRICT names them, CASCADE takes them along. */
+/// Handles the definitions that refer to a dropped object. RESTRICT lists them in an error, and
+/// CASCADE drops them too.
 public final class Dependents {
   private Dependents() {}
 
-  /** Those of other objects, and of the policies of its table, that read a column. */
+  /// Returns the definitions that read the column: those of other objects, and the table's own
+  /// policies.
   public static List<Definition> ofColumn(
       TableDescriptor table, int columnId, CatalogSnapshot catalog) {
     return Stream.concat(
@@ -30,7 +32,6 @@ public final class Dependents {
         .toList();
   }
 
-  /** The table's own triggers that name a column. */
   public static List<Definition> triggersOf(TableDescriptor table, int columnId) {
     return table.triggers().list().stream()
         .map(it -> Definition.of(table, it))
@@ -38,7 +39,7 @@ public final class Dependents {
         .toList();
   }
 
-  /** One line for each, as the detail of an error has it. */
+  /// Returns one line per dependent, for the detail of an error.
   public static List<String> lines(List<Definition> dependents, String object) {
     return dependents.stream()
         .map(it -> describe(it) + " depends on " + object)
@@ -92,12 +93,10 @@ public final class Dependents {
     };
   }
 
-  /**
-   * The views over a table that its change leaves without meaning, though they refer to nothing
-   * that it removes: one that groups by a primary key that is gone, say.
-   *
-   * @param context before the change
-   */
+  /// Returns the definitions that a change of the table makes invalid although they refer to
+  /// nothing that it removes, such as a view that groups by a dropped primary key.
+  ///
+  /// @param context the context before the change
   public static List<Definition> brokenBy(CatalogSnapshot after, long tableId, DdlContext context) {
     return after.dependents(tableId).stream()
         .filter(it -> it.kind() != Definition.Kind.ROUTINE)
@@ -105,7 +104,7 @@ public final class Dependents {
         .toList();
   }
 
-  /** As messages about dependencies name it; there procedures and aggregates are functions. */
+  /// Names the relation as dependency messages do, which call procedures and aggregates functions.
   public static String describe(Relation relation) {
     return relation instanceof RoutineDescriptor routine
         ? (routine.isOperator() ? "operator " : "function ") + routine.signature()

@@ -27,19 +27,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where a type is used: columns, arrays and domains hold its definition. */
+/// Finds and updates the uses of a type. Columns, arrays and domains each hold a copy of its
+/// definition.
 public final class TypeUses {
   private TypeUses() {}
 
-  /** With another definition of the type, in its descriptor and wherever it is used. */
+  /// Replaces the type's definition in its descriptor and wherever it is used.
   public static CatalogSnapshot redefined(
       TypeDescriptor type, SqlType changed, CatalogSnapshot catalog) {
     return replaced(catalog.with(type.withType(changed)), type.type(), changed);
   }
 
-  /**
-   * As {@link #redefined}, for a change of labels or fields: constants and expressions follow it.
-   */
+  /// Like [#redefined], for a change of labels or fields. It also rewrites constants and
+  /// expressions.
   public static SchemaChange respelled(TypeDescriptor type, SqlType changed, DdlContext context) {
     List<Relation> holders = new ArrayList<>(tables(type, context.catalog()));
     context.catalog().types(type.databaseId()).stream()
@@ -49,10 +49,8 @@ public final class TypeUses {
         type.type(), changed, holders, redefined(type, changed, context.catalog()), context);
   }
 
-  /**
-   * @param holders those made of the type, as the context has them
-   * @param redefined the catalog in which they have the changed type
-   */
+  /// @param holders the relations that contain the type, as they are in the context's catalog
+  /// @param redefined the catalog in which they have the changed type
   public static SchemaChange respelled(
       SqlType type,
       SqlType changed,
@@ -81,7 +79,7 @@ public final class TypeUses {
     return SchemaChange.of(catalog);
   }
 
-  /** Those in whose definitions a value of the type can occur. */
+  /// Returns the relations in whose definitions a value of the type can occur.
   private static Set<Relation> users(List<? extends Relation> holders, CatalogSnapshot catalog) {
     Set<Relation> users = new LinkedHashSet<>(holders);
     holders.forEach(holder -> catalog.dependents(holder.id()).forEach(it -> users.add(it.owner())));
@@ -103,7 +101,7 @@ public final class TypeUses {
     return range != null && range.subtype().isEnum();
   }
 
-  /** With the new definition wherever the old one stood. */
+  /// Replaces the old definition of a type wherever it is used.
   public static CatalogSnapshot replaced(CatalogSnapshot catalog, SqlType before, SqlType after) {
     CatalogSnapshot result = catalog;
     for (Relation relation : catalog.relations()) {
@@ -153,7 +151,7 @@ public final class TypeUses {
         : type;
   }
 
-  /** A dropped column stays in the descriptor, of its type, but is no use of it. */
+  /// A dropped column stays in the descriptor with its type, but does not count as a use.
   static boolean uses(TableDescriptor table, SqlType type) {
     return column(table, type) != null;
   }
@@ -196,7 +194,7 @@ public final class TypeUses {
             .formatted(type.name(), table.name(), column.name()));
   }
 
-  /** The enums of which a table's columns or a type hold a copy. */
+  /// Returns the enums of which a table's columns or a type hold a copy.
   public static Stream<EnumType> enumsIn(@Nullable Descriptor holder) {
     return switch (holder) {
       case TableDescriptor table -> table.columns().stream().flatMap(it -> enums(it.type()));
@@ -243,7 +241,7 @@ public final class TypeUses {
     return type;
   }
 
-  /** Over another definition of the type below. */
+  /// Returns the domain over a changed base type.
   private static DomainType over(DomainType domain, SqlType base) {
     return new DomainType(
         domain.oid(),

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// Removes extensions and the objects of text search: RESTRICT names what needs them, CASCADE takes
-/// it along.
+/// Drops extensions and text search objects. RESTRICT lists their dependents in an error, and
+/// CASCADE drops those too.
 public final class ExtensionDrops {
   private ExtensionDrops() {}
 
@@ -80,7 +80,7 @@ public final class ExtensionDrops {
     return context;
   }
 
-  /// Before a schema is dropped.
+  /// Drops the extensions and text search objects in a schema that is about to be dropped.
   public static CatalogSnapshot withoutThoseIn(
       SchemaDescriptor schema, boolean cascade, DdlContext given) {
     Installations all = new CatalogExtensions(given.catalog(), schema.databaseId()).installations();
@@ -107,11 +107,11 @@ public final class ExtensionDrops {
     }
   }
 
-  /// DROP OWNED for the objects of text search.
+  /// Implements DROP OWNED for text search objects.
   public static CatalogSnapshot withoutOwner(
       RoleDescriptor owner, boolean cascade, DdlContext given) {
     DdlContext context = given;
-    // Configurations first, since they may have the owner's dictionaries.
+    // Configurations go first, since they may use the owner's dictionaries.
     for (SearchObject each :
         given.database().installations().searchObjects().stream()
             .sorted(Comparator.comparing(SearchObject::kind))
@@ -123,7 +123,8 @@ public final class ExtensionDrops {
     return context.catalog();
   }
 
-  /// DROP OWNED, once the role's own users of its extensions are gone.
+  /// Implements DROP OWNED for extensions. The role's own objects that use them must be dropped
+  /// first.
   public static CatalogSnapshot withoutExtensionsOf(
       long roleId, boolean cascade, DdlContext given) {
     DdlContext context = given;

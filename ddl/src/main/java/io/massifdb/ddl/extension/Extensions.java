@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// CREATE, ALTER, DROP and COMMENT ON EXTENSION. All are trusted, in PostgreSQL's term: whoever may
-/// create in the database may install one. That role then owns it.
+/// Implements CREATE, ALTER, DROP and COMMENT ON EXTENSION. All extensions are trusted in
+/// PostgreSQL's sense: any role with CREATE on the database may install one, and then owns it.
 public final class Extensions {
   private Extensions() {}
 
@@ -104,7 +104,7 @@ public final class Extensions {
         "%s EXTENSION \"%s\" has no effect".formatted(verb, extension.sqlName()));
   }
 
-  /// An earlier version is served by the present one, which has all that it had.
+  /// Accepts earlier versions too, since the current one includes all their features.
   private static void requireVersion(Extension extension, @Nullable String version) {
     if (version != null
         && !extension.isAlwaysAccepted()
@@ -142,7 +142,8 @@ public final class Extensions {
     return extension == null ? null : context.database().installations().find(extension);
   }
 
-  /// Null for one that is there without having been installed.
+  /// Returns null for an extension that is available without being installed, and throws for any
+  /// other missing one.
   private static @Nullable InstalledExtension existing(String name, DdlContext context) {
     InstalledExtension found = find(name, context);
     Extension known = Extension.named(name);
@@ -201,7 +202,8 @@ public final class Extensions {
         context);
   }
 
-  /// Dumps repeat an extension's own comment, and are restored by any role.
+  /// An unchanged comment needs no privilege, because dumps repeat it and any role may restore
+  /// them.
   public static SchemaChange comment(String name, @Nullable String text, DdlContext context) {
     InstalledExtension found = existing(name, context);
     if (found == null || Objects.equals(text, found.comment())) {

@@ -32,24 +32,21 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Gives back the space of dropped tables and indexes. Whoever drops one leaves an entry in the same
- * transaction; the node that leads the system range looks after the entries:
- *
- * <pre>
- * entry without a time -> a time drawn after it was seen, so not before the commit
- * that time, and the longest catalog lease after it, out of everybody's sight and held by nobody
- *                      -> the span is cleared in every range, the entry goes
- * </pre>
- *
- * Until then reads as of a time before the drop find everything. Writers that used the catalog from
- * before commit below the end of their leases or not at all, so nothing appears later.
- */
+/// Reclaims the space of dropped tables and indexes. The transaction that drops one writes an
+/// entry, which the leader of the system range then processes in two steps:
+///
+/// - It stamps a new entry with a fresh timestamp, which cannot be before the drop's commit.
+/// - Once that timestamp plus the longest catalog lease is older than every snapshot, hold and
+///   retention time, it clears the span in all ranges and deletes the entry.
+///
+/// Until then, reads as of a time before the drop find all data. Writers that used the older
+/// catalog commit before their leases end or not at all, so no data appears later.
 public final class DroppedData implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DroppedData.class);
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
-  /** Dropped data that no transaction needs. Holds at or before {@code gone} keep it. */
+  /// Dropped data that no transaction needs, but that is kept by the retention time or a hold at or
+  /// before `gone`.
   public record Waiting(KeySpan span, Timestamp gone) {}
 
   private final TransactionCoordinator transactions;
@@ -93,11 +90,9 @@ public final class DroppedData implements AutoCloseable {
     rounds.close();
   }
 
-  /**
-   * A round that does not wait for the retention, because a disk is full. Blocks.
-   *
-   * @return what was due and is still there
-   */
+  /// Runs a round that ignores the retention time, because a disk is full. Blocks.
+  ///
+  /// @return the data that was due but could not be removed
   public List<Waiting> hurry() {
     return round(true);
   }

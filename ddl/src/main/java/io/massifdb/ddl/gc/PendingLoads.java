@@ -17,11 +17,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * Indexes that a transaction ingests into before it has committed their creation. A rollback does
- * not remove ingested entries, so each index has an entry in the system range until somebody has
- * found it in the catalog or handed it to {@link DroppedData}.
- */
+/// Tracks the indexes that a transaction ingests into before it has committed their creation. A
+/// rollback does not remove ingested entries, so each such index has an entry in the system range.
+/// A sweep later finds the index in the catalog, or hands it to [DroppedData].
 public final class PendingLoads {
   private final MetaEntries entries;
   private final TransactionCoordinator transactions;
@@ -31,19 +29,18 @@ public final class PendingLoads {
     this.transactions = transactions;
   }
 
-  /** Before the first entry of the index is ingested. */
+  /// Must be called before the first entry is ingested.
   public void begin(Transaction loader, long tableId, int indexId) {
-    // If a sweep takes the loader for dead and drops the index, this read fails the commit.
+    // If a sweep considers the loader dead and drops the index, this read makes its commit fail.
     var _ = loader.check(List.of(dropped(tableId, indexId)), LockStrength.NONE, WaitPolicy.WAIT);
     byte[] ids = ByteBuffer.allocate(12).putLong(tableId).putInt(indexId).array();
     entries.put(
         Keys.append(CatalogKeys.LOADS, ids), CatalogKeys.longBytes(loader.id().begin().value()));
   }
 
-  /**
-   * After the last entry is ingested. Reading the catalog's version pushes the loader's commit
-   * above the present, so a follower that may serve reads at the commit has all the entries.
-   */
+  /// Must be called after the last entry is ingested. Reading the catalog version pushes the
+  /// loader's commit above the current time, so any follower that can serve reads at the commit
+  /// timestamp has all the entries.
   public void end() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
@@ -57,7 +54,8 @@ public final class PendingLoads {
     return entries.scan(CatalogKeys.LOADS);
   }
 
-  /** Settles the load if its transaction began before {@code oldestLive}, and so has ended. */
+  /// Keeps or drops the load's index if its transaction began before `oldestLive`, and so has
+  /// ended.
   void sweep(KeyValue load, Timestamp oldestLive) {
     byte[] begin = Objects.requireNonNull(load.value());
     if (!new Timestamp(CatalogKeys.longValue(begin)).isBefore(oldestLive)) {

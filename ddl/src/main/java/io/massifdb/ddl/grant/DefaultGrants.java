@@ -29,7 +29,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** ALTER DEFAULT PRIVILEGES, and what it means for new objects. */
+/// Implements ALTER DEFAULT PRIVILEGES, and applies the default privileges to new objects.
 public final class DefaultGrants {
   private DefaultGrants() {}
 
@@ -102,7 +102,7 @@ public final class DefaultGrants {
     return result;
   }
 
-  /** The catalog after a definition, with what its new objects are granted from the start. */
+  /// Grants the default privileges on the objects that a DDL statement has created.
   public static CatalogSnapshot applied(DdlContext context, CatalogSnapshot after) {
     CatalogSnapshot before = context.catalog();
     long databaseId = context.databaseId();
@@ -162,7 +162,7 @@ public final class DefaultGrants {
     return result;
   }
 
-  /** What holds everywhere and what holds in the schema; the owner needs no grant. */
+  /// Combines the database-wide defaults with those of the schema. The owner needs no grant.
   private static List<Privilege> granted(
       DatabaseDescriptor database, RoleDescriptor owner, long schemaId, Kind kind) {
     boolean replaced =
@@ -188,7 +188,8 @@ public final class DefaultGrants {
     return granted;
   }
 
-  /** Warns if the user's defaults would keep the objects of a new extension from other roles. */
+  /// Warns if the user's defaults would withhold a new extension's objects from other roles, which
+  /// is not enforced.
   public static SchemaChange forExtension(DdlContext context) {
     long roleId = context.userId();
     boolean withheld =
@@ -203,7 +204,7 @@ public final class DefaultGrants {
         : SchemaChange.of(context.catalog());
   }
 
-  /** Without what is about a schema that goes. */
+  /// Removes the default privileges of a dropped schema.
   public static CatalogSnapshot withoutSchema(CatalogSnapshot catalog, SchemaDescriptor schema) {
     DatabaseDescriptor database = catalog.database(schema.databaseId()).orElse(null);
     if (database == null
@@ -217,7 +218,7 @@ public final class DefaultGrants {
                 .toList()));
   }
 
-  /** Without what the role grants on its objects, and what others grant to it. */
+  /// Removes the default privileges that the role grants or receives.
   public static DatabaseDescriptor withoutRole(DatabaseDescriptor database, RoleDescriptor role) {
     if (!mentions(database, role)) {
       return database;

@@ -5,10 +5,9 @@ import io.massifdb.catalog.grant.Privilege;
 import java.util.List;
 import java.util.Set;
 
-/** Tells GRANT and REVOKE, object by object, what the current role may pass on or take back. */
+/// Decides for each object which privileges the current role may grant or revoke.
 @FunctionalInterface
 public interface GrantAuthority {
-  /** An object with the privileges that are held on it. */
   record Target(String kind, String name, Owner owner, List<Privilege> held) {}
 
   /** A privilege on a column, or on the whole object if {@code columnId} is 0. */
@@ -16,12 +15,12 @@ public interface GrantAuthority {
 
   /** The privileges that the statement may change, and who counts as their grantor. */
   record Permit(List<Wanted> privileges, long grantorId) {
-    /** Everything, in the name of whoever owns the object. */
+    /// Permits all wanted privileges, with the object's owner as grantor.
     public static Permit ofOwner(Set<Wanted> wanted) {
       return new Permit(List.copyOf(wanted), Privilege.PUBLIC);
     }
   }
 
-  /** Throws 42501 if the role has nothing to do with the object. */
+  /// Throws 42501 if the role has no rights at all on the object.
   Permit permit(Target target, Set<Wanted> wanted);
 }

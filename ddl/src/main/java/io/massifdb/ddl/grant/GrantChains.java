@@ -9,11 +9,12 @@ import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Follows the grants on one object back to its owner. A grant stands while a chain of grant
-/// options leads from the owner to its grantor. Earlier releases stored circles, and named a member
-/// as the grantor where its group held the option, so a look at the direct grantor is not enough.
+/// Follows the grants on one object back to its owner. A grant is valid while a chain of grant
+/// options leads from the owner to its grantor. Checking the direct grantor is not enough, because
+/// earlier releases stored cycles, and named a member as the grantor where its group held the
+/// option.
 ///
-/// @param rights of any role, for their catalog and database
+/// @param rights the rights of any role; they supply the catalog and the database
 public record GrantChains(Rights rights, Owner owner) {
   /// Removes from `after` the grants that have lost their chain since `before`.
   public List<Privilege> withoutAbandoned(List<Privilege> before, List<Privilege> after) {
@@ -25,7 +26,7 @@ public record GrantChains(Rights rights, Owner owner) {
     return Each.filter(after, it -> !abandoned.contains(it));
   }
 
-  /// Refuses to pass a grant option to a role from which the grantor has it.
+  /// Refuses to give a grant option to a role from which the grantor received it.
   void requireNoCircle(List<Privilege> held, Privilege added) {
     if (!added.grantable() || added.grantorId() == Privilege.PUBLIC) {
       return;

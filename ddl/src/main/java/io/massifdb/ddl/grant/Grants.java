@@ -30,10 +30,9 @@ import java.util.List;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * GRANT and REVOKE on objects. What an owner or a superuser grants counts as granted by the owner,
- * whoever that is then. {@link UnenforcedGrants} handles the objects that have no privileges.
- */
+/// Implements GRANT and REVOKE on objects. A grant by the owner or a superuser counts as made by
+/// the current owner, even after the owner changes. [UnenforcedGrants] handles the objects that
+/// have no privileges.
 public final class Grants {
   private static final List<String> OF_TABLES =
       List.of("insert", "select", "update", "delete", "truncate", "references", "trigger");
@@ -76,12 +75,11 @@ public final class Grants {
     return new Grants(statement, context, authority).run();
   }
 
-  /**
-   * A list of default privileges after the statement, which acts for their owner.
-   *
-   * @param known the privileges that there are on such an object
-   * @param everywhere false for those of one schema, which only add to what the owner has
-   */
+  /// Applies the statement to a list of default privileges, acting as their owner.
+  ///
+  /// @param known the privileges that exist for this kind of object
+  /// @param everywhere false for the defaults of one schema, which only add to the owner's
+  ///   privileges
   static List<Privilege> changed(
       Ddl.Grant statement,
       List<String> known,
@@ -167,7 +165,8 @@ public final class Grants {
     };
   }
 
-  /** Whether the cluster can store that somebody lacks a privilege which comes without a grant. */
+  /// Whether the cluster's format can store the revocation of a privilege that roles have by
+  /// default.
   static boolean areDefaultsRevocable(DdlContext context) {
     return context.values().isActive(FormatFeature.REVOCABLE_DEFAULTS);
   }
@@ -291,13 +290,11 @@ public final class Grants {
     return held.change(catalog.with(database.withPrivileges(held.privileges())));
   }
 
-  /**
-   * An object's privileges, as they are or as they become.
-   *
-   * @param owner who may grant them
-   * @param holder who has them without a grant; differs from the owner where that is {@code
-   *     pg_database_owner}
-   */
+  /// An object's privileges, before or after the statement.
+  ///
+  /// @param owner the role that may grant them
+  /// @param holder the role that has them without a grant; it differs from the owner for
+  ///   `pg_database_owner`
   private record Held(
       String kind,
       String name,
@@ -432,7 +429,7 @@ public final class Grants {
         : context.role(context.roleName(name)).id();
   }
 
-  /** A privilege on a table that goes takes those on its columns along. */
+  /// Revoking a privilege on a table also revokes it on the table's columns.
   private List<Privilege> revoked(List<Privilege> held, Privilege removed, GrantChains chains) {
     // Earlier releases named the member as the grantor where its group held the option.
     long member = removed.grantorId() == Privilege.PUBLIC ? Privilege.PUBLIC : chains.rights().id();

@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// When an object changes hands, the new owner replaces the former one as grantee and as grantor,
-/// as in PostgreSQL. The former owner would else keep what it was once granted.
+/// Moves grants when an object's owner changes: the new owner replaces the old one as grantee and
+/// as grantor, as in PostgreSQL. Otherwise the old owner would keep what it was once granted.
 public final class OwnerGrants {
   private OwnerGrants() {}
 
-  /// The catalog after any DDL, with the privileges of the objects that changed hands adapted.
+  /// Adjusts the privileges of all objects whose owner a DDL statement has changed.
   public static CatalogSnapshot handedOver(CatalogSnapshot before, CatalogSnapshot after) {
     CatalogSnapshot result = after;
     for (DescriptorChange each : after.changesSince(before)) {

@@ -14,12 +14,10 @@ import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import java.util.Locale;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * GRANT and REVOKE on objects that have no privileges here: built-in functions and types, the row
- * types of tables, and tablespaces; until an upgrade is finalized, all types and languages. Every
- * role may use them. Revoking such a function or type from PUBLIC is refused, because it would stay
- * usable. The rest gives a warning, so that dumps can be restored.
- */
+/// Handles GRANT and REVOKE on objects that every role may use: built-in functions and types, the
+/// row types of tables, tablespaces and, until an upgrade is finalized, all types and languages.
+/// Revoking such a function or type from PUBLIC is refused, because it would stay usable.
+/// Everything else gives a warning, so that dumps can be restored.
 final class UnenforcedGrants {
   private UnenforcedGrants() {}
 
@@ -33,7 +31,7 @@ final class UnenforcedGrants {
         if (SystemSchemas.isSystem(last(name))) {
           yield builtInFunctions(statement, context);
         }
-        // The routines of users are left to the caller.
+        // The caller handles user-defined routines.
         long schemaId = context.schemaNamed(last(name)).id();
         yield revokesFromAll(statement)
                 && !kind.equals("all procedures")

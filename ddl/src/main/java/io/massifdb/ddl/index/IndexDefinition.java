@@ -39,7 +39,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE INDEX: the new index starts as DELETE_ONLY and is filled by whoever runs the change. */
+/// Implements CREATE INDEX. The new index starts as DELETE_ONLY, and the caller backfills it.
 public final class IndexDefinition {
   private IndexDefinition() {}
 
@@ -49,7 +49,7 @@ public final class IndexDefinition {
     return define(table, statement, null, context);
   }
 
-  /** The index of an EXCLUDE constraint. */
+  /// Creates the index of an EXCLUDE constraint.
   public static SchemaChange exclusion(
       TableDescriptor table, Ddl.TableConstraint.Exclusion constraint, DdlContext context) {
     Ddl.CreateIndex index =
@@ -102,7 +102,7 @@ public final class IndexDefinition {
                     Ignored.OPERATOR_CLASS.reason()));
       }
       ColumnDescriptor column;
-      // The order of code points over a column with other rules needs keys of its own.
+      // Code point order on a column with another collation needs its own key expression.
       if (named == null
           || cast != null
           || (!collation.isEmpty() && column(table, named).type().collation() != null)) {
@@ -205,7 +205,8 @@ public final class IndexDefinition {
     return change.then(created);
   }
 
-  /** The key as its operator class compares it; null when that is the key itself. */
+  /// Returns the key cast to the type that its operator class compares, or null if it needs no
+  /// cast.
   private static @Nullable String castForClass(
       TableDescriptor table, IndexElement element, DdlContext context) {
     if (element.operatorClass() == null) {
@@ -214,13 +215,13 @@ public final class IndexDefinition {
     String key = element.expression().sql();
     SqlIdentifier named = element.column();
     SqlType own = named == null ? context.values().type(key, table) : column(table, named).type();
-    // A column is named only with no collation or one of code points.
+    // An element is a plain column only if it has no COLLATE or a code point collation.
     boolean byCodePoints = named != null && element.expression().node() instanceof Expr.Collate;
     String type = OrderedClasses.comparedAs(element, byCodePoints ? own.withCollation(null) : own);
     return type == null ? null : "(" + key + ")::pg_catalog." + type;
   }
 
-  /** What PostgreSQL calls the part of an expression in an index's name. */
+  /// Returns the word that PostgreSQL uses for an expression in a generated index name.
   public static String nameOf(Expr expression) {
     String name = TargetNames.of(expression);
     return name.equals("?column?") ? "expr" : name;
@@ -236,7 +237,7 @@ public final class IndexDefinition {
     return statement.method().toLowerCase(Locale.ROOT).equals("hash");
   }
 
-  /** The expression that tells the shard of a row's entry. */
+  /// Returns the expression that computes the shard of a row's entry.
   private static String shard(TableDescriptor table, Ddl.CreateIndex statement) {
     List<String> keys = new ArrayList<>();
     for (IndexElement element : statement.elements()) {
@@ -294,7 +295,7 @@ public final class IndexDefinition {
                 SqlState.UNDEFINED_COLUMN, "column \"" + last(name) + "\" does not exist"));
   }
 
-  /** The index of a deferrable key does not find them while it is built. */
+  /// Returns a check for duplicates, which the backfill of a deferrable key does not detect.
   public static SchemaChange.NewCheck duplicates(
       TableDescriptor table, IndexDescriptor index, CatalogSnapshot catalog) {
     List<String> columns =

@@ -10,11 +10,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/**
- * Gives the indexes that a change adds to existing tables ids that are never given out again. A
- * table's own counter would repeat an id after a rollback, and the entries that were ingested under
- * it would show in the later index.
- */
+/// Gives the indexes that a change adds to existing tables ids that are never reused. A table's own
+/// counter would repeat an id after a rollback, and entries that were ingested under it would then
+/// appear in the later index.
 public final class IndexIds {
   private final LongSupplier newId;
   private final List<SchemaChange.NewIndex> newIndexes;

@@ -26,10 +26,10 @@ public final class IndexMethods {
 
   private IndexMethods() {}
 
-  /// Null for an ordered index.
+  /// Returns null for an ordinary ordered index.
   ///
-  /// @param types of the key columns
-  /// @param operators of an exclusion constraint, else empty
+  /// @param types the types of the key columns
+  /// @param operators the operators of an exclusion constraint, or empty
   static @Nullable IndexMethod of(
       Ddl.CreateIndex statement,
       List<SqlType> types,
@@ -66,9 +66,8 @@ public final class IndexMethods {
     return method;
   }
 
-  /// Fails if a column's new type does not suit the index.
-  ///
-  /// @return the index with the default class of the new type where it had that of the old one
+  /// Adapts the index to a column's new type, and fails if that type does not suit it. A default
+  /// operator class is replaced by the new type's default.
   public static IndexDescriptor retyped(IndexDescriptor index, int columnId, SqlType type) {
     IndexMethod method = index.method();
     if (method == null || method.classes().isEmpty()) {

@@ -9,12 +9,14 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// The operator classes of B-trees. None is stored, and keys compare as their type does. That is
-/// harmless for a search, but not where a class decides which rows a table or partition takes.
+/// Handles the operator classes of B-tree indexes. They are not stored, and keys compare as their
+/// type does. That is harmless for searches, but not where a class decides which rows a table or
+/// partition accepts.
 public final class OrderedClasses {
   private OrderedClasses() {}
 
-  /// The type to which the key must be cast to be unique as the class says; null when its own does.
+  /// Returns the type to which the key must be cast to be unique under the class, or null if it
+  /// needs no cast.
   static @Nullable String comparedAs(Statement.IndexElement element, SqlType type) {
     String name = nameIn(element);
     Collation collation = type.collation();
@@ -41,9 +43,9 @@ public final class OrderedClasses {
     };
   }
 
-  /// Refuses a class under which other values are equal than under the type's own.
+  /// Refuses a class whose equality differs from the type's own.
   ///
-  /// @param ordered whether another order counts too
+  /// @param ordered whether a different sort order is refused too
   public static void requireNoEffect(
       Statement.IndexElement element, SqlType type, boolean ordered) {
     String name = nameIn(element);

@@ -165,7 +165,7 @@ public final class Reindexing {
         notice("rebuilding index \"" + index.name() + "\"");
       }
     }
-    // Before format 7 the rows store the values of the expressions: compute them again.
+    // Before format 7, rows store the values of index expressions, so those are recomputed.
     for (ColumnDescriptor column : table.publicColumns()) {
       if (column.isExpression() && indexes.stream().anyMatch(index -> index.uses(column.id()))) {
         change = change.with(new SchemaChange.NewDefault(table.id(), column.name(), ""));

@@ -5,18 +5,17 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * The right of a transaction to rely on a version of the catalog until {@link #expiry}, an oracle
- * timestamp: it neither reads nor commits at or above it (F37). Held from the first statement to
- * the transaction's end. It is extended with the node's lease, until a change of a table that the
- * transaction has touched asks for its end.
- */
+/// A transaction's right to use a version of the catalog until [#expiry], an oracle timestamp. The
+/// transaction neither reads nor commits at or above it (F37).
+///
+/// The lease is held from the first statement to the end of the transaction. It is extended with
+/// the node's lease, until a change of a table that the transaction has touched caps it.
 public final class CatalogLease implements AutoCloseable {
   private final LeaseBook book;
   private volatile CatalogSnapshot snapshot;
   private final NodeLease node;
 
-  /** Tables that the transaction has begun to use; guarded by the book. */
+  /// The tables that the transaction has begun to use; guarded by the registry's lock.
   private final Set<Long> touched = new HashSet<>();
 
   private volatile Timestamp cap = Timestamp.MAX;
@@ -32,10 +31,8 @@ public final class CatalogLease implements AutoCloseable {
     return snapshot;
   }
 
-  /**
-   * Moves to a newer version, unless that has changed a table which the transaction has touched.
-   * The caller must not start a plan of the older version afterwards.
-   */
+  /// Moves to a newer version, unless that changes a table which the transaction has touched. The
+  /// caller must not start a plan of the older version afterwards.
   public boolean advance(CatalogSnapshot newer) {
     return book.advance(this, newer);
   }
@@ -44,7 +41,8 @@ public final class CatalogLease implements AutoCloseable {
     snapshot = newer;
   }
 
-  /** What it is now. In this order: an extension that came after the cap is not seen without it. */
+  /// Returns the current expiry. The node's expiry is read first, so that an extension made after
+  /// the cap is never seen without the cap.
   public Timestamp expiry() {
     Timestamp granted = node.expiry();
     return Timestamp.min(granted, cap);
@@ -58,10 +56,8 @@ public final class CatalogLease implements AutoCloseable {
     return touched;
   }
 
-  /**
-   * It is not extended beyond the limit. What was granted before may be on its way with a commit,
-   * so that it stays.
-   */
+  /// Stops extensions beyond the limit. An expiry that was already granted stays, because a commit
+  /// in flight may carry it.
   void endBy(Timestamp limit) {
     cap = Timestamp.min(cap, Timestamp.max(limit, node.expiry()));
   }
@@ -74,10 +70,8 @@ public final class CatalogLease implements AutoCloseable {
     }
   }
 
-  /**
-   * The fate of the transaction is unknown: its commit may yet arrive, but only below the lease's
-   * end. Until then the lease counts as held.
-   */
+  /// Ends a transaction whose outcome is unknown. Its commit may still arrive below the expiry, so
+  /// the lease counts as held until then.
   public void abandon() {
     if (!released) {
       released = true;

@@ -9,14 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Which tables two versions of the catalog see differently. */
+/// Finds the tables that differ between two versions of the catalog.
 public final class ChangedTables {
   private ChangedTables() {}
 
-  /**
-   * Those that must not be in use under both at once: with other columns or constraints, with their
-   * rows elsewhere, or referred to by a new foreign key.
-   */
+  /// Returns the tables that must not be used under both versions at once: their columns,
+  /// constraints or storage differ, or a new foreign key refers to them.
   public static Set<Long> incompatible(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
     for (TableDescriptor table : after.tablesChangedSince(before)) {
@@ -36,7 +34,8 @@ public final class ChangedTables {
     return tables;
   }
 
-  /** Those whose users under the older version hold the change up: changed, renamed or gone. */
+  /// Returns the changed, renamed and dropped tables. Their users under the older version block the
+  /// change.
   public static Set<Long> of(CatalogSnapshot before, CatalogSnapshot after) {
     Set<Long> tables = new TreeSet<>();
     for (DescriptorChange change : after.changesSince(before)) {
@@ -61,7 +60,7 @@ public final class ChangedTables {
         && old.schemaId() == table.schemaId();
   }
 
-  /** Whether the two versions have their rows in the same place and form. */
+  /// Whether the two versions store their rows in the same index and format.
   public static boolean hasSameRows(TableDescriptor old, TableDescriptor table) {
     return old.primary().id() == table.primary().id()
         && TypeUses.areAlike(old.publicColumns(), table.publicColumns());

@@ -10,21 +10,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fences of the cluster as the system range holds them: table -> whose it is and until when.
- * Whoever takes a node's lease anew reads them after having written the lease, and whoever fences
- * looks at the leases after having written the fence; so one of the two finds the other. Each
- * change is a compare-and-set: a fence is either prolonged or broken, never both.
- */
+/// The table fences of the cluster, stored in the system range with their owner and deadline.
+///
+/// A node that takes a new lease writes it and then reads the fences. A schema change writes its
+/// fence and then reads the leases. So at least one of the two sees the other. Every change is a
+/// compare-and-set, so a fence is either extended or broken, never both.
 public final class FenceEntries {
   private static final Key FENCES = Key.of(0x01, 0x74);
 
   private final MetaEntries entries;
 
-  /**
-   * @param nonce the oracle timestamp at which the change began to fence
-   * @param deadline the change commits below it or not at all
-   */
+  /// @param nonce identifies the schema change: the oracle timestamp at which it raised its first
+  ///   fence
+  /// @param deadline the change commits below it or not at all
   public record FenceEntry(long nonce, Timestamp deadline) {
     byte[] encode() {
       return ByteBuffer.allocate(16).putLong(nonce).putLong(deadline.value()).array();
@@ -44,7 +42,7 @@ public final class FenceEntries {
     return Keys.append(FENCES, ByteBuffer.allocate(8).putLong(tableId).array());
   }
 
-  /** All of them, dead ones too. */
+  /// Returns all fences, including expired ones.
   public Map<Long, FenceEntry> all() {
     Map<Long, FenceEntry> all = new TreeMap<>();
     for (KeyValue pair : entries.scan(FENCES)) {
@@ -62,7 +60,7 @@ public final class FenceEntries {
     return present == null ? null : FenceEntry.decode(present);
   }
 
-  /** Takes the fence unless one is there that lives now. */
+  /// Takes the fence, unless an unexpired one exists.
   public boolean take(long tableId, FenceEntry wanted, Timestamp now) {
     if (entries.compareAndSetOnce(key(tableId), null, wanted.encode())) {
       return true;
@@ -73,18 +71,18 @@ public final class FenceEntries {
     }
     FenceEntry other = FenceEntry.decode(present);
     if (other.equals(wanted)) {
-      return true; // the answer was lost
+      return true; // our write succeeded, but its reply was lost
     }
     return !now.isBefore(other.deadline())
         && entries.compareAndSet(key(tableId), present, wanted.encode());
   }
 
-  /** False when somebody has broken it. */
+  /// Returns false if another node has broken the fence.
   public boolean prolong(long tableId, FenceEntry present, FenceEntry longer) {
     return entries.compareAndSet(key(tableId), present.encode(), longer.encode());
   }
 
-  /** Takes it away if it is still this one. */
+  /// Removes the fence if it is unchanged.
   public boolean remove(long tableId, FenceEntry present) {
     return entries.compareAndRemove(key(tableId), present.encode());
   }

@@ -41,15 +41,13 @@ public final class LeaseBook {
   private volatile CatalogSnapshot current = CatalogSnapshot.empty();
   private NodeLease node;
 
-  /** Completed, and replaced, when a lease or a fence goes. */
+  /// Completed and replaced whenever a lease or a fence is removed.
   private CompletableFuture<Void> changed = new CompletableFuture<>();
 
-  /**
-   * A table that nobody may begin to use but its owner.
-   *
-   * @param nonce of the change that it belongs to
-   * @param owner the changing transaction's lease, null for one of another node
-   */
+  /// Marks a table that only the fence's owner may begin to use.
+  ///
+  /// @param nonce identifies the schema change
+  /// @param owner the lease of the changing transaction; null if that runs on another node
   public record Fence(long nonce, @Nullable CatalogLease owner) {}
 
   public LeaseBook(Clock clock) {
@@ -63,10 +61,8 @@ public final class LeaseBook {
     return current;
   }
 
-  /**
-   * A newer version than the present one takes its place. Who uses a table that it changes is not
-   * prolonged any more, even if whoever made the change died before asking for that.
-   */
+  /// Installs the version if it is newer. The leases of transactions that use a changed table are
+  /// no longer extended, even if the node that made the change died before it could ask for that.
   public void install(CatalogSnapshot snapshot) {
     lock.lock();
     try {
@@ -83,7 +79,7 @@ public final class LeaseBook {
     }
   }
 
-  /** The oldest version that anybody here may use. */
+  /// Returns the oldest version that any transaction on this node may use.
   public long oldestInUse() {
     lock.lock();
     try {
@@ -112,9 +108,7 @@ public final class LeaseBook {
     return node.isUsable(clock.monotonicNanos());
   }
 
-  /**
-   * @param unbroken whether the lease of before had not ended when this one was written
-   */
+  /// @param unbroken whether the previous lease was still valid when this one was written
   public void renewed(Timestamp until, long untilNanos, boolean unbroken) {
     lock.lock();
     try {
@@ -131,7 +125,7 @@ public final class LeaseBook {
 
   // ---- leases of transactions
 
-  /** Null while the node's lease has ended. */
+  /// Returns null if the node's lease has expired.
   public @Nullable CatalogLease tryAcquire() {
     lock.lock();
     try {
@@ -174,7 +168,7 @@ public final class LeaseBook {
     }
   }
 
-  /** It stays among the open ones until {@link #forgetEnded}. */
+  /// The lease stays open until [#forgetEnded] removes it.
   void abandon(CatalogLease lease) {
     lock.lock();
     try {
@@ -184,7 +178,7 @@ public final class LeaseBook {
     }
   }
 
-  /** Abandoned leases go once their end has passed. */
+  /// Removes the abandoned leases that have expired.
   public void forgetEnded(Timestamp now) {
     lock.lock();
     try {
@@ -204,18 +198,18 @@ public final class LeaseBook {
 
   // ---- tables
 
-  /** What came of {@link #touch}. */
+  /// The result of [#touch].
   public sealed interface Touch {
     record Done() implements Touch {}
 
     /** The node's lease must be renewed first. */
     record Lapsed() implements Touch {}
 
-    /** Another change has its hands on the table until the future is done. */
+    /// Another transaction is changing the table. Try again when the future completes.
     record Fenced(long tableId, long nonce, CompletableFuture<Void> change) implements Touch {}
   }
 
-  /** The transaction is about to use these tables. */
+  /// Records that the transaction is about to use these tables, if it may.
   public Touch touch(CatalogLease lease, Set<Long> tables) {
     lock.lock();
     try {
@@ -249,17 +243,15 @@ public final class LeaseBook {
     }
   }
 
-  /**
-   * Whether the transaction uses another table of the fence. The change waits for its end anyway,
-   * so keeping it out would only make the two wait for each other.
-   */
+  /// Whether the transaction already uses another table of the same change. That change waits for
+  /// it anyway, so blocking it would deadlock.
   private boolean isInside(CatalogLease lease, Fence fence) {
     return lease.touched().stream()
         .map(fences::get)
         .anyMatch(it -> it != null && it.nonce() == fence.nonce());
   }
 
-  /** Whether another's change waits for the end of the transaction. */
+  /// Whether another transaction's schema change is waiting for this transaction to end.
   public boolean holdsUpChange(CatalogLease lease) {
     lock.lock();
     try {
@@ -271,7 +263,7 @@ public final class LeaseBook {
     }
   }
 
-  /** Whether the transaction has a fence that was raised after the one of this nonce. */
+  /// Whether the transaction owns a fence that was raised after the one with this nonce.
   public boolean hasFenceAfter(CatalogLease lease, long nonce) {
     lock.lock();
     try {
@@ -281,7 +273,6 @@ public final class LeaseBook {
     }
   }
 
-  /** Whether the transaction uses any table. */
   public boolean hasTouched(CatalogLease lease) {
     lock.lock();
     try {
@@ -297,20 +288,18 @@ public final class LeaseBook {
     }
   }
 
-  /** Whether the newest version has the same table under the id, or both have none. */
+  /// Whether the table is unchanged in the newest version, or unknown to the lease's version.
   private boolean isSame(CatalogLease lease, long tableId) {
     Optional<TableDescriptor> used = lease.snapshot().table(tableId);
     Optional<TableDescriptor> present = current.table(tableId);
     return used.isEmpty() || present.filter(used.get()::isStoredAs).isPresent();
   }
 
-  /**
-   * Waits until no transaction with an older version, other than {@code except}, has touched any of
-   * the tables; those that have, have until {@code end}.
-   *
-   * @param now the oracle's; what ended before counts no more
-   * @return false when time ran out
-   */
+  /// Waits until no transaction with an older version, other than `except`, has touched any of the
+  /// tables. It caps the leases of such transactions at `end`.
+  ///
+  /// @param now an oracle timestamp; leases that expired before it are ignored
+  /// @return false on timeout
   public boolean awaitIdle(
       Set<Long> tables,
       long olderThan,
@@ -356,7 +345,8 @@ public final class LeaseBook {
 
   // ---- fences
 
-  /** Nobody but the owner, and who is inside the fence, begins to use the table from now on. */
+  /// From now on only the fence's owner, and transactions that use another table of the same
+  /// change, may begin to use the table.
   public void fence(long tableId, Fence fence) {
     lock.lock();
     try {
@@ -366,7 +356,7 @@ public final class LeaseBook {
     }
   }
 
-  /** The fences of a change go. */
+  /// Removes all fences of a schema change.
   public void lift(long nonce) {
     lock.lock();
     try {

@@ -2,10 +2,9 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.kvapi.Timestamp;
 
-/**
- * An unbroken right of this node to use the catalog: extended while it is renewed in time, replaced
- * by another one after a gap, so that what began before a gap ends with it. Thread-safe.
- */
+/// One uninterrupted lease of this node on the catalog. It is extended while it is renewed in time.
+/// After a gap a new instance replaces it, so that transactions and locks from before the gap stay
+/// expired. Thread-safe.
 public final class NodeLease {
   private volatile Timestamp expiry;
   private volatile long usableUntilNanos;
@@ -20,12 +19,12 @@ public final class NodeLease {
     return expiry;
   }
 
-  /** Whether the oracle has passed its end, and another lease has taken its place. */
+  /// Whether the oracle has passed its expiry and a new lease has replaced it.
   public boolean hasEnded() {
     return ended;
   }
 
-  /** Whether it has some time left by the node's own clock. */
+  /// Whether it is still valid by the node's own clock.
   public boolean isUsable(long monotonicNanos) {
     return !ended && monotonicNanos - usableUntilNanos < 0;
   }

@@ -10,18 +10,15 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The entries of the system range that say which node may use the catalog until when. An entry
- * names the oldest version that the node may use; it covers every later one.
- */
+/// The entries in the system range that say until when each node may use the catalog. An entry
+/// names the oldest version that the node may use, and also covers every later one.
 public final class NodeLeases {
   private static final Key LEASES = Key.of(0x01, 0x70);
 
   private final MetaEntries entries;
 
-  /**
-   * One node's entry: 8 bytes version, 8 bytes end and, if it speaks format version 9, a byte 1.
-   */
+  /// One node's entry: 8 bytes of version, 8 bytes of expiry and, if the node supports format
+  /// version 9, the byte 1.
   public record Entry(long version, Timestamp expiry, boolean knowsLockQueues) {
     byte[] encode() {
       ByteBuffer buffer =

@@ -5,10 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Refreshes the node's lease once for all sessions that find it lapsed. The refresh has a thread of
- * its own, so that a session can stop waiting when its statement is cancelled. Thread-safe.
- */
+/// Renews the node's lease once for all sessions that find it expired. The renewal has its own
+/// thread, so that a session can stop waiting when its statement is cancelled. Thread-safe.
 public final class SharedRefresh {
   private final Scheduler scheduler;
   private final Runnable refresh;
@@ -20,7 +18,7 @@ public final class SharedRefresh {
     this.refresh = refresh;
   }
 
-  /** The refresh that is running, or a new one. */
+  /// Returns the running renewal, or starts one.
   public CompletableFuture<Void> start() {
     CompletableFuture<Void> mine = new CompletableFuture<>();
     CompletableFuture<Void> other = running.compareAndExchange(null, mine);

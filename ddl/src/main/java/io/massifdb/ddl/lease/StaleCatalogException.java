@@ -2,10 +2,8 @@ package io.massifdb.ddl.lease;
 
 import io.massifdb.cluster.job.JobErrors;
 
-/**
- * The transaction holds a version of the catalog under which it may not begin to use a table any
- * more: another attempt gets the present one.
- */
+/// The transaction's catalog version is too old to begin using a table. A retry gets the current
+/// version.
 public final class StaleCatalogException extends RuntimeException implements JobErrors.Transient {
   private final long objectId;
 
@@ -18,7 +16,7 @@ public final class StaleCatalogException extends RuntimeException implements Job
     this.objectId = objectId;
   }
 
-  /** Of the table or other object that was changed; 0 if the cause is another. */
+  /// Returns the id of the changed object, or 0 if the cause is something else.
   public long objectId() {
     return objectId;
   }

@@ -6,18 +6,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The exclusive use of tables by a transaction that changes them: nobody else uses them, on any
- * node, until it is lifted. The transaction commits below {@link #deadline} or not at all, and
- * whoever meets the fence after the deadline may break it; so a node that dies with a fence in its
- * hands blocks a table for a few seconds.
- */
+/// Gives a transaction exclusive use of the tables that it changes, on all nodes, until the fence
+/// is lifted. The transaction commits below [#deadline] or not at all, and any node may break the
+/// fence after that. So a node that dies while it holds a fence blocks a table for only a few
+/// seconds.
 public final class TableFence {
   private final long nonce;
   private final Set<Long> tables = new TreeSet<>();
   private volatile FenceEntry entry;
 
-  /** Held by whoever changes the entries of the system range. */
+  /// Held while the fence's entries in the system range are changed.
   public final ReentrantLock changing = new ReentrantLock();
 
   public TableFence(FenceEntry entry) {

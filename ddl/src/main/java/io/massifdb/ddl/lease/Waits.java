@@ -7,12 +7,13 @@ import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** How the catalog's protocol waits: in slices, and with 57P01 when the node stops. */
+/// Waits for the catalog's protocols. Waits can be cancelled, and end with 57P01 when the node
+/// stops.
 public record Waits(Clock clock) {
-  /** How long a wait goes on without asking whether it was cancelled. */
+  /// The interval between checks for cancellation.
   public static final Duration SLICE = Duration.ofMillis(100);
 
-  /** How long a node that is asked waits for its transactions before it says "not yet". */
+  /// How long a node waits for its transactions before it answers that they are still running.
   public static final Duration PATIENCE = Duration.ofSeconds(1);
 
   public static final Duration CALL = Duration.ofSeconds(3);

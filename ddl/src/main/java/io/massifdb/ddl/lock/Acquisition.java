@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Takes locks through their queues. Confined to the owner's thread.
+/// Acquires locks through their replicated queues. Confined to the owner's thread.
 final class Acquisition {
   private final LockServices services;
   private final LockManager manager;
@@ -32,7 +32,7 @@ final class Acquisition {
     this.sinceNanos = services.nanos();
   }
 
-  /// Enters the claims in one command. Returns how many of the first ones are granted at once.
+  /// Enqueues the claims in one command, and returns how many leading ones are granted at once.
   int enter(List<Ticket> batch, boolean waits) {
     List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));
     await(tickets.writer().submit(entries));
@@ -71,13 +71,14 @@ final class Acquisition {
         queue -> waits ? queue.with(ticket.claim, held) : queue.withIfFree(ticket.claim, held));
   }
 
-  /// Waits for the grant. Returns false if the wait closes a cycle that this owner must break.
+  /// Waits for the grant. Returns false if this owner must give up to break a deadlock.
   boolean awaitGrant(Ticket ticket, boolean givesWay) {
     List<Ticket> one = List.of(ticket);
     Drain drain =
         ticket.request.needsBarrier() ? Drain.of(one, manager.gateways, services.waits()) : null;
     if (drain != null) {
-      // Whoever sees this owner wait may rely on later requests queueing behind it.
+      // Barriers are raised first, so that once this wait is visible, later requests queue behind
+      // it.
       var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
     }
     try (LockWait wait = new LockWait(services, holder, ticket.request, ticket)) {
@@ -121,7 +122,8 @@ final class Acquisition {
       Runnable check) {
     Map<NodeId, List<Claim>> blockers = new TreeMap<>();
     for (Claim claim : ticket.blockers()) {
-      // A waiter in the same mode has this one's blockers, and a long queue would give many edges.
+      // A waiter in the same mode has the same blockers, and edges to all of a long queue would be
+      // too many.
       if (claim.isGranted() || claim.mode() != ticket.claim.mode()) {
         blockers.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim);
       }
@@ -159,7 +161,8 @@ final class Acquisition {
     }
   }
 
-  /// A gateway that does not answer may hold the lock, so the wait for it obeys `lock_timeout`.
+  /// A gateway that does not answer may hold the lock, so waiting for it counts toward
+  /// `lock_timeout`.
   private void checkBeforeWait() {
     check();
     LockWait.requireInTime(holder.client, services.nanos() - sinceNanos);

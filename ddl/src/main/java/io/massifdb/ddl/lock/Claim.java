@@ -2,16 +2,16 @@ package io.massifdb.ddl.lock;
 
 import io.massifdb.kvapi.NodeId;
 
-/// An entry of a [LockQueue].
+/// A request in a [LockQueue], granted or not.
 ///
 /// @param owner the number of the [LockOwner] at its node
 
 record Claim(Claim.Id id, NodeId node, int owner, LockMode mode, Claim.State state) {
-  /// @param incarnation an oracle timestamp that the node drew when it started
+  /// @param incarnation an oracle timestamp that the node allocated when it started
   record Id(long incarnation, long number) {}
 
   enum State {
-    /// Its owner has yet to see the conflicting fast-path locks of all gateways go.
+    /// The claim waits until no gateway has a conflicting fast-path lock.
     DRAINING,
     WAITING,
     GRANTED

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Asks the live gateways the same question until each has answered that no owner is in the way.
+/// Polls the live gateways until each has answered that none of its owners blocks the caller.
 final class Drain {
   private final Gateways gateways;
   private final Waits waits;
@@ -20,7 +20,8 @@ final class Drain {
   private int clearEntries;
   private boolean silence;
 
-  /// What the question is about must be stored before, for nodes that take a lease later.
+  /// The claim or catalog version in question must already be stored, so that a node that takes a
+  /// lease later sees it.
   Drain(Gateways gateways, Waits waits, Function<Duration, LockCall> call) {
     this.gateways = gateways;
     this.waits = waits;
@@ -28,7 +29,7 @@ final class Drain {
     this.open = gateways.live();
   }
 
-  /// Raises the barriers of the tickets.
+  /// Creates a drain whose calls raise the barriers of the claims.
   static Drain of(List<Ticket> tickets, Gateways gateways, Waits waits) {
     Drain drain =
         new Drain(
@@ -41,7 +42,7 @@ final class Drain {
     return drain;
   }
 
-  /// Returns whether all gateways are clear.
+  /// Asks the gateways that are not clear yet, and returns whether all are clear now.
   boolean ask(Duration patience, Runnable cancelled) {
     if (silence) {
       waits.pause();
@@ -64,7 +65,7 @@ final class Drain {
     return open.isEmpty();
   }
 
-  /// How many of the first claims were clear everywhere.
+  /// Returns how many leading claims had no blocker on any gateway.
   int clearEntries() {
     return clearEntries;
   }

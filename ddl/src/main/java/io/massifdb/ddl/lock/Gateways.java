@@ -35,9 +35,9 @@ final class Gateways {
     this.lastSeen = new Sighting(Set.of(), services.nanos());
   }
 
-  /// A node that is left out can commit nothing under the locks that it had before this call, and
-  /// reads the queues before it grants another. For that, the time is drawn before the leases are
-  /// read.
+  /// Returns the nodes that hold a lease. Any other node can no longer commit under locks that it
+  /// held before this call, and reads the queues before it grants new ones. That requires
+  /// allocating the timestamp before reading the leases.
   Set<NodeId> live() {
     Timestamp now = services.now().get();
     Set<NodeId> live = new TreeSet<>();
@@ -52,7 +52,7 @@ final class Gateways {
     return live;
   }
 
-  /// Those of the claims whose node has lost its lease. It may miss a recent loss.
+  /// Returns the claims whose node has lost its lease. It may miss a recent loss.
   List<Claim> dead(List<Claim> claims) {
     Sighting seen = lastSeen;
     if (claims.isEmpty()
@@ -64,7 +64,7 @@ final class Gateways {
     return Each.filter(claims, it -> !live.contains(it.node()));
   }
 
-  /// Returns the answers that came in time.
+  /// Calls the nodes and returns the answers that arrive in time.
   Map<NodeId, LockAnswer> ask(
       Set<NodeId> nodes, Function<NodeId, LockCall> call, Runnable cancelled) {
     Map<NodeId, CompletableFuture<byte[]>> sent = new TreeMap<>();
@@ -84,7 +84,8 @@ final class Gateways {
     return answers;
   }
 
-  /// A node that misses this takes its weak locks through the queue until its next sweep.
+  /// Lifts the claims' barriers. A node that misses the call takes its weak locks through the queue
+  /// until its next sweep.
   void lift(List<Ticket> tickets) {
     Map<NodeId, List<LockCall.Named>> lifts = new TreeMap<>();
     for (Ticket ticket : tickets) {
@@ -99,7 +100,8 @@ final class Gateways {
     });
   }
 
-  /// A node that misses this finds the grant when it next reads the queue.
+  /// Notifies a node of a grant. If the call is lost, the node finds the grant when it next reads
+  /// the queue.
   void tellGranted(NodeId node, LockName name, byte[] queue) {
     var _ = send(node, new LockCall.Granted(name, queue));
   }

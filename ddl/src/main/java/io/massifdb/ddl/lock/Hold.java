@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A lock that an owner has.
+/// A lock that an owner holds.
 ///
-/// @param catalogVersion under which the owner began to use the object
-/// @param ticket null for a lock of the fast path
+/// @param catalogVersion the version under which the owner began to use the object
+/// @param ticket null for a fast-path lock
 record Hold(LockRequest request, NodeLease lease, long catalogVersion, @Nullable Ticket ticket) {
   static List<Ticket> tickets(List<Hold> holds) {
     return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();

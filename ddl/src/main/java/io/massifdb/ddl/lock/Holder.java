@@ -10,13 +10,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What a gateway knows of one [LockOwner]. Only the owner's thread changes the maps, and it does
-/// so through [LocalLocks], under whose mutex other threads read them.
+/// The state of one [LockOwner] that other threads of its gateway can see. Only the owner's thread
+/// changes the maps. It does so through [LocalLocks], under whose mutex other threads read them.
 final class Holder {
   final int number;
   final LockClient client;
 
-  /// In the order in which they were taken, so that a savepoint is a size.
+  /// The locks in the order of acquisition, so that a savepoint is just a size.
   final SequencedMap<LockRequest, Hold> ofTransaction = new LinkedHashMap<>();
 
   final SequencedMap<LockRequest, Hold> ofSession = new LinkedHashMap<>();
@@ -24,7 +24,7 @@ final class Holder {
   boolean registered;
   volatile @Nullable LockWait wait;
 
-  /// The transaction of a job that the owner runs.
+  /// The current transaction of a job that the owner runs.
   volatile @Nullable TransactionId aside;
 
   /// Set while a REPEATABLE READ transaction is open.
@@ -51,7 +51,7 @@ final class Holder {
     return modes;
   }
 
-  /// A lock under a lease that has ended does not count, since its transaction cannot commit.
+  /// Ignores locks whose lease has ended, since their transaction cannot commit.
   boolean hasWeak(LockName name, Predicate<Hold> test) {
     for (LockMode mode : LockMode.ALL) {
       Hold hold = mode.isWeak() ? ofTransaction.get(name.in(mode)) : null;
@@ -67,7 +67,7 @@ final class Holder {
         name, it -> it.ticket() == null && it.request().mode().conflictsWith(claim.mode()));
   }
 
-  /// Its name at the deadlock detector.
+  /// Returns the owner's id in the waits-for graph.
   @Nullable TransactionId identity() {
     LockWait present = wait;
     if (present != null) {

@@ -12,17 +12,18 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The locks that a gateway's owners hold, and the fast path by which they take weak ones.
+/// The locks that this gateway's owners hold, and the fast path by which they take weak locks in
+/// memory.
 ///
 /// A strong claim raises a barrier here, which sends conflicting requests to the lock's queue. So
-/// once no fast-path lock is in the claim's way, none will be. Thread-safe.
+/// once no fast-path lock blocks the claim, none will. Thread-safe.
 final class LocalLocks {
   private final NodeId self;
   private final ReentrantLock mutex = new ReentrantLock();
   private final Map<Integer, Holder> holders = new LinkedHashMap<>();
   private final Map<LockName, Map<Claim.Id, Claim>> barriers = new LinkedHashMap<>();
 
-  /// For a table, the version below which the node has said that nobody uses it.
+  /// For each table, the catalog version below which this node has reported that it has no users.
   private final Map<Long, Long> settled = new ConcurrentHashMap<>();
 
   private @Nullable CompletableFuture<Void> released;
@@ -31,7 +32,7 @@ final class LocalLocks {
     this.self = self;
   }
 
-  /// False if the request must go to the queue.
+  /// Returns false if the request must go through the queue.
   boolean tryFastPath(Holder holder, Hold hold, boolean waits) {
     mutex.lock();
     try {
@@ -45,7 +46,8 @@ final class LocalLocks {
     }
   }
 
-  /// An owner passes a barrier that waits for it anyway, but not with NOWAIT, as in PostgreSQL.
+  /// As in PostgreSQL, an owner may pass a barrier whose claim already waits for it, except with
+  /// NOWAIT.
   private boolean isBarred(Holder holder, LockRequest request, boolean waits) {
     return barriers.getOrDefault(request.name(), Map.of()).values().stream()
         .anyMatch(it ->
@@ -80,7 +82,7 @@ final class LocalLocks {
     release(() -> holders.remove(holder.number));
   }
 
-  /// Removes locks, and wakes who waits for that.
+  /// Runs the removal of locks, and wakes the threads that wait for a release.
   void release(Runnable removal) {
     CompletableFuture<Void> waiting;
     mutex.lock();
@@ -129,7 +131,8 @@ final class LocalLocks {
     return all;
   }
 
-  /// If there is none, the table is settled at the version from now on.
+  /// Returns the owners that use the table under an older catalog. If there are none, it records
+  /// the version as the table's minimum.
   List<Holder> olderUsers(LockCall.Older asked) {
     return get(() -> {
       List<Holder> users =

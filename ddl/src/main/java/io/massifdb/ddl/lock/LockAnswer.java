@@ -2,8 +2,8 @@ package io.massifdb.ddl.lock;
 
 import java.util.List;
 
-/// The owners that a [LockCall] has asked for.
+/// The answer to a [LockCall]: a list of owners for each of its entries.
 record LockAnswer(List<List<LockAnswer.Owner>> entries) {
-  /// @param identity its name at the deadlock detector; 0 if it has none
+  /// @param identity the owner's id in the waits-for graph, or 0 if it has none
   record Owner(int number, long identity) {}
 }

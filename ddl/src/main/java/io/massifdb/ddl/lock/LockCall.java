@@ -4,7 +4,7 @@ import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
 import java.util.List;
 
-/// What one gateway asks or tells another about locks; `lock.proto` describes each call.
+/// A message about locks between gateways. `lock.proto` describes each call.
 sealed interface LockCall {
   record Named(LockName name, Claim claim) {}
 

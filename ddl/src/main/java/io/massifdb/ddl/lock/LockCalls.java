@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// Answers what a gateway asks about this node's locks; `lock.proto` describes the calls.
+/// Handles the [LockCall]s that gateways send to this node.
 record LockCalls(LockManager manager) {
   LockAnswer answer(LockCall call) {
     List<List<Holder>> entries =
@@ -48,11 +48,11 @@ record LockCalls(LockManager manager) {
     return new LockAnswer(Each.map(entries, it -> Each.map(it, LockCalls::owner)));
   }
 
-  /// An owner that stands for the sessions of the node's earlier process, while one of them may
-  /// commit.
+  /// Returns a placeholder owner for the sessions of this node's previous process, as long as one
+  /// of them may still commit.
   private List<Holder> earlierProcess() {
     if (!manager.isStarted()) {
-      // The caller takes the node for silent, and so watches its lease.
+      // The caller then treats this node as unresponsive, and watches its lease.
       throw new SqlException(SqlState.CANNOT_CONNECT_NOW, "the node is starting");
     }
     return manager.sweeper.earlierMayCommit()

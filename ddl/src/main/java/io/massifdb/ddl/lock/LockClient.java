@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// The session or job behind a [LockOwner].
 
 public interface LockClient {
-  /// Called now and then during a wait; throws to end it.
+  /// Is polled during a wait, and throws to end it.
   void checkCancelled();
 
   /// The longest wait for one lock; zero for no limit.
@@ -16,16 +16,17 @@ public interface LockClient {
     return Duration.ZERO;
   }
 
-  /// The transaction in whose name it may wait for rows. Called by any thread.
+  /// Returns the transaction under whose id the client waits for row locks. Any thread may call it.
   default @Nullable TransactionId transaction() {
     return null;
   }
 
-  /// It is about to wait for a lock. The scope is closed when the wait ends.
+  /// Called before a wait for a lock. The scope is closed when the wait ends.
   default Work.Scope waitsFor(LockRequest request) {
     return () -> {};
   }
 
-  /// Its advisory locks may go to others. Called by any thread; must not block.
+  /// Reports that other sessions may get the client's advisory locks. Any thread may call it; it
+  /// must not block.
   default void lostLocks() {}
 }

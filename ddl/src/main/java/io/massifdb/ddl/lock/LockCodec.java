@@ -15,14 +15,15 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Queues and calls as the messages of `lock.proto`.
+/// Encodes queues and calls as the messages of `lock.proto`.
 final class LockCodec {
-  /// The first byte of a call. Messages about the catalog share the channel and begin otherwise.
+  /// The first byte of a call. It distinguishes calls from the catalog messages on the same
+  /// channel.
   static final byte MARK = 4;
 
   private LockCodec() {}
 
-  /// Null for an empty queue, whose key is removed.
+  /// Returns null for an empty queue, whose key is removed.
   static byte @Nullable [] encode(LockQueue queue, Claim.Id write) {
     return queue.claims().isEmpty()
         ? null

@@ -18,11 +18,11 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A node's part in the locks of the cluster. Thread-safe.
+/// One node's manager of the cluster's table and advisory locks. Thread-safe.
 ///
 /// Each lock has a [LockQueue] in the system range, so it survives the failure of any node but its
-/// holder's. The weak modes of queries and DML skip the queue ([LocalLocks]). Every lock lasts as
-/// long as its node's catalog lease, and its holder commits only before that ends.
+/// holder's. The weak modes of queries and DML bypass the queue ([LocalLocks]). A lock lasts as
+/// long as its node's catalog lease, and its holder can commit only before that expires.
 public final class LockManager implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LockManager.class);
   private static final int ADVISORY_MAX = 200_000;
@@ -34,7 +34,8 @@ public final class LockManager implements AutoCloseable {
   final Tickets tickets;
   final LockSweeper sweeper;
 
-  /// Sessions are numbered by their process ids, and other owners below zero.
+  /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
+  /// counter.
   private final AtomicInteger lastOwner = new AtomicInteger();
 
   private final AtomicBoolean sweeping = new AtomicBoolean();
@@ -60,8 +61,8 @@ public final class LockManager implements AutoCloseable {
     return lastOwner.decrementAndGet();
   }
 
-  /// Below this version of the catalog nobody may begin to use the table's indexes: a job relies on
-  /// it.
+  /// Returns the oldest catalog version under which a transaction may begin to use the table's
+  /// indexes. An index job relies on that.
   public long settledVersion(long tableId) {
     return local.settledVersion(tableId);
   }
@@ -73,7 +74,8 @@ public final class LockManager implements AutoCloseable {
     }
   }
 
-  /// The client may next tell another to try the lock, so this waits a while for the release.
+  /// Withdraws the claims, and waits briefly for the release, because the client may at once tell
+  /// another to try the lock.
   void withdraw(List<Ticket> withdrawn) {
     if (withdrawn.isEmpty()) {
       return;
@@ -103,24 +105,24 @@ public final class LockManager implements AutoCloseable {
     return tickets.incarnation() != 0;
   }
 
-  /// Called before the process writes its first lease.
+  /// Must be called before the process writes its first lease.
   public void start(Timestamp drawn, Timestamp earlierLeaseEnd) {
     sweeper.start(earlierLeaseEnd);
     tickets.start(drawn);
   }
 
-  /// No message of this node's earlier process can be on its way: it has no peers, or they all run
-  /// in this process.
+  /// Declares that no message of this node's previous process can be in flight, because it has no
+  /// peers or they all run in this process.
   public void nothingEarlierArrives() {
     sweeper.nothingEarlierArrives();
   }
 
-  /// Called when the node has written a lease after a gap, before it loads the catalog.
+  /// Must be called when the node has written a lease after a gap, before it loads the catalog.
   public void rejoin() {
     sweeper.rejoin();
   }
 
-  /// @param now was drawn before the node last loaded the catalog
+  /// @param now a timestamp that was allocated before the node last loaded the catalog
   public void renewed(Timestamp now, long usableUntilNanos, boolean unbroken) {
     lapse.cancel();
     lapse =
@@ -141,7 +143,8 @@ public final class LockManager implements AutoCloseable {
     }
   }
 
-  /// With many locks a sweep is long, so it rests for several times its length.
+  /// With many locks a sweep takes long, so it is followed by a pause of several times its
+  /// duration.
   private void sweep() {
     long started = services.nanos();
     try {

@@ -2,7 +2,7 @@ package io.massifdb.ddl.lock;
 
 import java.util.List;
 
-/// PostgreSQL's eight lock modes, from the weakest. Their names are stored and sent.
+/// PostgreSQL's eight lock modes, weakest first. Their names are stored and sent.
 
 public enum LockMode {
   ACCESS_SHARE("AccessShareLock", ".......#"),
@@ -34,17 +34,17 @@ public enum LockMode {
     return conflicts.charAt(other.ordinal()) == '#';
   }
 
-  /// The modes of queries and DML, no two of which conflict.
+  /// Whether this is one of the modes of queries and DML, which never conflict with each other.
   public boolean isWeak() {
     return compareTo(ROW_EXCLUSIVE) <= 0;
   }
 
-  /// The modes that conflict with a weak one. Each keeps writers away.
+  /// Whether this mode conflicts with a weak one. Every strong mode blocks writers.
   public boolean isStrong() {
     return conflictsWith(ROW_EXCLUSIVE);
   }
 
-  /// The weakest mode that keeps away all that either of the two does.
+  /// Returns the weakest mode that conflicts with everything that either mode does.
   public LockMode with(LockMode other) {
     LockMode higher = compareTo(other) >= 0 ? this : other;
     return higher == SHARE && conflictsWith(other) ? SHARE_ROW_EXCLUSIVE : higher;

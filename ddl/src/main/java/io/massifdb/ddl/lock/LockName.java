@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
 
-/// What a lock is on.
+/// Identifies what is locked.
 ///
 /// @param scope the database of an advisory lock, or the object within which a name is unique
 public record LockName(Kind kind, long scope, long id) {
@@ -17,10 +17,10 @@ public record LockName(Kind kind, long scope, long id) {
   public enum Kind {
     /// A table, a view or another object of the catalog.
     OBJECT(1),
-    /// The list of a table's partitions, on which a transaction with one snapshot relies. Of a
-    /// leaf: its place in its table, on which new references to its rows rely.
+    /// The list of a table's partitions, on which a transaction with a fixed snapshot relies. For a
+    /// leaf partition it is its membership in the parent, on which new references to its rows rely.
     PARTITIONS(2),
-    /// An object's descriptor, which one transaction changes at a time.
+    /// An object's descriptor, which only one transaction may change at a time.
     DEFINITION(3),
     /// The hash of a name that a transaction gives to an object.
     NAME(4),
@@ -35,7 +35,7 @@ public record LockName(Kind kind, long scope, long id) {
     }
   }
 
-  /// The keys of the names that have a fast path.
+  /// The queue keys of the kinds that have a fast path.
   static final KeySpan WITH_FAST_PATH =
       new KeySpan(LOCKS, Keys.append(LOCKS, new byte[] {(byte) Kind.DEFINITION.code}));
 
@@ -47,7 +47,8 @@ public record LockName(Kind kind, long scope, long id) {
     return new LockName(Kind.PARTITIONS, 0, tableId);
   }
 
-  /// The sessions of a database. No table has its id, and older nodes know this kind.
+  /// The lock that stands for a database's sessions. It reuses a kind that older nodes know; no
+  /// table has a database's id.
   public static LockName sessions(long databaseId) {
     return new LockName(Kind.PARTITIONS, 0, databaseId);
   }
@@ -80,7 +81,7 @@ public record LockName(Kind kind, long scope, long id) {
     return kind == Kind.OBJECT || kind == Kind.PARTITIONS;
   }
 
-  /// Where the system range keeps the lock's queue.
+  /// Returns the key of the lock's queue in the system range.
   public Key key() {
     return Keys.append(
         LOCKS, ByteBuffer.allocate(17).put((byte) kind.code).putLong(scope).putLong(id).array());

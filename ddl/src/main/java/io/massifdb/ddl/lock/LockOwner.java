@@ -23,22 +23,23 @@ import org.jspecify.annotations.Nullable;
 
 /// The locks of one session or job. Confined to its thread, except [#report].
 public final class LockOwner implements AutoCloseable {
-  /// Bounds the size of a message, and the claims that are withdrawn when one has to wait.
+  /// Bounds the size of a message, and how many claims are withdrawn when one of a batch has to
+  /// wait.
   private static final int BATCH_MAX = 500;
 
   private final LockManager manager;
   private final LocalLocks local;
   private final Holder holder;
 
-  /// How many of its locks have a ticket.
+  /// How many of the held locks were taken through a queue.
   private int queued;
 
   private long queuedInAll;
 
-  /// Under which the oldest of the session's locks was taken.
+  /// The lease under which the oldest session-level lock was taken.
   private volatile @Nullable NodeLease sessionLease;
 
-  /// Until then a commit with an unknown outcome may still arrive under the session's locks.
+  /// Until this time, a commit with an unknown outcome may still arrive under the session's locks.
   private Timestamp inDoubtUntil = Timestamp.ZERO;
 
   LockOwner(LockManager manager, int number, LockClient client) {
@@ -51,20 +52,20 @@ public final class LockOwner implements AutoCloseable {
     return holder.ofTransaction.containsKey(request);
   }
 
-  /// Grows with each lock that the owner takes through a queue, and so may have waited for.
+  /// Counts the locks ever taken through a queue, for which the owner may have waited.
   public long queuedInAll() {
     return queuedInAll;
   }
 
-  /// Whether the transaction has a lock that is not of the fast path.
+  /// Whether the transaction holds a lock that was taken through a queue.
   public boolean hasQueuedLocks() {
     return queued > holder.ofSession.size();
   }
 
-  /// Takes the locks in their order, for the transaction. The node's catalog then has what their
-  /// last holders committed.
+  /// Takes the locks in order, for the transaction. Afterwards the node's catalog includes what
+  /// their previous holders committed.
   ///
-  /// @return the lock that was not free, if the caller does not wait; else null
+  /// @return the first lock that was not free if `waits` is false; otherwise null
   public @Nullable LockRequest lock(List<LockRequest> requests, CatalogLease lease, boolean waits) {
     int start = mark();
     long before = queuedInAll;
@@ -104,13 +105,14 @@ public final class LockOwner implements AutoCloseable {
     return null;
   }
 
-  /// Takes a lock that the session does not have, until [#unlockForSession].
+  /// Takes a session-level lock that the session does not hold yet. It lasts until
+  /// [#unlockForSession].
   public boolean lockForSession(LockRequest request, CatalogLease lease, boolean waits) {
     return enqueue(List.of(request), lease, true, waits, mark()) == null;
   }
 
-  /// Takes the locks up to the first that is not free, and waits for that. Returns it if it was not
-  /// granted.
+  /// Takes the locks up to the first that is not free, and waits for that one. Returns it if it was
+  /// not granted.
   private @Nullable LockRequest enqueue(
       List<LockRequest> batch, CatalogLease lease, boolean ofSession, boolean waits, int start) {
     manager.requireRoom(batch.getFirst());
@@ -153,7 +155,7 @@ public final class LockOwner implements AutoCloseable {
     queued++;
     queuedInAll++;
     if (ticket.name().isAdvisory() && !ticket.lease.isUsable(manager.services.nanos())) {
-      // The node may have told its other holders before this one had the lock.
+      // The node may have notified its holders of the lost lease before this lock was added.
       holder.client.lostLocks();
       holder.client.checkCancelled();
     }
@@ -163,12 +165,11 @@ public final class LockOwner implements AutoCloseable {
     return new Hold(request, lease.node(), lease.snapshot().version(), ticket);
   }
 
-  /// A position for [#releaseTo].
+  /// Returns a position for [#releaseTo].
   public int mark() {
     return holder.ofTransaction.size();
   }
 
-  /// The locks that the transaction has taken since the mark.
   public List<LockRequest> since(int mark) {
     return holder.ofTransaction.sequencedKeySet().reversed().stream()
         .limit((long) mark() - mark)
@@ -192,7 +193,7 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  /// Releases locks of the transaction out of order, after which no later mark is valid.
+  /// Releases some of the transaction's locks out of order, which invalidates later marks.
   public void release(List<LockRequest> requests) {
     giveBack(remove(holder.ofTransaction, requests), Timestamp.ZERO);
   }
@@ -204,10 +205,10 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  /// The transaction may yet commit below `limit`, so its locks stay until then.
+  /// Keeps the transaction's locks until `limit`, because it may still commit below that.
   public void abandon(Timestamp limit) {
     inDoubtUntil = limit;
-    // They are kept before they are removed, so that no drain finds them missing.
+    // The sweeper takes them over before they are removed here, so that no drain misses them.
     manager.sweeper.keepUntil(List.copyOf(holder.ofTransaction.values()), limit);
     var _ = remove(holder.ofTransaction, since(0));
   }
@@ -227,18 +228,20 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  /// The session's locks may go to others from this time on, so it must commit before.
+  /// Returns the timestamp before which the session must commit, because its locks may then pass to
+  /// others.
   public Timestamp limit() {
     NodeLease lease = sessionLease;
     return lease == null ? Timestamp.MAX : lease.expiry();
   }
 
-  /// Names the transaction of a job whose waits for rows are the owner's; null after it.
+  /// Sets the job transaction whose waits for row locks count as this owner's; null clears it.
   public void actsThrough(@Nullable TransactionId transaction) {
     holder.aside = transaction;
   }
 
-  /// The transaction cannot move to a newer catalog, so concurrent index builds wait for it.
+  /// Declares that the transaction cannot move to a newer catalog, so that concurrent index builds
+  /// wait for it.
   public void pin(long databaseId, CatalogLease lease) {
     local.register(holder);
     holder.pin = new Holder.Pin(databaseId, lease.snapshot().version(), lease.node());
@@ -250,12 +253,12 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  /// Waits until nobody else writes the table under a catalog older than this node's. It holds up
-  /// nobody.
+  /// Waits until no other owner writes the table under a catalog older than this node's. The wait
+  /// blocks no one.
   ///
-  /// @param readers whether those count too who only read it
-  /// @param databaseId where all older transactions count that have [#pin]ned their catalog; 0 for
-  ///   nowhere
+  /// @param readers whether to wait for readers of the table too
+  /// @param databaseId also waits for all older transactions in this database that have called
+  ///   [#pin]; 0 for none
   public void awaitOlderUsers(long tableId, boolean readers, long databaseId) {
     LockServices services = manager.services;
     long version = services.catalog().version();
@@ -281,16 +284,17 @@ public final class LockOwner implements AutoCloseable {
         wait.show(drain.owners());
         wait.check();
         if (wait.report(drain.owners(), List.of(), true) == LockWait.Verdict.GIVE_UP) {
-          // The statement has committed a part, so this must be no error that the session retries.
+          // The statement has already committed a part, so the session must not retry this error.
           throw new SqlException(SqlState.DEADLOCK_DETECTED, "deadlock detected");
         }
       } while (!drain.ask(wait.nextRound(), wait::check));
     }
   }
 
-  /// Lists at most so many advisory locks.
+  /// Lists the held and awaited locks, with at most `advisoryMax` advisory ones.
   public LockReport report(int advisoryMax) {
-    // A grant adds the lock after it ends the wait, so this order shows no wait for a held lock.
+    // A grant ends the wait before it adds the lock, so this order never shows a wait for a held
+    // lock.
     List<LockRequest> all = local.get(() -> holder.all().map(Hold::request).toList());
     LockWait wait = holder.wait;
     return new LockReport(

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The holders and waiters of one lock, in the order in which they are served.
 ///
-/// Every change grants what can be granted, and may be applied twice: its first answer can be lost.
+/// Every change also grants all claims that can be granted. Changes are idempotent, because a reply
+/// can be lost.
 record LockQueue(List<Claim> claims) {
   static final LockQueue EMPTY = new LockQueue(List.of());
 
@@ -18,7 +19,8 @@ record LockQueue(List<Claim> claims) {
     return claims.stream().filter(it -> it.id().equals(id)).findFirst().orElse(null);
   }
 
-  /// Adds a claim at the end, but ahead of those that wait for a mode which its owner has `held`.
+  /// Appends a claim, but ahead of any waiter that conflicts with a mode which its owner already
+  /// holds.
   LockQueue with(Claim claim, Set<LockMode> held) {
     if (find(claim.id()) != null) {
       return this;
@@ -34,8 +36,8 @@ record LockQueue(List<Claim> claims) {
     return granting(next);
   }
 
-  /// Adds a claim only if no other is in its way. It passes waiters only in a mode that its owner
-  /// has.
+  /// Adds a claim only if nothing blocks it. It passes waiters only if its owner already holds the
+  /// same mode.
   LockQueue withIfFree(Claim claim, Set<LockMode> held) {
     LockQueue next = with(claim, held.contains(claim.mode()) ? held : Set.of());
     return next.blockers(claim).findAny().isEmpty() ? next : this;
@@ -51,13 +53,13 @@ record LockQueue(List<Claim> claims) {
             claims, it -> it.id().equals(id) && !it.isGranted() ? it.in(Claim.State.WAITING) : it));
   }
 
-  /// Lets a claim pass all that wait.
+  /// Moves a claim ahead of all waiters.
   LockQueue withFirst(Claim.Id id) {
     return granting(
         claims.stream().sorted(Comparator.comparing(it -> !it.id().equals(id))).toList());
   }
 
-  /// The conflicting claims that are granted or stand ahead.
+  /// Returns the conflicting claims that are granted or ahead in the queue.
   Stream<Claim> blockers(Claim claim) {
     return Stream.concat(
             claims.stream().filter(Claim::isGranted),

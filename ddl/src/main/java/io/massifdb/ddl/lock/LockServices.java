@@ -10,7 +10,7 @@ import io.massifdb.kvapi.port.WaitsForSink;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.util.function.Supplier;
 
-/// What the locks need of their node.
+/// The node's services that the lock manager uses.
 public record LockServices(
     NodeId self,
     KvSender sender,
@@ -20,7 +20,8 @@ public record LockServices(
     CatalogPeers peers,
     WaitsForSink deadlocks,
     LockServices.Catalog catalog) {
-  /// The node's copy of the catalog. Whoever gets a lock must see what its last holder committed.
+  /// The node's copy of the catalog. An owner that gets a lock must see what the previous holder
+  /// committed.
   public interface Catalog {
     long version();
 

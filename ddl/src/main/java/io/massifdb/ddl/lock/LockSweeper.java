@@ -11,11 +11,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 
-/// Repairs what lost messages, unknown outcomes and restarts leave behind, and keeps the locks of
-/// transactions that may yet commit. Thread-safe.
+/// Removes the claims and barriers that lost messages and restarts leave behind, and keeps the
+/// locks of transactions that may still commit. Thread-safe.
 final class LockSweeper {
-  /// A write can arrive late and bring a withdrawn claim back, so sweeps go on for a while after
-  /// the last.
+  /// A late write can bring back a withdrawn claim, so sweeps continue for a while after the last
+  /// write.
   private static final int SWEEPS_AFTER_WRITE = 20;
 
   private final LockManager manager;
@@ -24,10 +24,10 @@ final class LockSweeper {
   private final AtomicInteger sweepsLeft = new AtomicInteger();
   private volatile Timestamp present = Timestamp.ZERO;
 
-  /// Until then the node's earlier process may have a commit on its way.
+  /// Until this time, the node's previous process may have a commit in flight.
   private volatile Timestamp earlierLeaseEnd = Timestamp.ZERO;
 
-  /// Whether such a commit can reach a node that has outlived that process.
+  /// Whether such a commit could reach a node that has outlived that process.
   private volatile boolean earlierMayArrive = true;
 
   private long seenActivity;
@@ -47,15 +47,15 @@ final class LockSweeper {
     earlierMayArrive = false;
   }
 
-  /// Nobody knows which weak locks the earlier process had, so strong claims wait as they do for a
-  /// dead node.
+  /// The previous process's weak locks are unknown, so while this is true strong claims wait as
+  /// they do for a dead node.
   boolean earlierMayCommit() {
     return earlierMayArrive
         && !hasPassed(earlierLeaseEnd)
         && manager.services.now().get().isBefore(earlierLeaseEnd);
   }
 
-  /// The node had no lease, so strong claims were granted without asking it.
+  /// Raises the barriers of all strong claims. The node had no lease, so they did not ask it.
   void rejoin() {
     forEachQueue(
         LockName.WITH_FAST_PATH,
@@ -66,7 +66,8 @@ final class LockSweeper {
     sweepLater();
   }
 
-  /// A restarted node numbers its owners anew, and none of them may take an old claim for its own.
+  /// A restarted node reuses owner numbers, so an old claim must not appear to belong to a new
+  /// owner.
   private Claim foreignIfEarlier(Claim claim) {
     return claim.id().incarnation() == manager.tickets.incarnation()
         ? claim
@@ -77,7 +78,7 @@ final class LockSweeper {
     sweepsLeft.accumulateAndGet(1, Math::max);
   }
 
-  /// The node's catalog has all that committed before this time.
+  /// Records that the node's catalog includes everything committed before this time.
   void reached(Timestamp now) {
     present = now;
   }
@@ -92,7 +93,8 @@ final class LockSweeper {
     kept.add(new Kept(holder, Hold.tickets(holds), until));
   }
 
-  /// Called by one thread at a time. A node that takes no strong or advisory locks sends nothing.
+  /// Only one thread may call this at a time. A node that takes no strong or advisory locks sends
+  /// nothing.
   void sweep() {
     for (Kept each : List.copyOf(kept)) {
       if (hasPassed(each.until())) {
@@ -105,7 +107,8 @@ final class LockSweeper {
       seenActivity = manager.tickets.activity();
       sweepsLeft.set(SWEEPS_AFTER_WRITE);
     }
-    // A claim is stored before its barrier is raised, so one that the scan misses is gone.
+    // A claim is stored before its barrier is raised, so a barrier whose claim the scan misses is
+    // stale.
     Map<Claim.Id, LockName> stale = manager.local.barriers();
     if (sweepsLeft.get() == 0 && stale.isEmpty()) {
       return;

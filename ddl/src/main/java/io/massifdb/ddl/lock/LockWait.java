@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One wait of an owner, as the deadlock detector and the views of locks see it.
+/// One wait of an owner, as reported to the deadlock detector and the lock views.
 ///
-/// The detector breaks a cycle at its largest id. A wait that can end at little cost therefore
-/// reports its edges through an extra vertex above all timestamps, and is chosen before any
-/// transaction.
+/// The detector breaks a cycle at its largest id. A wait that is cheap to end therefore routes its
+/// edges through an extra vertex above all timestamps, so that it is chosen before any transaction.
 final class LockWait implements AutoCloseable {
   private static final long GIVES_WAY = 1L << 62;
   private static final Duration FIRST_ROUND = Duration.ofMillis(20);
@@ -37,7 +36,7 @@ final class LockWait implements AutoCloseable {
 
   enum Verdict {
     WAIT,
-    /// The cycle runs through a claim that only waits ahead of this one.
+    /// The cycle runs through a claim that only waits ahead of this one, so this one may pass it.
     PASS,
     GIVE_UP
   }
@@ -58,7 +57,6 @@ final class LockWait implements AutoCloseable {
     return identity;
   }
 
-  /// How long to wait before the next report.
   Duration nextRound() {
     Duration next = round;
     round = Collections.min(List.of(round.multipliedBy(2), LONGEST_ROUND));
@@ -87,7 +85,9 @@ final class LockWait implements AutoCloseable {
     olderUsers = Each.map(users, LockAnswer.Owner::number);
   }
 
-  /// @param givesWay whether this owner should give up rather than another
+  /// Reports the wait, and returns what to do next.
+  ///
+  /// @param givesWay whether this owner should be the victim in preference to others
   Verdict report(List<LockAnswer.Owner> holders, List<LockAnswer.Owner> ahead, boolean givesWay) {
     TransactionId own = identity;
     if (own == null) {
@@ -95,7 +95,7 @@ final class LockWait implements AutoCloseable {
       identity = own;
     }
     TransactionId hard = givesWay ? vertex(GIVES_WAY + own.begin().value()) : own;
-    // The oldest waiter passes first and then draws a new id, so each gets its turn.
+    // The oldest waiter passes first and then gets a new id, so none starves.
     TransactionId soft = vertex(Long.MAX_VALUE - own.begin().value());
     List<WaitsForSink.Edge> edges = new ArrayList<>();
     addEdges(own, hard, holders, edges);

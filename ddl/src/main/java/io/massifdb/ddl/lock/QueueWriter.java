@@ -23,16 +23,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Changes the lock queues of the system range by compare-and-set. Thread-safe.
+/// Changes the lock queues in the system range by compare-and-set. Thread-safe.
 ///
-/// The changes of all sessions that arrive during one Raft command share the next. Changes of one
-/// queue apply in their order, and each is repeated until it is known to have applied.
+/// All changes that arrive while one Raft command is in flight share the next. The changes of one
+/// queue apply in order, and each is retried until it is known to have applied.
 final class QueueWriter {
   private static final Logger LOG = LoggerFactory.getLogger(QueueWriter.class);
   private static final int QUEUES_PER_COMMAND = 1_000;
   private static final int GUESSES_MAX = 10_000;
 
-  /// One conflict fails a whole command, so after so many the queues go one by one.
+  /// One conflict fails a whole command, so after this many attempts the conflicting queues are
+  /// written one by one.
   private static final int SHARED_ATTEMPTS = 3;
 
   private final KvSender sender;
@@ -43,7 +44,7 @@ final class QueueWriter {
   private final ReentrantLock lock = new ReentrantLock();
   private final SequencedMap<LockName, List<Change>> pending = new LinkedHashMap<>();
 
-  /// What each queue probably holds. A wrong guess costs a round trip.
+  /// The last known value of each queue. A stale one costs a round trip.
   private final Map<LockName, byte[]> guesses = new ConcurrentHashMap<>();
 
   private boolean running;
@@ -69,7 +70,7 @@ final class QueueWriter {
   }
 
   interface Observer {
-    /// Called before the changes are done; must not block.
+    /// Is called before the changes' futures complete, and must not block.
     void applied(Step step);
   }
 
@@ -158,7 +159,8 @@ final class QueueWriter {
     }
   }
 
-  /// Removes from the batch what has applied. Returns the queues that were not as guessed.
+  /// Sends the batch and removes the changes that have applied. Returns the queues whose guessed
+  /// value was stale.
   private List<LockName> send(Map<LockName, List<Change>> batch) {
     List<Step> steps =
         batch.entrySet().stream().map(it -> step(it.getKey(), it.getValue())).toList();
@@ -176,7 +178,7 @@ final class QueueWriter {
         guess(step.name(), conflict.present());
         conflicts.add(step.name());
       } else if (answer instanceof Answer.Value read) {
-        // A change that leaves the guessed queue alone mostly leaves the true one alone too.
+        // A change that is a no-op on the guessed queue is usually a no-op on the actual one.
         guess(step.name(), read.value());
         Step actual = step(step.name(), read.value(), requireNonNull(batch.get(step.name())));
         if (!actual.writes()) {

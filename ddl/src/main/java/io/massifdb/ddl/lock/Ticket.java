@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/// A claim of this node, with what the node has seen of its queue. Thread-safe.
+/// A claim of this node, with the last known state of its queue. Thread-safe.
 final class Ticket {
   final LockRequest request;
   final Claim claim;

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 
-/// This node's claims in the lock queues, from their entry to their removal. Thread-safe.
+/// Tracks this node's claims in the lock queues until they are removed. Thread-safe.
 final class Tickets {
   private final NodeId self;
   private final Gateways gateways;
@@ -37,7 +37,7 @@ final class Tickets {
     return incarnation;
   }
 
-  /// Grows whenever the node writes to a queue.
+  /// Returns a counter that increases whenever the node writes to a queue.
   long activity() {
     return numbers.get();
   }
@@ -54,7 +54,7 @@ final class Tickets {
     return new Claim.Id(incarnation, numbers.incrementAndGet());
   }
 
-  /// The caller must [#withdraw] the ticket, whatever becomes of its claim.
+  /// Creates a claim. The caller must [#withdraw] it, whether or not it is granted.
   Ticket issue(LockRequest request, int owner, NodeLease lease) {
     Claim claim =
         new Claim(
@@ -106,13 +106,13 @@ final class Tickets {
     }
   }
 
-  /// Another node has written the queue.
+  /// Processes a queue that another node has written.
   void granted(LockName name, byte[] stored) {
     writer.guess(name, stored);
     see(LockCodec.queue(stored));
   }
 
-  /// The view may be old, since a grant is never taken back from a node that lives.
+  /// A stale queue is harmless, since a grant is never revoked from a live node.
   private void see(LockQueue queue) {
     for (Claim claim : queue.claims()) {
       Ticket ticket = live.get(claim.id());

@@ -1,5 +1,5 @@
-/// Locks on tables, on other objects of the catalog and on advisory numbers. `LockManager` is the
-/// entry, and ADR 0096 states the protocol.
+/// Locks on tables, on other catalog objects and on advisory numbers. [LockManager] is the entry
+/// point. `docs/transactions/protocol.md` and ADR 0096 describe the protocol.
 @NullMarked
 package io.massifdb.ddl.lock;
 

@@ -30,11 +30,12 @@ import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import java.util.ArrayList;
 import java.util.List;
 
-/// ATTACH and DETACH PARTITION. No row moves; those that the change could misplace are checked.
+/// Implements ATTACH and DETACH PARTITION. No row moves, but rows that the change could misplace
+/// are checked.
 final class Attachments {
   private Attachments() {}
 
-  /// For a table that was just made from its parent.
+  /// Attaches a table that was just created from its parent.
   static SchemaChange ofNew(
       long parentId, TableDescriptor table, PartitionClauses.Bound bound, DdlContext context) {
     TableDescriptor parent = context.catalog().table(parentId).orElseThrow();
@@ -114,7 +115,7 @@ final class Attachments {
                         + " some row"));
       }
     }
-    // Its own partitions follow in PartitionUpkeep.
+    // PartitionUpkeep passes the triggers on to the table's own partitions.
     change =
         change.then(
             context
@@ -142,7 +143,8 @@ final class Attachments {
         new SqlException(SqlState.CHECK_VIOLATION, message.formatted(table.name())));
   }
 
-  /// A foreign key of an ancestor takes the place of an equal one of the table, or else is checked.
+  /// An ancestor's foreign key replaces an equal key of the table. If there is none, the table's
+  /// rows are checked.
   private static SchemaChange withReferences(long tableId, DdlContext context) {
     TableDescriptor table = context.catalog().table(tableId).orElseThrow();
     List<ForeignKey> own = new ArrayList<>(table.foreignKeys());
@@ -155,7 +157,7 @@ final class Attachments {
     return change.then(context.store(table.withForeignKeys(own)));
   }
 
-  /// Without its own foreign keys that an ancestor has as well.
+  /// Removes the table's own foreign keys that an ancestor also has.
   static TableDescriptor withoutRepeatedKeys(TableDescriptor table, CatalogSnapshot catalog) {
     List<ForeignKey> inherited = inheritedKeys(table, catalog);
     return table.withForeignKeys(
@@ -306,8 +308,8 @@ final class Attachments {
     }
   }
 
-  /// Stored texts differ where only one author wrote a conversion out, as LIKE and dumps do. The
-  /// printed texts show all conversions.
+  /// Stored texts can differ in explicit casts, which LIKE and dumps add. So the printed texts,
+  /// which show all casts, are compared too.
   static boolean isSameCheck(
       TableDescriptor parent,
       CheckConstraint wanted,

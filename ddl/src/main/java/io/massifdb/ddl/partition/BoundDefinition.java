@@ -29,7 +29,7 @@ final class BoundDefinition {
   private final String name;
   private final DdlContext context;
 
-  /// @param name of the partition
+  /// @param name the partition's name
   BoundDefinition(TableDescriptor parent, String name, DdlContext context) {
     this.parent = parent;
     this.scheme = PartitionScheme.of(parent);
@@ -112,7 +112,8 @@ final class BoundDefinition {
         : name.equals("maxvalue") ? Limit.MAXVALUE : Limit.VALUE;
   }
 
-  /// The value is bound as a default of the key's column would be: assigned, and without columns.
+  /// Binds the value like a default of the key column: with an assignment cast, and without column
+  /// references.
   private Value value(Statement.Expression written, int place) {
     ColumnDescriptor key = parent.column(parent.partitioning().keyColumnIds().get(place));
     var _ =

@@ -23,14 +23,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Proves from a partition's constraints that its rows lie within its bounds, which saves reading
-/// them: taken as the conditions of a query, the constraints prune all other partitions.
+/// Proves from a partition's constraints that its rows lie within its bounds, which saves scanning
+/// them. The proof treats the constraints as a query's conditions, and checks that they prune all
+/// other partitions.
 final class ImpliedBounds {
   private ImpliedBounds() {}
 
-  /// Whether the bounds of all ancestors are sure to hold.
+  /// Returns whether the constraints imply the bounds of all ancestors.
   ///
-  /// @param context with the table in its tree
+  /// @param context a context in which the table is already attached
   static boolean hold(long tableId, DdlContext context) {
     TableDescriptor table = context.catalog().table(tableId).orElseThrow();
     long child = tableId;
@@ -43,7 +44,8 @@ final class ImpliedBounds {
     return true;
   }
 
-  /// Whether the ancestor is sure to route all rows of the table to this child of its own.
+  /// Returns whether the constraints imply that the ancestor routes all rows of the table to
+  /// `child`.
   static boolean holds(
       TableDescriptor table, TableDescriptor ancestor, long child, DdlContext context) {
     Partitioning partitioning = ancestor.partitioning();
@@ -56,7 +58,7 @@ final class ImpliedBounds {
     ColumnDescriptor column = table.column(key.name()).orElseThrow();
     Expression value = new Expression.Column(0, column.type());
     List<Expression> conditions = conditionsOn(column, table, context);
-    // NULL passes a check, while pruning takes a comparison to exclude it.
+    // NULL passes a check constraint, but pruning assumes that a comparison excludes it.
     if (column.nullable()
         && !conditions.contains(new Expression.Not(new Expression.IsNull(value)))) {
       return false;
@@ -66,7 +68,7 @@ final class ImpliedBounds {
         .allMatch(it -> scheme.partitions().get(it).tableId() == child);
   }
 
-  /// The validated checks that read this column alone, which is their column 0.
+  /// Returns the validated checks that read only this column, bound with it as column 0.
   private static List<Expression> conditionsOn(
       ColumnDescriptor column, TableDescriptor table, DdlContext context) {
     List<Expression> conditions = new ArrayList<>();
@@ -83,7 +85,7 @@ final class ImpliedBounds {
     return conditions;
   }
 
-  /// With a default partition, which stands for the keys that have none.
+  /// Adds a default partition if there is none, to stand for the keys that no partition covers.
   private static PartitionScheme withoutGaps(TableDescriptor table) {
     PartitionScheme scheme = PartitionScheme.of(table);
     Partitioning.Partition rest = new Partitioning.Partition(0, new PartitionBound.Default());
@@ -93,12 +95,14 @@ final class ImpliedBounds {
             table.withPartitioning(table.partitioning().withPartitions(scheme.with(rest))));
   }
 
-  /// A comparison with NULL passes a check too, so it proves nothing.
+  /// Returns the expression as a constant, unless it contains NULL. A comparison with NULL passes a
+  /// check, and so proves nothing.
   private static Expression.@Nullable Constant known(Expression expression) {
     Object value =
         switch (expression) {
           case Expression.Constant constant -> constant.value();
-          // A moment is not folded, but its canonical text means the same in every session.
+          // A timestamp cast is not constant-folded, but its canonical text means the same in every
+          // session.
           case Expression.Cast(Expression.Constant(String text, _), SqlType type, _)
               when (type.kind() == TypeKind.TIMESTAMPTZ || type.kind() == TypeKind.TIMESTAMP)
                   && text.equals(CanonicalText.of(text, type, EvaluationContext.NONE)) ->

@@ -24,8 +24,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/// One action of ALTER TABLE in a tree of partitions. What changes a column is done to each table
-/// below too; indexes and checks follow afterwards ([PartitionUpkeep]).
+/// Applies one action of ALTER TABLE to a tree of partitions. A change of a column is repeated for
+/// each descendant. [PartitionUpkeep] passes indexes and checks down afterwards.
 public final class PartitionAlterations {
   /// Alters one table.
   public interface Plain {
@@ -61,8 +61,8 @@ public final class PartitionAlterations {
     SchemaChange change = SchemaChange.of(context.catalog());
     if (action instanceof AlterAction.DropColumn drop
         && table.column(last(drop.column())).isPresent()) {
-      // From below, since the partitions' defaults depend on a sequence that goes with the parent's
-      // column.
+      // Partitions go first, since their defaults depend on a sequence that is dropped with the
+      // parent's column.
       for (TableDescriptor each : tree.reversed()) {
         change =
             change.then(
@@ -74,7 +74,7 @@ public final class PartitionAlterations {
       return change;
     }
     change = plain.alter(table, action, context);
-    // The parts of a key go with it, ONLY or not.
+    // Dropping a key drops its partitions' indexes, even with ONLY.
     AlterAction passed =
         (only && !(action instanceof AlterAction.DropConstraint))
                 || change.catalog().table(table.id()).orElseThrow().equals(table)
@@ -96,8 +96,8 @@ public final class PartitionAlterations {
     return change;
   }
 
-  /// Whether the action changes the columns or checks of all tables below, which takes their
-  /// owners.
+  /// Whether the action changes the columns or checks of all descendants, so that the user must own
+  /// them too.
   private static boolean changesPartitions(TableDescriptor table, AlterAction action) {
     return switch (action) {
       case AlterAction.AddColumn _,
@@ -115,8 +115,8 @@ public final class PartitionAlterations {
     };
   }
 
-  /// A change of type gives a partition the column's checks anew, so one that is NOT VALID in the
-  /// ancestor is no longer valid below.
+  /// A change of type recreates a partition's checks on the column, so one that is NOT VALID in the
+  /// ancestor becomes NOT VALID below.
   private static TableDescriptor withValidityOf(
       TableDescriptor ancestor, SqlIdentifier column, TableDescriptor below) {
     int id = DdlContext.column(ancestor, column).id();
@@ -138,7 +138,7 @@ public final class PartitionAlterations {
     return Each.any(table.checks(), it -> it.name().equals(last(name)));
   }
 
-  /// What the partitions do when their ancestor has done the action; null for nothing.
+  /// Returns the action to apply to the partitions after their ancestor's, or null for none.
   private static @Nullable AlterAction passed(
       TableDescriptor table, AlterAction action, DdlContext after) {
     return switch (action) {
@@ -156,7 +156,8 @@ public final class PartitionAlterations {
     };
   }
 
-  /// The partition's name for a key of its ancestor; null if it lacks the key.
+  /// Returns the action that drops the partition's part of an ancestor's key, or null if it has
+  /// none.
   private static @Nullable AlterAction ofPart(
       TableDescriptor below,
       TableDescriptor ancestor,
@@ -177,7 +178,8 @@ public final class PartitionAlterations {
         .orElse(null);
   }
 
-  /// Without constraints, and with the parent's sequence.
+  /// Returns the column's definition for partitions: without constraints, and with the parent's
+  /// sequence.
   private static Ddl.ColumnDefinition inherited(
       Ddl.ColumnDefinition column, TableDescriptor table, DdlContext after) {
     if (column.filling().isIdentity() && !table.partitioning().partitions().isEmpty()) {
@@ -200,7 +202,7 @@ public final class PartitionAlterations {
         List.of());
   }
 
-  /// A partition cannot change what it has from its parent.
+  /// Refuses to change what a partition inherits from its parent.
   private static void requireOwn(
       TableDescriptor table, TableDescriptor parent, AlterAction action, CatalogSnapshot catalog) {
     switch (action) {

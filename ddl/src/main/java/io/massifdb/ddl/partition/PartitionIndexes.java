@@ -16,16 +16,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// An index of a partitioned table has no entries. It stands for one index of each partition.
+/// Maintains the indexes of partitioned tables. Such an index has no entries, and stands for one
+/// index of each partition, its *part*.
 public final class PartitionIndexes {
   private PartitionIndexes() {}
 
-  /// All that users know of.
+  /// Returns the indexes that users can see.
   static List<IndexDescriptor> of(TableDescriptor table) {
     return table.hasImplicitKey() ? table.indexes() : table.allIndexes();
   }
 
-  /// Finds or makes the part of an index in a partition, and in all below that.
+  /// Finds or creates the index's part in a partition and its descendants.
   static SchemaChange extend(
       TableDescriptor parent, IndexDescriptor index, long partitionId, DdlContext context) {
     TableDescriptor table = context.catalog().table(partitionId).orElseThrow();
@@ -47,7 +48,7 @@ public final class PartitionIndexes {
     return change.then(extend(indexed, made, context.with(change.catalog())));
   }
 
-  /// To all partitions.
+  /// Extends the index to all partitions that lack a part.
   static SchemaChange extend(TableDescriptor parent, IndexDescriptor index, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (TableDescriptor child : PartitionTree.children(context.catalog(), parent)) {
@@ -76,7 +77,6 @@ public final class PartitionIndexes {
     return context.store(table.withPartitioning(table.partitioning().withParentIndexes(links)));
   }
 
-  /// ALTER INDEX ... ATTACH PARTITION.
   public static SchemaChange attach(
       DdlContext.FoundIndex whole, SqlIdentifier name, DdlContext context) {
     context.requireOwner("index", whole.index().name(), whole.table().owner());
@@ -107,7 +107,7 @@ public final class PartitionIndexes {
     return linked(table, part.index(), whole.index(), context);
   }
 
-  /// Without the parts of an index that is gone.
+  /// Drops the parts of a dropped index.
   static CatalogSnapshot withoutParts(TableDescriptor parent, long indexOid, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (TableDescriptor found : PartitionTree.children(catalog, parent)) {
@@ -124,7 +124,8 @@ public final class PartitionIndexes {
     return catalog;
   }
 
-  /// Rows with equal unique keys must meet in one partition, whose index finds them.
+  /// A unique index must contain the partition key, so that duplicates land in one partition, whose
+  /// index detects them.
   static void requireKeyColumns(TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
     if (method != null && method.excludes()) {

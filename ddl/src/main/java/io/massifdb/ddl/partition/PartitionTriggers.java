@@ -12,14 +12,14 @@ import io.massifdb.expression.collect.Each;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Each partition has a clone of each row trigger of its parent, under the same name.
+/// Gives each partition a clone of each row trigger of its parent, under the same name.
 final class PartitionTriggers {
   private PartitionTriggers() {}
 
-  /// The partition after the row triggers of an ancestor have changed.
+  /// Updates a partition's clones after an ancestor's row triggers have changed.
   ///
-  /// @param old those that the ancestor had
-  /// @param only whether the partition's clones keep their mode
+  /// @param old the ancestor's triggers before the change
+  /// @param only whether the clones keep their mode
   static TableDescriptor following(
       TableDescriptor table,
       TableTriggers old,
@@ -60,7 +60,7 @@ final class PartitionTriggers {
     return table.withTriggers(triggers);
   }
 
-  /// Without the clones of its parent's triggers.
+  /// Removes the clones of the parent's triggers.
   static TableDescriptor detached(TableDescriptor table, TableDescriptor parent) {
     return table.withTriggers(
         table.triggers().without(it -> PartitionTree.original(parent, it).isPresent()));

@@ -20,12 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// After any statement: gives partitions the indexes, checks and row triggers that their parent has
-/// got, takes away those that it has lost, and refuses what would leave a tree at odds with itself.
+/// Runs after every DDL statement. It gives partitions the indexes, checks and row triggers that
+/// their parent has gained, removes those that it has lost, and refuses changes that would make a
+/// tree inconsistent.
 public final class PartitionUpkeep {
   private PartitionUpkeep() {}
 
-  /// @param context before the change
+  /// @param context the context before the change
   public static SchemaChange settled(SchemaChange given, Statement statement, DdlContext context) {
     List<TableDescriptor> tables =
         Each.filter(
@@ -64,7 +65,7 @@ public final class PartitionUpkeep {
     return Each.any(after.tablesChangedSince(before), TableDescriptor::isPartitioned);
   }
 
-  /// The catalog in which the parent of a table no longer lists it.
+  /// Removes the table from its parent's list of partitions.
   public static CatalogSnapshot unlinked(TableDescriptor table, CatalogSnapshot catalog) {
     TableDescriptor parent = PartitionTree.bounding(catalog, table);
     return parent == null
@@ -128,8 +129,8 @@ public final class PartitionUpkeep {
     return Each.any(table.allIndexes(), it -> it.oid() == indexOid);
   }
 
-  /// With the checks and NOT NULL of an ancestor, whose own validation reads the rows of all
-  /// leaves.
+  /// Copies an ancestor's checks and NOT NULL constraints. The ancestor's validation already reads
+  /// the rows of all leaves.
   private static TableDescriptor withConstraints(
       TableDescriptor table, TableDescriptor old, TableDescriptor ancestor, DdlContext context) {
     Map<String, CheckConstraint> checks = new LinkedHashMap<>();
@@ -199,7 +200,7 @@ public final class PartitionUpkeep {
     }
   }
 
-  /// A partitioned table has no rows of its own to compute.
+  /// Drops the backfills and rewrites of partitioned tables, which have no rows of their own.
   private static SchemaChange withoutRowWork(SchemaChange change) {
     Predicate<Long> stores =
         id -> change.catalog().table(id).filter(TableDescriptor::isPartitioned).isEmpty();

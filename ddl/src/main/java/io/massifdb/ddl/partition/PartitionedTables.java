@@ -186,7 +186,7 @@ public final class PartitionedTables {
     }
   }
 
-  /// The ids of the visible columns that a part of a key reads.
+  /// Returns the ids of the visible columns that one element of a partition key reads.
   static List<Integer> columnsOf(ColumnDescriptor key) {
     return key.hidden()
         ? StoredText.ownColumns(requireNonNull(key.defaultSql()))

@@ -53,7 +53,8 @@ public final class PendingDetach {
         .orElse(catalog);
   }
 
-  /// The parent as a new partition sees it: the leaving one's bound is not free yet.
+  /// Returns the parent with the detaching partition's bound, which a new partition may not use
+  /// yet.
   static TableDescriptor withAllBounds(TableDescriptor parent) {
     Partitioning.Partition leaving = parent.partitioning().leaving();
     return leaving == null
@@ -80,8 +81,8 @@ public final class PendingDetach {
     }
   }
 
-  /// A leaving partition does not follow its ancestors. Its bound and its place in a dump still
-  /// depend on their columns.
+  /// A detaching partition no longer follows its ancestors' changes. They must keep their columns,
+  /// on which its bound and its place in a dump still depend.
   static void requireBoundKept(
       TableDescriptor old, TableDescriptor table, CatalogSnapshot catalog) {
     if ((table.isPartition() && !old.isPartition())

@@ -22,7 +22,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /// Creates, changes and drops policies. They are kept in their table's descriptor.
 public final class Policies {
-  /// How [TableProperties#comment] knows a policy.
+  /// The object kind under which [TableProperties#comment] stores a policy's comment.
   public static final String COMMENT_KIND = "policy";
 
   private final DdlContext context;
@@ -73,7 +73,7 @@ public final class Policies {
     return warnedOfCheckOption(context.store(changed), changed);
   }
 
-  /// The table without the policy and its comment.
+  /// Removes the policy and its comment from the table.
   public static TableDescriptor without(Policy policy, TableDescriptor table) {
     TableProperties old = table.properties();
     return table.withProperties(
@@ -81,7 +81,7 @@ public final class Policies {
             .withComment(COMMENT_KIND, policy.name(), null));
   }
 
-  /// DROP OWNED: no policy of the database names the role any more.
+  /// Removes the role from all policies of the database, for DROP OWNED.
   public static CatalogSnapshot withoutRole(long roleId, long databaseId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     for (TableDescriptor table : catalog.tables(databaseId)) {
@@ -98,7 +98,7 @@ public final class Policies {
     return result;
   }
 
-  /// @throws SqlException 42704 when the table has none of this name
+  /// @throws SqlException 42704 if the table has no policy of this name
   public static Policy existing(String name, TableDescriptor table) {
     return table
         .properties()

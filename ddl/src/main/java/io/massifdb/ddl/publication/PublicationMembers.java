@@ -193,7 +193,7 @@ final class PublicationMembers {
     publication = publication.withSchemas(schemas);
   }
 
-  /// The schema would publish the columns that a list keeps back.
+  /// A published schema would expose the columns that a column list withholds.
   private void requireNoColumnListBesideSchemas() {
     if (publication.schemas().stream().noneMatch(it -> catalog.schema(it.schemaId()).isPresent())) {
       return;

@@ -51,7 +51,7 @@ public final class Publications {
     };
   }
 
-  /// Without the publications of one owner in a database.
+  /// Drops one owner's publications in a database.
   public static CatalogSnapshot withoutOwned(
       RoleDescriptor owner, long databaseId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
@@ -170,8 +170,8 @@ public final class Publications {
     return catalog.with(database.withPublications(all));
   }
 
-  /// Rows that are sent as those of a partition take that table's filter and columns, not its
-  /// parent's.
+  /// Refuses filters and column lists on a partitioned table whose rows are published under their
+  /// partitions, which use their own.
   private static void requireFiltersApply(
       Publication publication, long databaseId, CatalogSnapshot catalog) {
     for (TableDescriptor table : catalog.tables(databaseId)) {

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicatedTables {
   private ReplicatedTables() {}
 
-  /// ALTER TABLE ... REPLICA IDENTITY.
   public static SchemaChange setIdentity(
       TableDescriptor table, Ddl.AlterAction.SetReplicaIdentity action, DdlContext context) {
     if (action.identity() == TableReplication.Identity.INDEX) {
@@ -67,7 +66,8 @@ public final class ReplicatedTables {
     }
   }
 
-  /// Follows what a statement did to the indexes and columns that replication refers to.
+  /// Updates replica identities and publication memberships after a statement has changed the
+  /// indexes or columns that they refer to.
   public static SchemaChange settled(
       SchemaChange change, Statement statement, CatalogSnapshot before) {
     CatalogSnapshot catalog = change.catalog();
@@ -117,7 +117,7 @@ public final class ReplicatedTables {
         replication.identity(), now.map(IndexDescriptor::name).orElse(""));
   }
 
-  /// Null when the table leaves the publication, because a column that it needs is dropped.
+  /// Returns null if the table leaves the publication because a column that it needs is dropped.
   private static TableReplication.@Nullable Membership follow(
       TableReplication.Membership membership,
       TableDescriptor old,

@@ -15,7 +15,7 @@ import java.util.Objects;
 public final class LoginOptions {
   private LoginOptions() {}
 
-  /** The limits after the options of CREATE DATABASE or ALTER DATABASE. */
+  /// Applies the options of CREATE DATABASE or ALTER DATABASE to the limits.
   public static DatabaseLimits limits(Map<String, String> options, DatabaseLimits before) {
     String allow = options.get("allow_connections");
     String connections = options.get("connection");

@@ -26,11 +26,13 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 
-/** What a role owns and may: REASSIGN OWNED, DROP OWNED, and whether the role can go. */
+/// Implements REASSIGN OWNED and DROP OWNED, and checks whether a role's objects and privileges
+/// allow dropping it.
 public final class Owners {
   private Owners() {}
 
-  /// REASSIGN OWNED: the role's objects in this database, and its databases.
+  /// Implements REASSIGN OWNED for the role's objects in this database, and for the databases that
+  /// it owns.
   public static CatalogSnapshot handedOver(RoleDescriptor role, String heir, DdlContext context) {
     long heirId = context.ownerId(heir);
     LongUnaryOperator owner = id -> id == role.id() ? heirId : id;
@@ -85,12 +87,12 @@ public final class Owners {
         : result.with(database.withPublications(publications));
   }
 
-  /// Makes the objects that still name their owner follow a rename of that role.
+  /// Updates the objects that refer to their owner by name when that role is renamed.
   static CatalogSnapshot renamed(String oldName, String newName, CatalogSnapshot catalog) {
     return Ownership.replaced(catalog, it -> it.isNamed(oldName) ? Owner.named(newName) : it);
   }
 
-  /** Nothing is granted to the role or by it any more, in any database. */
+  /// Removes all grants to and by the role, in every database.
   public static CatalogSnapshot withoutPrivileges(
       CatalogSnapshot catalog, RoleDescriptor role, Rights rights) {
     GrantChains chains = new GrantChains(rights, Owner.NOBODY);
@@ -148,7 +150,7 @@ public final class Owners {
         Each.filter(privileges, it -> it.roleId() != role.id() && it.grantorId() != role.id()));
   }
 
-  /** An error when something belongs to the role, or something was granted to it. */
+  /// Throws if the role owns any object or appears in any grant.
   static void requireNothing(RoleDescriptor role, CatalogSnapshot catalog) {
     String name = role.name();
     boolean used =

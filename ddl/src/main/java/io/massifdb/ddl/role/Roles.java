@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class Roles {
   private Roles() {}
 
-  /** {@code verifier} turns a password into what is stored. */
+  /// @param verifier turns a password into its stored form
   public static SchemaChange create(
       Ddl.CreateRole statement, DdlContext context, UnaryOperator<String> verifier) {
     String name = last(statement.name());
@@ -65,7 +65,6 @@ public final class Roles {
     return joined(role, context.role(context.roleName(member)), admin, context);
   }
 
-  /** GRANT and REVOKE of roles. */
   public static SchemaChange grant(Ddl.GrantRole statement, DdlContext context) {
     SchemaChange change = SchemaChange.of(context.catalog());
     for (SqlIdentifier name : statement.roles()) {
@@ -139,7 +138,6 @@ public final class Roles {
     }
   }
 
-  /** ALTER ROLE ... RENAME. */
   public static SchemaChange rename(String name, String newName, DdlContext context) {
     RoleDescriptor role = context.role(name);
     requireUnreserved(role);
@@ -189,12 +187,11 @@ public final class Roles {
     return withPasswordNotice(catalog, statement.options(), role.name());
   }
 
-  /** Schemas name `pg_database_owner` as their owner, so a rename would hand them all over. */
+  /// Schemas refer to `pg_database_owner` by name, so renaming that role would change their owner.
   private static boolean isReserved(RoleDescriptor role) {
     return PredefinedRole.hasId(role.id()) || role.name().equals(RoleDescriptor.DATABASE_OWNER);
   }
 
-  /** Refuses to alter a predefined role. */
   public static void requireUnreserved(RoleDescriptor role) {
     if (isReserved(role)) {
       throw new SqlException(
@@ -205,7 +202,7 @@ public final class Roles {
     }
   }
 
-  /** Looks the role up by id, so that the commit fails if somebody demotes it meanwhile. */
+  /// Looks the role up by id, so that the commit fails if it is demoted concurrently.
   private static boolean hasAdministrator(CatalogSnapshot catalog) {
     return catalog.roles().stream()
         .filter(Roles::isAdministrator)

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class ChangedPredicates {
   private ChangedPredicates() {}
 
-  /// @param context has the catalog from before the change
+  /// @param context the context before the change
   static CatalogSnapshot marked(DdlContext context, CatalogSnapshot after) {
     if (!context.values().isActive(FormatFeature.COMPUTED_INDEX_KEYS)) {
       return after;
@@ -51,7 +51,8 @@ final class ChangedPredicates {
         && !reachedCode(predicate, before).equals(reachedCode(predicate, after));
   }
 
-  /// What decides the results of the routines that the predicate may call, by their ids.
+  /// Returns, by id, everything that determines the results of the routines that the predicate may
+  /// call.
   private static Map<Long, List<Object>> reachedCode(
       Definition predicate, CatalogSnapshot catalog) {
     ReachedCode reached = ReachedCode.of(predicate, catalog);

@@ -15,9 +15,9 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/// Applies the options of CREATE and ALTER.
+/// Applies the routine options of CREATE and ALTER.
 ///
-/// @param settings checks a SET clause that has values, and gives its name and text
+/// @param settings validates a SET clause with values, and returns its name and text
 
 record OptionChanges(Rights rights, BiFunction<String, List<String>, DefaultSetting> settings) {
   RoutineOptions applied(

@@ -103,7 +103,7 @@ final class RoutineDefinition {
     }
   }
 
-  /// @param routine without an id yet
+  /// @param routine the new routine, which has no id yet
   static SchemaChange store(RoutineDescriptor routine, boolean orReplace, DdlContext context) {
     RoutineDescriptor old = Signatures.namesake(routine, context);
     if (old != null && !orReplace) {
@@ -132,7 +132,8 @@ final class RoutineDefinition {
             routine.body(),
             routine.options(),
             kept.comment());
-    // Scripts often say again what is there: no new version of the catalog, no new plans.
+    // Scripts often repeat an unchanged definition. That must not create a catalog version and
+    // invalidate plans.
     return SchemaChange.of(
         stored.equals(old)
             ? context.catalog()
@@ -265,7 +266,7 @@ final class RoutineDefinition {
         : new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "PL/pgSQL functions cannot " + what);
   }
 
-  /// Stored calls must keep their meaning.
+  /// Refuses a replacement that would change the meaning of stored calls.
   private static void checkReplacement(RoutineDescriptor old, RoutineDescriptor now) {
     if (old.kind() != now.kind()) {
       throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot change routine kind");

@@ -21,11 +21,12 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The entry of this package. Pure.
+/// The entry point of this package. Its methods are pure.
 public final class Routines {
   private Routines() {}
 
-  /// @param settings checks a SET clause by its name and values, none for FROM CURRENT
+  /// @param settings validates a SET clause by its name and values, which are empty for FROM
+  ///   CURRENT
   public static SchemaChange define(
       RoutineChange change,
       DdlContext context,
@@ -153,7 +154,7 @@ public final class Routines {
     return drop.cascade() ? Cascades.told(change, leaving, context) : change;
   }
 
-  /// The routine, or a type in its signature.
+  /// Whether the error says that the routine, or a type in its signature, does not exist.
   private static boolean isAboutMissing(SqlState state) {
     return state.equals(SqlState.UNDEFINED_FUNCTION) || state.equals(SqlState.UNDEFINED_OBJECT);
   }
@@ -170,7 +171,7 @@ public final class Routines {
     return change;
   }
 
-  /// Null for what may be a built-in function.
+  /// Returns null if no user-defined routine has the name, which may then be a built-in function's.
   private static @Nullable RoutineDescriptor find(RoutineChange.Name name, DdlContext context) {
     return Signatures.visible(name.name(), context).isEmpty()
         ? null

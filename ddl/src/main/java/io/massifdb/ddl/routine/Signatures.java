@@ -21,7 +21,7 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What the types and signatures in statements about routines mean.
+/// Resolves the types and signatures in statements about routines.
 public final class Signatures {
   private Signatures() {}
 
@@ -68,7 +68,7 @@ public final class Signatures {
         name.names, context.catalog(), context.databaseId(), context.searchPath());
   }
 
-  /// Null when there is none.
+  /// Returns null if no routine matches.
   public static @Nullable RoutineDescriptor find(Name name, DdlContext context) {
     List<RoutineDescriptor> all = visible(name.name(), context);
     List<Parameter> given = name.parameters();
@@ -149,7 +149,7 @@ public final class Signatures {
     return dotted(name) + "(" + String.join(", ", Each.map(types, SqlType::displayName)) + ")";
   }
 
-  /// The routine of the schema that has this one's name and inputs; null when there is none.
+  /// Returns the routine in the same schema with the same name and input types, or null.
   static @Nullable RoutineDescriptor namesake(RoutineDescriptor routine, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     String schema = catalog.schema(routine.schemaId()).orElseThrow().name();

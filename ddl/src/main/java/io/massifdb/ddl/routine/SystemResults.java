@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class SystemResults {
   private SystemResults() {}
 
-  /// The same statement unless it returns such rows.
+  /// Rewrites a statement that returns a system table's rows, and returns any other unchanged.
   static RoutineChange.Create spelledOut(RoutineChange.Create create, DdlContext context) {
     RoutineChange.TypeName result = create.result();
-    // In PL/pgSQL the outputs would be variables, and compete with the table's columns.
+    // In PL/pgSQL the outputs would be variables that clash with the table's column names.
     if (result == null
         || !create.body().language().equals(RoutineBody.SQL)
         || Each.any(create.parameters(), it -> it.mode() != null && it.mode().isOutput())
@@ -52,7 +52,8 @@ final class SystemResults {
         create.options());
   }
 
-  /// Null also when a user's type or table has the name.
+  /// Returns the system table of this name, or null if there is none or a user's type or table
+  /// hides it.
   private static @Nullable SystemTable table(List<String> name, DdlContext context) {
     if (CatalogNames.relation(name, context.catalog(), context.databaseId(), context.searchPath())
         .isPresent()) {

@@ -48,7 +48,7 @@ public final class Sequences {
     return owner == null ? sequence : owned(sequence, owner, context);
   }
 
-  /** The sequence of a serial or identity column. */
+  /// Creates the sequence of a serial or identity column.
   public static SequenceDescriptor ofColumn(
       Ddl.ColumnDefinition column,
       SchemaDescriptor schema,
@@ -250,7 +250,8 @@ public final class Sequences {
         from.privileges());
   }
 
-  /** Such a limit follows the type; one that was stated stays. */
+  /// Whether the limit is a type's maximum. Such a limit follows a change of type, while an
+  /// explicit one stays.
   private static boolean isHighest(long limit) {
     return limit == Short.MAX_VALUE || limit == Integer.MAX_VALUE || limit == Long.MAX_VALUE;
   }

@@ -17,10 +17,7 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * COMMENT ON tables, views, columns, indexes and constraints; on other objects it is accepted and
- * forgotten.
- */
+/// Implements COMMENT. For kinds of objects that store no comment, it is accepted and ignored.
 public final class Comments {
   private Comments() {}
 

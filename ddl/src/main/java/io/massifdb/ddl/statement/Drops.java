@@ -41,7 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** DROP of every kind of object. */
+/// Implements DROP for relations, indexes, schemas, databases and roles.
 public final class Drops {
   private Drops() {}
 
@@ -60,7 +60,8 @@ public final class Drops {
           .isEmpty()) {
         change = change.then(drop(statement, name, leaving, next));
       } else {
-        // It went with an earlier name, which is right only if it could be dropped by itself.
+        // An earlier name has already dropped it. Check that it could also have been dropped by
+        // itself.
         var _ = drop(statement, name, leaving, context);
       }
     }
@@ -70,7 +71,8 @@ public final class Drops {
     return statement.cascade() ? Cascades.told(change, leaving, context) : change;
   }
 
-  /** The tables of one schema may need the extensions and collations of another that goes too. */
+  /// Empties all named schemas first, because the tables of one may need the extensions and
+  /// collations of another.
   private static CatalogSnapshot withSchemasEmptied(Ddl.Drop statement, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     if (statement.kind() == ObjectKind.SCHEMA && statement.cascade()) {
@@ -194,10 +196,10 @@ public final class Drops {
     return SchemaChange.of(withoutSchema(schema.get(), statement.cascade(), context));
   }
 
-  /** Without a schema and, if asked for, what is in it. */
+  /// Drops a schema and, with `cascade`, its contents.
   public static CatalogSnapshot withoutSchema(
       SchemaDescriptor schema, boolean cascade, DdlContext context) {
-    // Tables first: an extension cannot take a column of a primary key along.
+    // Tables go first, because dropping an extension cannot cascade to a primary key column.
     CatalogSnapshot catalog =
         ExtensionDrops.withoutThoseIn(
             schema, cascade, context.with(withoutMembers(schema, cascade, context)));
@@ -297,7 +299,8 @@ public final class Drops {
     return catalog;
   }
 
-  /** Such a domain would go with what its default calls, and take others' columns along. */
+  /// A domain with a default would be dropped with the function that the default calls, and with it
+  /// other roles' columns.
   private static boolean hasDefault(Relation relation) {
     DomainType domain = relation instanceof TypeDescriptor it ? it.type().domain() : null;
     return domain != null && domain.defaultSql() != null;

@@ -226,7 +226,8 @@ public final class TableAlterations {
     };
   }
 
-  /** A view that groups by a primary key may select the other columns. */
+  /// Handles the views that relied on a dropped primary key: grouping by it lets a view select the
+  /// other columns.
   private static SchemaChange withoutBrokenViews(
       SchemaChange change,
       TableDescriptor table,
@@ -263,7 +264,7 @@ public final class TableAlterations {
           AlterAction.SetDefault _,
           AlterAction.SetOwner _,
           AlterAction.SetSchema _ -> {}
-      // Options of views restrict what may be seen or written, so none can be passed over.
+      // A view's options restrict what may be read or written, so none may be ignored.
       case AlterAction.Ignored _ ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "this form of ALTER VIEW is not supported");
@@ -273,7 +274,7 @@ public final class TableAlterations {
     }
   }
 
-  /** With the sequences of its columns. */
+  /// Moves the table and the sequences of its columns to the schema.
   private static CatalogSnapshot moved(
       TableDescriptor table, long schemaId, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;

@@ -12,7 +12,7 @@ import io.massifdb.sqlfrontend.tree.Utility;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the names that VACUUM and CLUSTER are given, though neither has anything to do. */
+/// Validates the names in VACUUM and CLUSTER, which otherwise do nothing.
 public final class UpkeepTargets {
   private UpkeepTargets() {}
 

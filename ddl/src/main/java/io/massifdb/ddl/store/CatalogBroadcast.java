@@ -20,9 +20,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells the nodes that hold a lease of commits and fences, and serves what they tell. Thread-safe.
- */
+/// Announces catalog commits and fences to the nodes that hold a lease, and handles their
+/// announcements. Thread-safe.
 final class CatalogBroadcast {
   private final NodeId self;
   private final TransactionCoordinator transactions;
@@ -52,7 +51,7 @@ final class CatalogBroadcast {
     this.renewal = renewal;
   }
 
-  /** Tells the other nodes and awaits no answer. */
+  /// Sends the message to the other nodes without waiting for answers.
   void tellAll(CatalogMessage message) {
     byte[] bytes = message.encode();
     for (NodeId node : leases.all().keySet()) {
@@ -62,11 +61,12 @@ final class CatalogBroadcast {
     }
   }
 
-  /** Asks this node and all others that may use an older version until they have done it. */
+  /// Repeats the message to this node and all others that may use an older version, until each has
+  /// confirmed it.
   void askAll(CatalogMessage asked, @Nullable CatalogLease owner, Runnable cancelled) {
     Set<NodeId> done = new TreeSet<>();
     long version = asked.version();
-    // An old present will do at first: more leases count as alive, and those nodes answer.
+    // A stale timestamp is enough for the first round: it only makes more leases count as alive.
     for (Timestamp now = renewal.lastPresent(); ; now = transactions.now()) {
       CatalogMessage message = asked.at(now);
       Map<NodeId, CompletableFuture<byte[]>> answers = new TreeMap<>();

@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Keeps the node's copy of the catalog up to date: from commits that are announced, else from the
- * {@link CatalogLog}, else by reading every descriptor. Thread-safe.
- */
+/// Keeps the node's copy of the catalog up to date. It applies announced commits, falls back to the
+/// [CatalogLog], and as a last resort reads every descriptor. Thread-safe.
 final class CatalogCache implements LockServices.Catalog {
   private final TransactionCoordinator transactions;
   private final LeaseBook book;
@@ -35,12 +33,12 @@ final class CatalogCache implements LockServices.Catalog {
     return book.current().version();
   }
 
-  /** Covers every version that is installed. */
+  /// Returns the reads of all installed commits.
   CommittedReads reads() {
     return reads;
   }
 
-  /** A commit of this node. */
+  /// Installs a commit of this node.
   void install(CatalogCommit commit) {
     if (book.current().version() < commit.before().version()) {
       throw new AssertionError("a commit on a version that the node does not have");
@@ -48,7 +46,7 @@ final class CatalogCache implements LockServices.Catalog {
     install(commit.after(), commit.writes());
   }
 
-  /** A commit of another node: {@code writes} turn version {@code base} into {@code version}. */
+  /// Installs a commit of another node, whose `writes` turn version `base` into `version`.
   void install(long base, long version, List<KeyValue> writes) {
     CatalogSnapshot catalog = book.current();
     if (catalog.version() != base) {
@@ -72,14 +70,14 @@ final class CatalogCache implements LockServices.Catalog {
     book.install(catalog);
   }
 
-  /** The node's catalog, after catching up if it is older than a committed version. */
+  /// Returns the node's catalog, after catching up to the committed version if necessary.
   @Override
   public CatalogSnapshot atLeast(long version) {
     CatalogSnapshot catalog = book.current();
     return catalog.version() >= version ? catalog : loadNewest();
   }
 
-  /** Includes every commit that ended before the call. */
+  /// Returns a catalog that includes every commit that ended before the call.
   @Override
   public CatalogSnapshot loadNewest() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);

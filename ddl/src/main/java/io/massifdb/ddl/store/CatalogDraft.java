@@ -21,36 +21,34 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The uncommitted DDL of one transaction: its changes over a committed catalog, the base, and what
- * it read. It can move to a newer base unless a commit in between
- *
- * <ul>
- *   <li>changed an object that it read or wrote,
- *   <li>took or freed a name that it looked up or took, or
- *   <li>read a relation that it changes, or a database, schema or role that it drops or renames.
- * </ul>
- *
- * <p>Where locks guard what it has read, others may change that in harmless ways. Then it is only
- * checked against the commits that take no locks, such as that of a restore.
- *
- * <p>Confined to the session's thread.
- */
+/// The uncommitted DDL of one transaction: its changes on top of a committed catalog, the *base*,
+/// and what it has read. It can be rebased on a newer catalog unless a commit in between
+///
+/// - changed an object that the draft read or wrote,
+/// - took or freed a name that the draft looked up or took, or
+/// - read a relation that the draft changes, or a database, schema or role that it drops or
+///   renames.
+///
+/// If locks protect the draft's reads, other transactions can change those objects only in harmless
+/// ways. The draft is then checked only for conflicts with commits that take no locks, such as that
+/// of a restore.
+///
+/// Confined to the session's thread.
 public final class CatalogDraft {
   private final CommittedReads committedReads;
   private final CatalogReads reads = new CatalogReads();
 
-  /** Committed objects whose dependents it had to know, by id. */
+  /// The committed objects, by id, whose change required knowing all their dependents.
   private final Map<Long, Descriptor> dependedOn = new HashMap<>();
 
   private CatalogSnapshot base;
   private boolean guardedByLocks;
   private boolean serializable;
 
-  /** Null while nothing is changed. */
+  /// Returns null while nothing is changed.
   private @Nullable CatalogSnapshot changed;
 
-  /** Kept because sessions cache by the identity of a snapshot. */
+  /// Cached, because sessions key their caches by the identity of a snapshot.
   private @Nullable CatalogSnapshot recording;
 
   /** The draft's changes at a savepoint. */
@@ -69,12 +67,12 @@ public final class CatalogDraft {
     return changed != null;
   }
 
-  /** The base with the changes. */
+  /// Returns the base with the draft's changes.
   public CatalogSnapshot catalog() {
     return changed == null ? base : changed;
   }
 
-  /** The same for a DDL statement, whose lookups are validated. */
+  /// Like [#catalog], but records the lookups of a DDL statement for validation.
   public CatalogSnapshot recording() {
     if (recording == null) {
       recording = catalog().recording(reads);
@@ -82,12 +80,13 @@ public final class CatalogDraft {
     return recording;
   }
 
-  /** Whether each of its statements ran on the newest catalog, with its locks in hand. */
+  /// Sets whether every statement of the draft ran on the newest catalog while holding its locks.
   public void setGuardedByLocks(boolean guarded) {
     guardedByLocks = guarded;
   }
 
-  /** No lock guards a name that was found free, so SERIALIZABLE always validates those. */
+  /// No lock protects a name that was found to be free, so SERIALIZABLE always validates such
+  /// lookups.
   public void setSerializable(boolean validatesNames) {
     serializable = validatesNames;
   }
@@ -118,22 +117,22 @@ public final class CatalogDraft {
   }
 
   private void set(@Nullable CatalogSnapshot catalog) {
-    // Not the base's version, so that no plan of the base is taken for current.
+    // The version differs from the base's, so that no plan of the base is mistaken for current.
     changed = catalog == null ? null : catalog.withVersion(base.version() + 1);
     recording = null;
   }
 
-  /** Null while nothing is changed. */
+  /// Returns null while nothing is changed.
   public @Nullable Mark mark() {
     return changed == null ? null : new Mark(base, changed);
   }
 
-  /** Undoes the changes since the mark. What they read is still validated. */
+  /// Undoes the changes since the mark. Their reads are still validated.
   public void rollBackTo(@Nullable Mark mark) {
     set(mark == null ? null : applied(base.changesSince(mark.base()), mark.changed()));
   }
 
-  /** Why it cannot move to a newer catalog; empty if it can. */
+  /// Returns the conflict that prevents a rebase on the newer catalog, if there is one.
   public Optional<StaleCatalogException> conflictWith(CatalogSnapshot newer) {
     if (newer.version() == base.version()) {
       return Optional.empty();
@@ -195,14 +194,15 @@ public final class CatalogDraft {
         "%s \"%s\" %s a concurrent transaction".formatted(kind, object.name(), what), object.id());
   }
 
-  /** The caller has found no {@link #conflictWith} it. */
+  /// The caller must have checked [#conflictWith] first.
   public void rebase(CatalogSnapshot newer) {
     CatalogSnapshot rebased = changed == null ? null : applied(newer.changesSince(base), changed);
     base = newer;
     set(rebased);
   }
 
-  /** A newer catalog with the changes. It shares its structure with that one, as commits must. */
+  /// Applies the draft's changes to a newer catalog. The result shares its structure with that
+  /// catalog, as a commit requires.
   CatalogSnapshot appliedTo(CatalogSnapshot newer) {
     return applied(catalog().changesSince(base), newer);
   }

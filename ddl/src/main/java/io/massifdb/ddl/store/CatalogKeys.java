@@ -55,7 +55,7 @@ public final class CatalogKeys {
     return object(kind, descriptor.id());
   }
 
-  /** Of an object's key. */
+  /// Extracts the id from a descriptor's key.
   public static long idOf(Key object) {
     byte[] bytes = object.bytes();
     return ByteBuffer.wrap(bytes, bytes.length - 8, 8).getLong();

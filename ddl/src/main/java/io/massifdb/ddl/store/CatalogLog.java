@@ -9,23 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/**
- * The recent DDL commits, so that a node reads only the descriptors that changed. It is a ring of
- * keys: an entry overwrites the one of {@link #LENGTH} versions before. A version has no entry if
- * it is too old, if it named too many objects, or if format 2 wrote it.
- */
+/// The log of recent DDL commits, which lets a node read only the descriptors that changed. It is a
+/// ring buffer: an entry overwrites the one from [#LENGTH] versions earlier. A version has no entry
+/// if it is too old, if it named too many objects, or if format 2 wrote it.
 final class CatalogLog {
   static final int LENGTH = 1024;
 
   /** Keeps an entry far below the size limit of a row. */
   private static final int OBJECTS_MAX = 10_000;
 
-  /**
-   * One commit.
-   *
-   * @param written keys of descriptors
-   * @param read ids of the other objects that its DDL read
-   */
+  /// One commit.
+  ///
+  /// @param written the keys of the descriptors that it wrote
+  /// @param read the ids of the other objects that its DDL read
   record Entry(long version, List<Key> written, List<Long> read) {}
 
   private CatalogLog() {}
@@ -37,7 +33,7 @@ final class CatalogLog {
         : Optional.of(new KeyValue(key(entry.version()), CatalogLogCodec.encode(entry)));
   }
 
-  /** The entries of the versions after one, up to another; empty if any is missing. */
+  /// Returns the entries of the versions in `(after, upTo]`, or empty if any is missing.
   static Optional<List<Entry>> read(Transaction reader, long after, long upTo) {
     if (upTo - after > LENGTH) {
       return Optional.empty();

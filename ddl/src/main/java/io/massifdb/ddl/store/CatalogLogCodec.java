@@ -5,7 +5,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.ddl.proto.CatalogLogProto.Commit;
 import io.massifdb.kvapi.Key;
 
-/** The bytes of a {@link CatalogLog.Entry}. */
+/// Encodes and decodes a [CatalogLog.Entry].
 final class CatalogLogCodec {
   private CatalogLogCodec() {}
 

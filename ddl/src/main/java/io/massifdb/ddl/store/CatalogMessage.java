@@ -10,20 +10,19 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * What a node that changes the catalog asks of another one. The answer is one byte: 1 when it is
- * done, 0 when transactions are in the way still.
- *
- * <p>Bytes: kind (1), version (8), nonce (8), now (8), number of tables (4), their ids (8 each),
- * base (8), number of changes (4), each with the lengths of key and value (4, 4; -1 = gone) and
- * their bytes.
- *
- * @param version MOVE: to use from now on, at least
- * @param nonce of the change; 0 for one without fences
- * @param now an oracle timestamp: leases that ended before it do not matter
- * @param tables that are being changed
- * @param base version that {@code changes} turn into {@code version}; other nodes read it
- */
+/// A request from a node that changes the catalog to another node. The answer is one byte: 1 for
+/// done, or 0 if transactions still block the change.
+///
+/// The encoding, in bytes: kind (1), version (8), nonce (8), now (8), number of tables (4), their
+/// ids (8 each), base (8), number of changes (4). Each change has the lengths of its key and value
+/// (4 each; -1 for a deletion) and then their bytes.
+///
+/// @param version for MOVE, the minimum version to use from now on
+/// @param nonce identifies the change's fences; 0 if it has none
+/// @param now an oracle timestamp; leases that expired before it are ignored
+/// @param tables the tables that are being changed
+/// @param base the version that `changes` turn into `version`; a node at another version reads the
+///   catalog instead
 record CatalogMessage(
     Kind kind,
     long version,
@@ -36,11 +35,11 @@ record CatalogMessage(
   static final byte[] NOT_YET = {0};
 
   enum Kind {
-    /** Use the version, lift the fences, wait for users of the tables under older versions. */
+    /// Install the version, lift the fences, and wait for the tables' users under older versions.
     MOVE(1),
     /** Fence the tables and wait for their users. */
     FENCE(2),
-    /** The change was given up. */
+    /// Lift the fences of an abandoned change.
     LIFT(3);
 
     private final byte code;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class CatalogReader {
   private CatalogReader() {}
 
-  /** 0 while there is no catalog. */
+  /// Returns 0 if no catalog exists yet.
   public static long version(Transaction transaction) {
     return version(transaction.get(CatalogKeys.VERSION));
   }
@@ -34,7 +34,7 @@ public final class CatalogReader {
         : Optional.empty();
   }
 
-  /** Every descriptor. */
+  /// Reads every descriptor.
   static CatalogSnapshot all(Transaction transaction) {
     CatalogSnapshot catalog = CatalogSnapshot.empty();
     try (ScanCursor cursor = transaction.scan(ScanSpec.all(CatalogKeys.OBJECTS))) {
@@ -49,7 +49,7 @@ public final class CatalogReader {
     return catalog;
   }
 
-  /** The snapshot with the descriptors of these keys read again. */
+  /// Rereads the descriptors at these keys into the snapshot.
   static CatalogSnapshot refreshed(Transaction transaction, CatalogSnapshot old, List<Key> keys) {
     List<byte @Nullable []> values = transaction.get(keys);
     CatalogSnapshot catalog = old;
@@ -59,7 +59,7 @@ public final class CatalogReader {
     return catalog;
   }
 
-  /** The snapshot with a stored descriptor; without the key's object if the value is null. */
+  /// Adds a stored descriptor to the snapshot, or removes the key's object if the value is null.
   static CatalogSnapshot with(CatalogSnapshot catalog, Key key, byte @Nullable [] value) {
     if (value != null) {
       return catalog.with(new DescriptorChange(null, DescriptorCodec.decode(value)));

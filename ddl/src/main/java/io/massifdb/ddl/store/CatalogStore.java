@@ -34,35 +34,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/**
- * The catalog as one node uses it. Each descriptor has its own key and version. DDL commits are
- * numbered, and the catalog's version is the number of the last one.
- *
- * <p><b>Commits.</b> A transaction's DDL stays in a {@link CatalogDraft}. To commit, it locks the
- * version key, checks the draft against the commits since its base, and writes its descriptors, an
- * entry of the {@link CatalogLog} and the next version. So concurrent DDL queues for one commit,
- * and fails only if it concerns the same objects.
- *
- * <p><b>Leases.</b> A node uses its cached version without reading anything, under a lease that it
- * wrote to the system range before it read the version: either the change of the version came
- * before that reading and the node loads it, or whoever made it finds the lease and asks the node.
- * The lease ends at an oracle timestamp E; a transaction that used it reads and commits below E or
- * not at all. A lease is prolonged for running transactions too if it was written anew while it had
- * not ended yet, by the oracle's clock: who has seen it end has then seen the new entry first.
- *
- * <p><b>Locks.</b> DDL keeps the users of what it changes away by the locks of {@link LockManager}.
- * A change is acknowledged, and its locks are released, when every node has the new version. A dead
- * node's lease ends by itself.
- *
- * <p><b>Fences.</b> Nodes before format version 9 know no such locks. While {@link #needsFences},
- * transactions also {@link #touch} the tables that they use and {@link #fence} those that they lock
- * in a strong mode, and a transaction in the way of a change has one more lease period.
- *
- * <p>Thread-safe.
- */
+/// One node's access to the catalog. Each descriptor has its own key and version. DDL commits are
+/// numbered, and the catalog's version is the number of the last one. Thread-safe.
+///
+/// **Commits.** A transaction's DDL stays in a [CatalogDraft]. To commit, the transaction locks the
+/// version key, checks the draft against the commits since its base, and writes its descriptors, a
+/// [CatalogLog] entry and the next version. So concurrent DDL waits only during a commit, and fails
+/// only if it concerns the same objects.
+///
+/// **Leases.** A node uses its cached version without any reads, under a lease. It writes the lease
+/// to the system range before it reads the version. So it either loads a new version itself, or the
+/// committing node finds the lease and notifies it. The lease expires at an oracle timestamp, and a
+/// transaction that uses it reads and commits only below that. A renewal also extends running
+/// transactions if it was written before the lease expired by the oracle's time, because any node
+/// that sees the old expiry pass then also sees the new entry.
+///
+/// **Locks.** DDL excludes the users of the objects that it changes with the locks of
+/// [LockManager]. A change is acknowledged, and its locks are released, once every node has the new
+/// version or has lost its lease.
+///
+/// **Fences.** Nodes before format version 9 do not know these locks. While [#needsFences] is true,
+/// transactions also [#touch] the tables that they use and [#fence] those that they lock in a
+/// strong mode. A transaction that blocks a change then has one more lease period to finish.
 public final class CatalogStore implements AutoCloseable {
 
-  /** Ids that a node takes at once. */
+  /// How many ids a node reserves at once.
   private static final long IDS = 64;
 
   private final MetaEntries entries;
@@ -77,11 +73,10 @@ public final class CatalogStore implements AutoCloseable {
   private final LockManager locks;
   private final NumberBlocks ids;
 
-  /**
-   * @param leaseLength how long a dead node holds a schema change up, at most; the same on all
-   *     nodes
-   * @param formats what all nodes read; it is kept in this store's entries, so it comes later
-   */
+  /// @param leaseLength the longest time that a dead node can delay a schema change; it must be the
+  ///   same on all nodes
+  /// @param formats the cluster's format version. It is stored in this store's entries, so it is
+  ///   only available later.
   public CatalogStore(
       NodeId self,
       TransactionCoordinator transactions,
@@ -132,12 +127,13 @@ public final class CatalogStore implements AutoCloseable {
     return locks;
   }
 
-  /** Whether a node may run that heeds fences and knows no lock queues. */
+  /// Whether some node may still rely on fences because it does not know lock queues.
   public boolean needsFences() {
     return !formats.get().isActive(FormatFeature.LOCK_QUEUES);
   }
 
-  /** Renews the node's lease if it is about to end, and fails if the transaction's has ended. */
+  /// Renews the node's lease if it is about to expire, and throws if the transaction's lease has
+  /// expired.
   public void requireUsable(CatalogLease lease) {
     if (!lease.node().isUsable(waits.clock().monotonicNanos())) {
       renewal.awaitRefresh(Work::checkpoint);
@@ -145,11 +141,8 @@ public final class CatalogStore implements AutoCloseable {
     }
   }
 
-  /**
-   * A number for a new database, schema, relation, index or role. Not given out again when the
-   * transaction is rolled back: what is not transactional, such as the values of a sequence, may
-   * have been kept under it.
-   */
+  /// Allocates an id for a new database, schema, relation, index or role. It is not reused after a
+  /// rollback, because non-transactional data, such as a sequence's value, may be stored under it.
   public long newId() {
     return FirstCatalog.FIRST_ID - 1 + ids.next();
   }
@@ -161,7 +154,6 @@ public final class CatalogStore implements AutoCloseable {
     return latest().version() > 0;
   }
 
-  /** The newest version that this node knows. */
   public CatalogSnapshot latest() {
     return book.current();
   }
@@ -171,9 +163,8 @@ public final class CatalogStore implements AutoCloseable {
     return cache.seenBy(reader);
   }
 
-  /**
-   * Makes {@link #latest} include commits that are not announced yet. The transaction only waits.
-   */
+  /// Makes [#latest] include commits that are not announced yet. The transaction may wait, but
+  /// records no read.
   public void catchUp(Transaction transaction) {
     var _ =
         cache.atLeast(
@@ -183,54 +174,51 @@ public final class CatalogStore implements AutoCloseable {
 
   // ---- leases
 
-  /** The current version, for a transaction that begins. Blocks only if the lease ran out. */
+  /// Leases the current version to a new transaction. It blocks only if the node's lease has
+  /// expired.
   public CatalogLease acquire() {
     return renewal.acquire();
   }
 
-  /**
-   * Must be called before a transaction uses tables. Blocks while they are fenced.
-   *
-   * @param cancelled asked again and again; throws to give up
-   * @throws StaleCatalogException when it may not use them under its version of the catalog
-   */
+  /// Must be called before a transaction uses tables. Blocks while they are fenced.
+  ///
+  /// @param cancelled is polled, and throws to stop waiting
+  /// @throws StaleCatalogException if the transaction's catalog version is too old for the tables
   public void touch(CatalogLease lease, Set<Long> tables, Runnable cancelled) {
     fences.touch(lease, tables, cancelled);
   }
 
-  /** Takes or prolongs the node's lease, and loads the newest version. */
+  /// Takes or renews the node's lease, and loads the newest version.
   public void refresh() {
     renewal.refresh();
   }
 
-  /**
-   * Before a change commits: returns when nobody but {@code owner} uses the tables, on any node,
-   * and nobody will until the fence is given to {@link #publish} or {@link #release}.
-   *
-   * @param cancelled asked again and again; throws to give up waiting
-   */
+  /// Fences the tables before a change commits. It returns once only `owner` uses them on any node,
+  /// which stays so until the fence is passed to [#publish] or [#release].
+  ///
+  /// @param cancelled is polled, and throws to stop waiting
   public TableFence fence(Set<Long> tables, CatalogLease owner, Runnable cancelled) {
     return fences.fence(tables, owner, cancelled);
   }
 
-  /** The change was given up: the tables are free again. */
+  /// Lifts the fence of a change that was rolled back.
   public void release(TableFence fence) {
     fences.release(fence);
   }
 
-  /** Nobody knows whether the change committed: the fence stands until its deadline. */
+  /// Stops renewing the fence of a change whose outcome is unknown. It stays until its deadline.
   public void forsake(TableFence fence) {
     fences.forsake(fence);
   }
 
   // ---- changes
 
-  /** False while a node may run that cannot read what this one writes. */
+  /// False while some node may be unable to read what this one writes.
   public boolean isWritable() {
     return formats.get().confirmActive(FormatFeature.CATALOG_LOG);
   }
 
-  /** For a transaction's first DDL; 55000 unless {@link #isWritable}. */
+  /// Creates the draft for a transaction's first DDL. Throws 55000 unless [#isWritable].
   public CatalogDraft draft(CatalogSnapshot base) {
     requireWritable();
     return new CatalogDraft(base, cache.reads());
@@ -248,11 +236,10 @@ public final class CatalogStore implements AutoCloseable {
     }
   }
 
-  /** Makes {@code after} the draft's catalog. */
   public void change(Transaction transaction, CatalogDraft draft, CatalogSnapshot after) {
     FormatCheck.require(draft.catalog(), after, formats.get());
     if (!transaction.hasWrites()) {
-      // Only a transaction that has written has a token, by which a client can ask for its fate.
+      // Only a transaction with a write has a token, with which a client can look up its outcome.
       byte[] id = CatalogKeys.longBytes(transaction.id().begin().value());
       transaction.delete(Keys.append(CatalogKeys.ANCHORS, id), null);
     }
@@ -260,11 +247,10 @@ public final class CatalogStore implements AutoCloseable {
     draft.change(after);
   }
 
-  /**
-   * Writes the draft. The transaction must commit or roll back next: other DDL waits until then.
-   *
-   * @throws StaleCatalogException if the draft conflicts with a commit since its base
-   */
+  /// Writes the draft. The transaction must commit or roll back next, because other DDL waits until
+  /// then.
+  ///
+  /// @throws StaleCatalogException if the draft conflicts with a commit since its base
   public CatalogCommit write(Transaction transaction, CatalogDraft draft) {
     NewestValue locked = lockVersion(transaction);
     CatalogSnapshot newest = catalogAt(locked);
@@ -300,10 +286,9 @@ public final class CatalogStore implements AutoCloseable {
         CatalogWriter.write(transaction, newest, after, locked.readAt(), Set.of(), formats.get()));
   }
 
-  /**
-   * The commit cannot lie below this read. From an older snapshot it would be pushed, and with
-   * reads in another range it would then need intents and a record.
-   */
+  /// Locks the version key and advances the snapshot. A commit from an older snapshot would be
+  /// pushed above this read, and with reads in another range it would then need intents and a
+  /// record.
   private static NewestValue lockVersion(Transaction transaction) {
     NewestValue locked = transaction.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
     transaction.catchUp();
@@ -319,23 +304,19 @@ public final class CatalogStore implements AutoCloseable {
     return newest;
   }
 
-  /**
-   * Called after the change committed: returns when every node uses it, and nobody uses the tables
-   * under an older version.
-   *
-   * @param tables that were changed or dropped
-   * @param cancelled asked again and again; throws to give up waiting (the change stays)
-   */
+  /// Publishes a committed change. It returns once every node has the new version and no
+  /// transaction uses the tables under an older one.
+  ///
+  /// @param tables the tables that were changed or dropped
+  /// @param cancelled is polled, and throws to stop waiting; the change stays committed
   public void publish(
       CatalogCommit commit, Set<Long> tables, List<TableFence> held, Runnable cancelled) {
     cache.install(commit);
     announce(commit, tables, held, cancelled);
   }
 
-  /**
-   * Returns when every node uses the newest version, as after its {@link #publish}: whoever made it
-   * may have died before.
-   */
+  /// Publishes the newest version again, because the node that committed it may have died before
+  /// [#publish].
   public void settle(Set<Long> tables, Runnable cancelled) {
     CatalogSnapshot newest = cache.loadNewest();
     announce(new CatalogCommit(newest, newest, List.of()), tables, List.of(), cancelled);
@@ -343,7 +324,8 @@ public final class CatalogStore implements AutoCloseable {
 
   private void announce(
       CatalogCommit commit, Set<Long> tables, List<TableFence> held, Runnable cancelled) {
-    // Whoever takes a lease anew and still finds the fence looks again later; so both at a time.
+    // Removal and broadcast can run in parallel: a node that still finds the fence checks it again
+    // later.
     CompletableFuture<Void> removed = fences.removeAll(held);
     List<Long> nonces =
         held.isEmpty() ? List.of(0L) : held.stream().map(TableFence::nonce).toList();
@@ -356,7 +338,7 @@ public final class CatalogStore implements AutoCloseable {
     var _ = waits.await(removed, Waits.CALL);
   }
 
-  /** What another node's {@link CatalogPeers} brings here. Blocks. */
+  /// Handles a message from another node's [CatalogPeers]. Blocks.
   public byte[] serve(byte[] bytes) {
     return LockManager.isCall(bytes) ? locks.serve(bytes) : broadcast.serve(bytes);
   }

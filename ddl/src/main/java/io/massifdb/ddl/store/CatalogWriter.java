@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class CatalogWriter {
   private CatalogWriter() {}
 
-  /** Hands the rows that the change leaves without a descriptor to the garbage collector. */
+  /// Queues for removal the data that the change leaves without a descriptor.
   static void noteDropped(
       Transaction transaction,
       CatalogSnapshot before,
@@ -36,13 +36,11 @@ final class CatalogWriter {
     }
   }
 
-  /**
-   * Writes the descriptors that differ, the log entry and the next version.
-   *
-   * @param before the newest catalog
-   * @param lockedAt when the transaction read that version; it cannot commit if there is a later
-   * @param read ids of the objects that its DDL read
-   */
+  /// Writes the changed descriptors, the log entry and the next version.
+  ///
+  /// @param before the newest catalog
+  /// @param lockedAt when the transaction read that version; it cannot commit if a later one exists
+  /// @param read the ids of the objects that its DDL read
   static CatalogCommit write(
       Transaction transaction,
       CatalogSnapshot before,
@@ -67,7 +65,7 @@ final class CatalogWriter {
               descriptor == null ? null : DescriptorCodec.encode(descriptor)));
       onlyRead.remove(change.id());
     }
-    // Not those that it created and dropped again.
+    // Skip the objects that the transaction created and dropped again.
     onlyRead.removeIf(id -> !exists(id, changed));
     List<Key> keys = writes.stream().map(KeyValue::key).toList();
     CatalogLog.stored(new CatalogLog.Entry(after.version(), keys, List.copyOf(onlyRead)))

@@ -4,10 +4,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * For each object, the last commit whose DDL read it. That commit may have made a dependent of the
- * object, which a transaction on an older catalog does not see. Thread-safe.
- */
+/// For each object, the last commit whose DDL read it. That commit may have created a dependent of
+/// the object, which a transaction on an older catalog does not see. Thread-safe.
 final class CommittedReads {
   private final Map<Long, Long> lastRead = new ConcurrentHashMap<>();
 
@@ -16,7 +14,8 @@ final class CommittedReads {
 
   void add(CatalogLog.Entry entry) {
     entry.read().forEach(id -> lastRead.merge(id, entry.version(), Math::max));
-    // A write conflicts with the same transactions by itself, and dropped objects must leave.
+    // A write already conflicts with the same transactions, and entries of dropped objects must not
+    // pile up.
     entry
         .written()
         .forEach(key ->
@@ -24,7 +23,7 @@ final class CommittedReads {
                 CatalogKeys.idOf(key), (_, version) -> version < entry.version() ? null : version));
   }
 
-  /** The catalog was loaded at this version without its log. */
+  /// Records that the catalog was loaded at this version without its log.
   void unknownUpTo(long version) {
     unknownUpTo.accumulateAndGet(version, Math::max);
   }

@@ -49,10 +49,8 @@ public final class DroppedKeys {
     return KeyCodec.tablePrefix(KeyCodec.tableId(prefix));
   }
 
-  /**
-   * Prefixes of the keys of dropped tables and databases, and of dropped indexes of tables that
-   * stay.
-   */
+  /// Returns the key prefixes of dropped tables and databases, and of dropped indexes of remaining
+  /// tables.
   public static List<byte[]> prefixesBetween(CatalogSnapshot before, CatalogSnapshot after) {
     List<byte[]> dropped = new ArrayList<>();
     for (DescriptorChange change : after.changesSince(before)) {

@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a new cluster starts with: a role, the database {@code massif}, and the empty database
- * {@code postgres}, to which many tools connect when they create or drop others.
- */
+/// The initial catalog of a new cluster: a superuser, the database `massif`, and the empty database
+/// `postgres`, to which many tools connect when they create or drop others.
 public final class FirstCatalog {
-  /** Below are the built-in objects, as in PostgreSQL. */
+  /// Lower ids belong to built-in objects, as in PostgreSQL.
   static final long FIRST_ID = 16384;
 
   private static final String NAME = "massif";
@@ -30,11 +28,10 @@ public final class FirstCatalog {
 
   private FirstCatalog() {}
 
-  /**
-   * Writes it unless it is there: safe to repeat and to run on several nodes.
-   *
-   * @param activateFormat activates the newest format version in a new cluster
-   */
+  /// Writes the initial catalog unless one exists. It is safe to repeat and to run on several
+  /// nodes.
+  ///
+  /// @param activateFormat activates the newest format version in a new cluster
   public static void write(
       CatalogStore store,
       TransactionCoordinator transactions,
@@ -69,7 +66,7 @@ public final class FirstCatalog {
             RoleDescriptor.databaseOwner()));
   }
 
-  /** Whether a catalog has no more objects than the first one. */
+  /// Whether the catalog has no more objects than the initial one.
   public static boolean isAllOf(CatalogSnapshot catalog) {
     CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, null);
     return catalog.relations().isEmpty()
@@ -78,10 +75,8 @@ public final class FirstCatalog {
         && catalog.roles().size() == first.roles().size();
   }
 
-  /**
-   * Drops everything and makes the first objects again, without a password, in one commit. No
-   * session may be open. The databases get new ids, since large objects are kept under those.
-   */
+  /// Drops everything and recreates the initial objects, without a password, in one commit. No
+  /// session may be open. The databases get new ids, since large objects are stored under those.
   public static void restore(CatalogStore store, TransactionCoordinator transactions) {
     CatalogSnapshot first = first(store.newId(), store.newId(), null);
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);

@@ -22,7 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Keeps what the last release cannot read out of the catalog until the upgrade is finalized. */
+/// Refuses catalog changes that the previous release cannot read, until the upgrade is finalized.
 final class FormatCheck {
   private FormatCheck() {}
 
@@ -90,7 +90,8 @@ final class FormatCheck {
     };
   }
 
-  /** The parser leaves the names of the newer types to the catalog, since users may own them. */
+  /// The parser leaves the names of newer types unresolved, since a user's type may have the same
+  /// name.
   private static FormatFeature featureOf(SqlType written) {
     SqlType type = written.isArray() ? written.elementType() : written;
     SqlType builtIn =

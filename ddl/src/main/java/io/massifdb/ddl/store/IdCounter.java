@@ -4,11 +4,12 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.KeyValue;
 import java.util.List;
 
-/** The counter behind {@link CatalogStore#newId}, for whoever brings objects of another cluster. */
+/// Direct access to the counter behind [CatalogStore#newId], for restoring the objects of another
+/// cluster.
 public final class IdCounter {
   private IdCounter() {}
 
-  /** The highest id that the counter among these entries had given out; 0 if it is not there. */
+  /// Returns the highest id that the counter in these entries had allocated, or 0 if they lack it.
   public static long highest(List<KeyValue> systemEntries) {
     for (KeyValue entry : systemEntries) {
       byte[] value = entry.value();
@@ -19,7 +20,7 @@ public final class IdCounter {
     return 0;
   }
 
-  /** Takes consecutive ids that all lie above {@code floor}, and returns the first. */
+  /// Allocates consecutive ids above `floor`, and returns the first.
   public static long take(MetaEntries entries, int count, long floor) {
     while (true) {
       byte[] present = entries.get(CatalogKeys.LAST_ID);

@@ -33,7 +33,7 @@ public record LargeObjectEntry(long length, long ownerId, String ownerName) {
     return new LargeObjectEntry(other, ownerId, ownerName);
   }
 
-  /// @param id 0 for nobody
+  /// @param id 0 for no owner
   public LargeObjectEntry withOwner(long id) {
     return new LargeObjectEntry(length, id, "");
   }

@@ -7,10 +7,9 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import java.util.List;
 
-/**
- * Where large objects lie: as a table whose id is that of their database, which no table has. Index
- * 1 has a {@code LargeObjectEntry} for each by its number, index 2 the pages by number and place.
- */
+/// The keys of large objects. They are stored like a table that has their database's id, which no
+/// real table has. Index 1 holds a [LargeObjectEntry] per oid, and index 2 the pages by oid and
+/// page number.
 public final class LargeObjectKeys {
   private static final int ENTRIES = 1;
   private static final int PAGES = 2;
@@ -27,7 +26,7 @@ public final class LargeObjectKeys {
     return KeySpan.prefix(new Key(KeyCodec.indexPrefix(databaseId, ENTRIES)));
   }
 
-  /** The number in a key of {@link #entry}. */
+  /// Extracts the oid from a key of [#entry].
   public static long oid(Key entry) {
     Object oid = KeyCodec.decode(entry.bytes(), List.of(NUMBER))[0];
     return oid instanceof Long number ? number : 0;

@@ -27,7 +27,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes and prolongs the node's lease, under which its transactions get theirs. Thread-safe. */
+/// Takes and renews the node's catalog lease, from which its transactions derive theirs.
+/// Thread-safe.
 final class LeaseRenewal {
   private static final Logger LOG = LoggerFactory.getLogger(LeaseRenewal.class);
   private static final Duration RETRY = Duration.ofMillis(200);
@@ -44,7 +45,7 @@ final class LeaseRenewal {
   private final LockManager locks;
   private final SharedRefresh sharedRefresh;
 
-  /** Held by whoever changes this node's lease entry. */
+  /// Held while this node's lease entry is changed.
   private final ReentrantLock renewal = new ReentrantLock();
 
   /** The oracle's time at the recent renewals, oldest first; guarded by {@link #renewal}. */
@@ -89,12 +90,12 @@ final class LeaseRenewal {
             e -> LOG.debug("catalog lease not renewed", e));
   }
 
-  /** The oracle's present of some seconds ago, as if its clock had not jumped ahead lately. */
+  /// Returns the oracle's time at the last renewal, discounting recent forward jumps of its clock.
   Timestamp lastPresent() {
     return lastPresent;
   }
 
-  /** One lease length after a time. */
+  /// Adds one lease length to the timestamp.
   Timestamp later(Timestamp now) {
     return Timestamp.ofMillis(now.millis() + leaseLength.toMillis());
   }
@@ -125,7 +126,7 @@ final class LeaseRenewal {
     }
   }
 
-  /** Takes or prolongs the node's lease, and loads the newest version. */
+  /// Takes or renews the node's lease, and loads the newest version.
   void refresh() {
     renewal.lock();
     try {
@@ -159,10 +160,8 @@ final class LeaseRenewal {
     }
   }
 
-  /**
-   * A jump of the oracle's clock ends all leases at once, but the other nodes go on resolving names
-   * under theirs until they renew them. They must still hear of a change during that time.
-   */
+  /// A jump of the oracle's clock ends all leases at once, but the other nodes keep resolving names
+  /// under theirs until they renew. They must still be notified of changes during that time.
   private Timestamp withoutRecentJumps(Timestamp present) {
     long nanos = clock.monotonicNanos();
     readings.removeIf(it -> nanos - it.monotonicNanos() > 2 * leaseLength.toNanos());
@@ -184,8 +183,8 @@ final class LeaseRenewal {
   }
 
   private void renewIfDue() {
-    // A lapse ends the sessions that hold advisory locks, so a node with claims keeps more in
-    // reserve.
+    // An expired lease ends the sessions that hold advisory locks, so a node with claims renews
+    // more often.
     if (--tenthsToRenewal <= 0 || locks.hasClaims()) {
       tenthsToRenewal = 0;
       refresh();

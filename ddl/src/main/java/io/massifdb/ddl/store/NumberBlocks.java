@@ -4,10 +4,8 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.kvapi.Key;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Numbers that are given out once in the cluster, taken from a counter in blocks: order between
- * nodes is not kept and a restart leaves a gap. Thread-safe.
- */
+/// Allocates cluster-wide unique numbers, which it reserves from a counter in blocks. Numbers of
+/// different nodes are not ordered, and a restart leaves a gap. Thread-safe.
 public final class NumberBlocks {
   private final MetaEntries entries;
   private final Key key;
@@ -29,7 +27,7 @@ public final class NumberBlocks {
     this.blockSize = blockSize;
   }
 
-  /** From 1 on. Blocks for a consensus round once a block. */
+  /// Returns the next number, starting at 1. It waits for one consensus round per block.
   public long next() {
     lock.lock();
     try {
@@ -46,8 +44,7 @@ public final class NumberBlocks {
     while (true) {
       byte[] present = entries.get(key);
       long taken = present == null ? 0 : CatalogKeys.longValue(present);
-      // A lost answer may make two nodes believe in one block; so it is not looked up but tried
-      // again.
+      // After a lost reply, rereading cannot show which node got the block, so a new one is taken.
       if (entries.compareAndSetOnce(key, present, CatalogKeys.longBytes(taken + blockSize))) {
         next = taken;
         end = taken + blockSize;

@@ -6,10 +6,8 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The last few older versions of the catalog that were read for {@code AS OF SYSTEM TIME}: a
- * version never changes. Thread-safe.
- */
+/// Caches the last few past catalog versions that were read for `AS OF SYSTEM TIME`. A version
+/// never changes. Thread-safe.
 final class PastCatalogs {
   private static final int VERSIONS_MAX = 8;
 

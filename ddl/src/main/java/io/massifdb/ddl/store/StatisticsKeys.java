@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import java.util.Arrays;
 
-/** Where statistics lie: unversioned, in the system area, {@code 73} + table id. */
+/// The keys of table statistics: unversioned, in the system area, under `73` + table id.
 public final class StatisticsKeys {
   public static final Key TABLES = Key.of(0x01, 0x73);
 
@@ -14,7 +14,7 @@ public final class StatisticsKeys {
     return Keys.append(TABLES, CatalogKeys.longBytes(tableId));
   }
 
-  /** The table whose entry this is. */
+  /// Extracts the table id from a key.
   public static long tableId(Key key) {
     byte[] bytes = key.bytes();
     return CatalogKeys.longValue(Arrays.copyOfRange(bytes, bytes.length - 8, bytes.length));

@@ -26,26 +26,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Raises, prolongs and removes this node's fences, and waits outside those of others. Only a
- * cluster that may have nodes before format version 9 uses fences. Thread-safe.
- */
+/// Raises, renews and removes this node's fences, and waits at those of other transactions. Only a
+/// cluster that may have nodes before format version 9 uses fences. Thread-safe.
 final class TableFences {
   private static final Logger LOG = LoggerFactory.getLogger(TableFences.class);
 
-  /** How long a change waits for another one's fence. */
   private static final Duration FENCE_WAIT = Duration.ofSeconds(30);
 
-  /**
-   * How long the owner of a fence waits outside an older one, whose owner may be waiting for it.
-   * Every cycle of such waits has a youngest fence, so every cycle ends.
-   */
+  /// How long the owner of a fence waits at an older fence, whose owner may be waiting for it.
+  /// Every cycle of such waits has a youngest fence, so this breaks every cycle.
   private static final Duration YOUNGER_WAIT = Duration.ofSeconds(5);
 
-  /**
-   * How long a transaction waits outside one fence while another waits for it. Most likely the two
-   * belong to one change, and its lease runs out in any case.
-   */
+  /// How long a transaction waits at one fence while another change waits for it. The two fences
+  /// most likely belong to one change, and the transaction's lease will expire anyway.
   private static final Duration HOLDER_WAIT = Duration.ofSeconds(1);
 
   private final TransactionCoordinator transactions;
@@ -58,7 +51,6 @@ final class TableFences {
   private final LeaseRenewal renewal;
   private final CatalogBroadcast broadcast;
 
-  /** The fences of this node's transactions. */
   private final Set<TableFence> ownFences = ConcurrentHashMap.newKeySet();
 
   TableFences(
@@ -94,7 +86,7 @@ final class TableFences {
     }
   }
 
-  /** For as long as this table is the one that keeps the transaction waiting. */
+  /// Waits as long as the fence on this table is what blocks the transaction.
   private void waitOutside(long table, CatalogLease lease, Set<Long> tables, Runnable cancelled) {
     long started = clock.monotonicNanos();
     long lastLook = started;
@@ -116,7 +108,8 @@ final class TableFences {
     }
   }
 
-  /** A fence has stood for long: it may have been forgotten here, or its owner died with it. */
+  /// Checks a long-standing fence against the system range. This node may have missed its removal,
+  /// or its owner may have died.
   private void lookAfter(long tableId, long nonce) {
     FenceEntry entry = fences.get(tableId);
     boolean gone = entry == null || entry.nonce() != nonce;
@@ -124,7 +117,7 @@ final class TableFences {
       gone = fences.remove(tableId, entry);
     }
     if (gone) {
-      // What its owner committed lies before this reading.
+      // Load whatever its owner committed before lifting it.
       var _ = cache.loadNewest();
       book.lift(nonce);
     }
@@ -209,7 +202,7 @@ final class TableFences {
     try {
       for (long table : fence.tables()) {
         if (!fences.prolong(table, present, longer)) {
-          ownFences.remove(fence); // broken: its change does not commit
+          ownFences.remove(fence); // broken, so its change cannot commit
           return;
         }
       }

@@ -1,4 +1,5 @@
-/** The catalog in the key space. {@link CatalogStore} describes the protocol. */
+/// Stores the catalog in the key space and distributes its changes. [CatalogStore] describes the
+/// protocol.
 @NullMarked
 package io.massifdb.ddl.store;
 

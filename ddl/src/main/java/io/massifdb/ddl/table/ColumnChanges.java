@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** ADD, DROP and RENAME COLUMN, and what ALTER COLUMN says of defaults and NULL. */
+/// Implements ADD, DROP and RENAME COLUMN, and ALTER COLUMN for defaults and NOT NULL.
 public final class ColumnChanges {
   private ColumnChanges() {}
 
@@ -87,11 +87,9 @@ public final class ColumnChanges {
     return change;
   }
 
-  /**
-   * What rows that are there already hold in a new column. A default that is one value for all of
-   * them is kept with the column, so that no row is touched, not even one that another transaction
-   * writes meanwhile without knowing of the column. Other defaults are computed row by row.
-   */
+  /// Gives existing rows their value in a new column. A default that is the same for all rows is
+  /// stored in the column's descriptor. No row is then rewritten, and it also covers rows that
+  /// transactions without the column write meanwhile. Other defaults are computed row by row.
   private static SchemaChange withValues(
       SchemaChange change, TableDescriptor table, ColumnDescriptor column, DdlContext context) {
     DomainType domain = column.type().domain();
@@ -118,7 +116,7 @@ public final class ColumnChanges {
     return change.with(new SchemaChange.NewDefault(table.id(), column.name(), name + " IS NULL"));
   }
 
-  /** The rows get NULL, which a check of the domain may refuse. */
+  /// Existing rows get NULL, which a check of the domain may refuse.
   private static SchemaChange.NewCheck nullCheck(
       TableDescriptor table, ColumnDescriptor column, DomainType domain) {
     String violated =
@@ -159,7 +157,7 @@ public final class ColumnChanges {
           "column \"%s\" of relation \"%s\" already exists".formatted(newName, table.name()));
     }
     for (Definition view : Dependents.brokenBy(change.catalog(), table.id(), context)) {
-      // A field of a whole row that has passed through a sub-query is known by its name alone.
+      // A view refers by name to the fields of a whole row that comes from a sub-query.
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "column \"%s\" cannot be renamed because of how view %s reads it"

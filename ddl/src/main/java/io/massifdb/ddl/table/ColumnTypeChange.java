@@ -34,11 +34,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * ALTER COLUMN ... TYPE. Where the new type reads the old bytes (a longer varchar, varchar to text)
- * only the descriptor changes. Else a new column takes the old one's name and place, its values are
- * computed from the old one, and indexes over it are built anew.
- */
+/// Implements ALTER COLUMN ... TYPE. If the new type can read the old bytes (a longer varchar, or
+/// varchar to text), only the descriptor changes. Otherwise a new column takes the old one's name
+/// and place, its values are computed from the old ones, and its indexes are rebuilt.
 public final class ColumnTypeChange {
   private ColumnTypeChange() {}
 
@@ -76,7 +74,8 @@ public final class ColumnTypeChange {
     }
   }
 
-  /** Under COLLATE "C" other characters are letters, which indexes and checks may ask for. */
+  /// COLLATE "C" changes which characters count as letters, and so may change the results of index
+  /// expressions and checks.
   private static boolean changesExpressions(TableDescriptor table, AlterAction.SetType set) {
     ColumnDescriptor column = column(table, set.column());
     return !column
@@ -168,10 +167,8 @@ public final class ColumnTypeChange {
                 change.catalog(), changed, column.id(), column(changed, set.column()).id())));
   }
 
-  /**
-   * What reads the column is printed, to be resolved again over the new type. So a check keeps the
-   * conversions that it showed, as in PostgreSQL.
-   */
+  /// Turns the definitions that read the column back into text with names, to be resolved again
+  /// with the new type. So a check keeps the casts that it showed, as in PostgreSQL.
   private static TableDescriptor byName(
       TableDescriptor table, ColumnDescriptor column, DdlContext context) {
     return (TableDescriptor)
@@ -229,7 +226,7 @@ public final class ColumnTypeChange {
     return change;
   }
 
-  /** One of the {@link ExpressionColumns} over the column: its type may change too. */
+  /// Recomputes one of the [ExpressionColumns] that read the column. Its type may change too.
   private static SchemaChange recomputed(
       TableDescriptor table,
       ColumnDescriptor expression,
@@ -247,10 +244,8 @@ public final class ColumnTypeChange {
             .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
   }
 
-  /**
-   * A column with the next id takes name and place of the old one, in grants, checks and indexes
-   * too.
-   */
+  /// Replaces the column by one with the next id and the same name and place, also in grants,
+  /// checks and indexes.
   private static SchemaChange succeeded(
       TableDescriptor table, ColumnDescriptor old, SqlType type, DdlContext context) {
     int newId = table.nextColumnId();
@@ -275,7 +270,7 @@ public final class ColumnTypeChange {
         context);
   }
 
-  /** The indexes that use one column are built again over another, which may be the same. */
+  /// Rebuilds the indexes on column `from` over column `to`, which may be the same.
   private static SchemaChange reindexed(
       TableDescriptor table, int from, int to, DdlContext context) {
     SqlType type = table.column(to).type();
@@ -294,7 +289,7 @@ public final class ColumnTypeChange {
     return change;
   }
 
-  /** Owned sequences follow the column to its new id. That of an identity takes its type too. */
+  /// Moves owned sequences to the column's new id. An identity's sequence also gets the new type.
   private static SchemaChange withSequences(
       SchemaChange replaced,
       long tableId,
@@ -316,7 +311,8 @@ public final class ColumnTypeChange {
     return change;
   }
 
-  /** The constraints that are left at the end of the statement must hold of all new values. */
+  /// Adds checks of all converted values against the constraints that remain at the end of the
+  /// statement.
   public static SchemaChange withConstraints(SchemaChange whole) {
     SchemaChange change = whole;
     for (SchemaChange.NewValue value : whole.newValues()) {

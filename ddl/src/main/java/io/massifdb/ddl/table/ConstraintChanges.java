@@ -94,7 +94,7 @@ public final class ConstraintChanges {
                 .formatted(check.name(), table.name())));
   }
 
-  /** The key begins as a unique index, which {@link StorageKeys} makes the storage key. */
+  /// The key starts as a unique index, which [StorageKeys] turns into the storage key.
   private static SchemaChange addPrimaryKey(
       TableDescriptor table, TableConstraint.Unique definition, DdlContext context) {
     requireNoPrimaryKey(table);
@@ -204,7 +204,7 @@ public final class ConstraintChanges {
       }
     }
     if (using.timing().isDeferrable()) {
-      // Its entries are laid out otherwise, so it is built again.
+      // A deferrable key's entries have another layout, so the index is rebuilt.
       withoutReferences(table, index, false, context.catalog());
       IndexDescriptor rebuilt =
           changed
@@ -270,9 +270,8 @@ public final class ConstraintChanges {
                 catalog.table(table.id()).orElseThrow().withoutIndex(index.id())));
   }
 
-  /**
-   * Without the foreign keys that need the index. Throws 2BP01 if there are some and no CASCADE.
-   */
+  /// Drops the foreign keys that need the index. Throws 2BP01 if there are any and `cascade` is
+  /// false.
   private static CatalogSnapshot withoutReferences(
       TableDescriptor table, IndexDescriptor index, boolean cascade, CatalogSnapshot before) {
     CatalogSnapshot catalog = before;

@@ -30,7 +30,8 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** FOREIGN KEY: which key of which table it means, and the query that finds rows without one. */
+/// Defines a FOREIGN KEY: resolves the referenced table and key, and builds the query that finds
+/// violating rows.
 public final class ForeignKeyDefinition {
   private final TableDescriptor table;
   private final TableConstraint.Reference definition;
@@ -43,7 +44,6 @@ public final class ForeignKeyDefinition {
     this.context = context;
   }
 
-  /** Adds the constraint; existing rows are checked unless {@code notValid}. */
   static SchemaChange add(
       TableDescriptor table,
       TableConstraint.Reference definition,
@@ -90,7 +90,7 @@ public final class ForeignKeyDefinition {
     TableDescriptor changed = table.withForeignKey(key).withVersion(table.version() + 1);
     CatalogSnapshot catalog = context.catalog().with(changed);
     if (parent.id() != table.id()) {
-      // Plans over the referenced table have to look after its new dependants.
+      // Plans on the referenced table must be rebuilt to enforce the new key.
       catalog = catalog.with(parent.withVersion(parent.version() + 1));
     }
     SchemaChange change = SchemaChange.of(catalog);
@@ -218,7 +218,7 @@ public final class ForeignKeyDefinition {
 
   // ---- existing rows
 
-  /** The keys from and to a column that got another type, and perhaps another id. */
+  /// Updates the foreign keys from and to a column whose type, and perhaps id, has changed.
   static CatalogSnapshot following(
       CatalogSnapshot before, TableDescriptor table, int from, int to) {
     CatalogSnapshot catalog = before;
@@ -237,7 +237,7 @@ public final class ForeignKeyDefinition {
     return catalog;
   }
 
-  /** The keys from and to a column that got other values. */
+  /// Revalidates the foreign keys from and to a column whose values have changed.
   static SchemaChange checkedAnew(CatalogSnapshot catalog, TableDescriptor table, int columnId) {
     SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor child : withChildren(table, catalog)) {
@@ -285,7 +285,7 @@ public final class ForeignKeyDefinition {
     return before.with(child).with(parent.withVersion(parent.version() + 1));
   }
 
-  /** The check of all rows that are there. */
+  /// Returns the check of all existing rows against the key.
   public static SchemaChange checked(
       CatalogSnapshot catalog, TableDescriptor table, ForeignKey key) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
@@ -309,7 +309,7 @@ public final class ForeignKeyDefinition {
                 detail(table, key, parent)));
   }
 
-  /** SQL that tells which key a row refers to in vain. */
+  /// Returns the SQL expression for the detail of a violation.
   private static String detail(TableDescriptor table, ForeignKey key, TableDescriptor parent) {
     String names = String.join(", ", Each.map(key.columnIds(), id -> table.column(id).name()));
     String values = String.join(", ", Each.map(key.columnIds(), id -> quoted(table, id)));

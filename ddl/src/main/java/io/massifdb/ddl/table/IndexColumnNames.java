@@ -13,12 +13,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/// PostgreSQL names the copy of an index, in a partition or by LIKE, after that index's columns as
-/// they were called when that index was built. Migrations and dumps then refer to it by that name.
+/// Tracks the original column names of indexes. PostgreSQL names the copy of an index, in a
+/// partition or by LIKE, after the names that the columns had when the original was built.
+/// Migrations and dumps then refer to the copy by that name.
 final class IndexColumnNames {
   private IndexColumnNames() {}
 
-  /// Lets the indexes over a column remember its name, which is about to change.
+  /// Records the column's current name in its indexes, before it is renamed.
   static TableDescriptor beforeRename(TableDescriptor table, int columnId, DdlContext context) {
     if (!context.values().isActive(FormatFeature.INDEX_COLUMN_NAMES)) {
       return table;
@@ -31,8 +32,8 @@ final class IndexColumnNames {
                 : it);
   }
 
-  /// A change of type builds the indexes that read the column again, under the present names. A
-  /// partition copies them from its parent again.
+  /// Forgets the original names, because a change of type rebuilds the column's indexes under the
+  /// current ones. A partition's index is named as a new copy of its parent's.
   static TableDescriptor beforeRetype(TableDescriptor table, int columnId, DdlContext context) {
     TableDescriptor result = table;
     for (IndexDescriptor index : table.indexes()) {
@@ -50,7 +51,6 @@ final class IndexColumnNames {
     return result;
   }
 
-  /// Names the table's new copy of an index.
   static TableDescriptor afterCopy(
       IndexDescriptor original, TableDescriptor table, IndexDescriptor copy, DdlContext context) {
     List<String> names = original.originalColumnNames();

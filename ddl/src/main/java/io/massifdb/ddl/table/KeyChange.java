@@ -22,18 +22,15 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
-/**
- * Changes of the key under which the rows of a table lie. The table begins anew under other keys,
- * as by TRUNCATE, and its rows are written again.
- */
+/// Changes the key under which a table's rows are stored. The table gets new, empty indexes, as
+/// with TRUNCATE, and its rows are rewritten into them.
 public final class KeyChange {
   private KeyChange() {}
 
-  /**
-   * The column keeps its id: no row of the old type is left that could be read by it.
-   *
-   * @param table the old one, with the definitions that the new one is to have
-   */
+  /// Changes the type of a key column. The column keeps its id, since no row of the old type
+  /// remains.
+  ///
+  /// @param table the old table, with the definitions that the new one is to have
   static SchemaChange type(
       TableDescriptor old,
       TableDescriptor table,
@@ -48,7 +45,8 @@ public final class KeyChange {
         .with(new SchemaChange.Rewrite(old, Map.of(column.id(), value)));
   }
 
-  /** Without its primary key: the rows lie under a hidden number, as in a table made without. */
+  /// Drops the primary key. The rows are then stored under a hidden row id, as in a table created
+  /// without one.
   static SchemaChange drop(TableDescriptor table, DdlContext context) {
     return SchemaChange.of(context.catalog().with(Truncation.renumbered(numbered(table, context))));
   }
@@ -73,7 +71,8 @@ public final class KeyChange {
     return table.withColumns(columns).withPrimary(key);
   }
 
-  /** Turns the keys that a change rewrites into indexes, which any action can alter or drop. */
+  /// Turns the primary keys of the rewritten tables into secondary indexes, which any action can
+  /// alter or drop.
   public static SchemaChange asIndexes(SchemaChange change, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SchemaChange.Rewrite rewrite : change.rewrites()) {
@@ -85,7 +84,7 @@ public final class KeyChange {
     return settled(SchemaChange.of(catalog), context.catalog());
   }
 
-  /** Adds the rewrites of the tables that lost their key, by whichever cascade. */
+  /// Adds the rewrites of the tables that have lost their primary key, including by a cascade.
   public static SchemaChange settled(SchemaChange change, CatalogSnapshot before) {
     SchemaChange result = change;
     for (TableDescriptor old : dropped(before, change.catalog())) {
@@ -106,7 +105,7 @@ public final class KeyChange {
     }
   }
 
-  /** The tables that lose the key under which their rows lie, as they were before. */
+  /// Returns the old descriptors of the tables that lose their storage key.
   private static List<TableDescriptor> dropped(CatalogSnapshot before, CatalogSnapshot after) {
     return after.tablesChangedSince(before).stream()
         .filter(it -> !it.isView() && it.hasImplicitKey())
@@ -115,7 +114,7 @@ public final class KeyChange {
         .toList();
   }
 
-  /** For DROP COLUMN: without the key, and with CASCADE without the foreign keys to it. */
+  /// Drops the primary key for DROP COLUMN and, with CASCADE, the foreign keys that refer to it.
   public static SchemaChange dropWithColumn(
       TableDescriptor table, boolean cascade, DdlContext context) {
     SqlIdentifier name = new SqlIdentifier(table.primary().name(), SqlParserPos.ZERO);

@@ -13,11 +13,13 @@ import io.massifdb.expression.collect.Each;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// Makes a primary key that is an index the key under which the rows lie (ADR 0103).
+/// Converts a primary key that is a secondary index into the key under which the rows are stored
+/// (ADR 0103).
 public final class StorageKeys {
   private StorageKeys() {}
 
-  /// The tables whose key the change builds anyway, so that their rows can move under it instead.
+  /// Returns the tables whose primary key the change builds anyway, so that their rows can be
+  /// stored under it instead.
   public static List<TableDescriptor> candidates(SchemaChange change, CatalogSnapshot before) {
     return Each.filter(
         change.catalog().tablesChangedSince(before),
@@ -31,8 +33,8 @@ public final class StorageKeys {
         || Each.any(change.rewrites(), it -> it.old().id() == table.id());
   }
 
-  /// The table without its hidden number. All its indexes are empty, since entries hold the row's
-  /// key.
+  /// Returns the table without its hidden row id. All its indexes start empty, since their entries
+  /// contain the row's key.
   public static TableDescriptor underPrimaryKey(TableDescriptor table) {
     IndexDescriptor key = table.convertibleKey().orElseThrow();
     return Truncation.emptied(
@@ -42,7 +44,8 @@ public final class StorageKeys {
             .withColumns(Each.filter(table.columns(), it -> !table.primary().uses(it.id()))));
   }
 
-  /// ALTER PRIMARY KEY declares the key anew, which makes its table one of the [#candidates].
+  /// Implements ALTER PRIMARY KEY by redeclaring the key, which makes its table one of the
+  /// [#candidates].
   public static SchemaChange convert(
       TableDescriptor table, List<SqlIdentifier> columns, DdlContext context) {
     List<Integer> ids = Each.map(columns, it -> DdlContext.column(table, it).id());

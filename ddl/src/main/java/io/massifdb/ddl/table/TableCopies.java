@@ -32,11 +32,9 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The LIKE clauses of one CREATE TABLE: what they copy becomes columns and constraints as if they
- * had been written out, so that names are chosen as always. Indexes that are no constraints, and
- * comments, follow when the table is there.
- */
+/// Expands the LIKE clauses of one CREATE TABLE. Copied columns and constraints are treated as if
+/// they had been written out, so they get their names in the usual way. Plain indexes and comments
+/// are copied once the table exists.
 final class TableCopies {
   private final Ddl.CreateTable written;
   private final DdlContext context;
@@ -69,7 +67,7 @@ final class TableCopies {
         "relation \"" + DdlContext.last(like.source()) + "\" is invalid in LIKE clause");
   }
 
-  /** The statement without LIKE. */
+  /// Returns the statement with its LIKE clauses expanded.
   Ddl.CreateTable expanded() {
     if (copies.isEmpty()) {
       return written;
@@ -134,7 +132,7 @@ final class TableCopies {
         : null;
   }
 
-  /** The new table's columns have other ids. */
+  /// Rewrites a definition to use column names, because the new table's columns have other ids.
   private Statement.Expression copied(Definition definition) {
     if (definition.text().contains(StoredText.OWN_ROW)) {
       throw new SqlException(
@@ -152,7 +150,7 @@ final class TableCopies {
                 StoredText.isOwnColumn(it)
                     ? Quoting.identifier(source.column(StoredText.columnId(it)).name())
                     : it);
-    // The tree with names gives an index its name.
+    // The parsed tree is used to name an index.
     return new Statement.Expression(
         "(" + text + ")",
         SqlParser.parseExpression(Definitions.byName(definition, context)).node());
@@ -200,14 +198,14 @@ final class TableCopies {
         : new TableConstraint.Unique(null, keys, stored, index.nullsNotDistinct(), index.timing());
   }
 
-  /** The primary one included, if it was asked for. */
+  /// Returns the public indexes, including the primary one if the table declares a primary key.
   private static List<IndexDescriptor> indexes(TableDescriptor source) {
     return source.hasImplicitKey()
         ? source.publicIndexes()
         : source.allIndexes().stream().filter(index -> index.state().isPublic()).toList();
   }
 
-  /** What can only be said of a table that is there. */
+  /// Copies the indexes and comments, which need the new table to exist.
   SchemaChange finish(long tableId, SchemaChange created) {
     SchemaChange change = created;
     for (Copy copy : copies) {

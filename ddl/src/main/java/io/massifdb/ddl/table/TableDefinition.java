@@ -39,12 +39,13 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE TABLE: names of constraints, implicit keys and sequences as PostgreSQL chooses them. */
+/// Implements CREATE TABLE. Constraints, implicit keys and sequences get the names that PostgreSQL
+/// gives them.
 public final class TableDefinition {
   private static final int COLUMNS_MAX = 1600;
   private static final String IMPLICIT_KEY = "rowid";
 
-  /** Stands in nobody's way: no user's name has this form. */
+  /// No user's name has this form, so it never collides.
   static final String IMPLICIT_INDEX = "........rowid........";
 
   private final DdlContext context;
@@ -91,7 +92,7 @@ public final class TableDefinition {
             context,
             definition.finish(table ->
                 table.withProperties(table.properties().withOnCommit(statement.onCommit()))));
-    // A reference may be to the table itself, so it comes when the table is there.
+    // Foreign keys are added once the table exists, because they may refer to it.
     for (TableConstraint constraint : statement.constraints()) {
       if (constraint instanceof TableConstraint.Reference reference) {
         TableDescriptor table = change.catalog().table(definition.tableId).orElseThrow();
@@ -112,7 +113,7 @@ public final class TableDefinition {
     return copies.finish(definition.tableId, change);
   }
 
-  /** Of CREATE TABLE AS: columns without constraints. */
+  /// Creates the table of CREATE TABLE AS, whose columns have no constraints.
   public static SchemaChange create(
       Ddl.CreateTableAs statement,
       List<String> columnNames,
@@ -174,7 +175,7 @@ public final class TableDefinition {
     }
   }
 
-  /** Without what needs the table: sequences. */
+  /// Builds the column without its sequence, which needs the table.
   static ColumnDescriptor column(ColumnDefinition definition, int id) {
     Statement.Expression defaultValue = definition.defaultValue();
     Boolean nullable = definition.nullable();
@@ -223,7 +224,7 @@ public final class TableDefinition {
                     include.stream().map(this::columnId).toList())
                 .asConstraint(true);
         if (timing.isDeferrable()) {
-          // Rows cannot lie under a key that two of them may have for a while.
+          // Rows cannot be stored under a key that may temporarily have duplicates.
           indexes.add(key.withId(indexes.size() + 2).withTiming(timing));
         } else {
           primary = key;
@@ -313,7 +314,7 @@ public final class TableDefinition {
         SqlState.UNDEFINED_COLUMN, "column \"" + last(column) + "\" named in key does not exist");
   }
 
-  /** A check under its given or chosen name. */
+  /// Builds a check constraint with its given or generated name.
   static CheckConstraint check(
       @Nullable String given,
       Statement.Expression condition,
@@ -361,7 +362,6 @@ public final class TableDefinition {
     return index(1, IMPLICIT_INDEX, List.of(IndexColumn.ascending(id)), List.of());
   }
 
-  /** A name for the hidden key that no column has. */
   static String implicitKeyName(List<ColumnDescriptor> columns) {
     Set<String> taken = new LinkedHashSet<>();
     columns.forEach(column -> taken.add(column.name()));

@@ -16,7 +16,7 @@ import org.apache.calcite.sql.parser.SqlParserPos;
 public final class TableParts {
   private TableParts() {}
 
-  /// Gives a table an index or a key like that of another with the same columns.
+  /// Copies an index or key to another table with the same columns.
   public static SchemaChange copyIndex(
       TableDescriptor source, IndexDescriptor index, TableDescriptor table, DdlContext context) {
     TableCopies copies = copies(table, context);
@@ -34,7 +34,7 @@ public final class TableParts {
                         index, indexed, indexed.indexes().getLast(), context))));
   }
 
-  /// Whether two indexes would be made by the same statement, but for the names.
+  /// Whether the same statement would create both indexes, apart from their names.
   public static boolean areAlike(
       TableDescriptor source,
       IndexDescriptor index,
@@ -42,7 +42,7 @@ public final class TableParts {
       IndexDescriptor other,
       DdlContext context) {
     TableCopies copies = copies(table, context);
-    // The names in a statement are equal only as texts.
+    // Identifiers have no `equals`, so the statements are compared as text.
     return copies.index(source, index).toString().equals(copies.index(table, other).toString());
   }
 

@@ -18,9 +18,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * Which tables TRUNCATE empties: those that it names and, with CASCADE, those that refer to them.
- */
+/// Implements TRUNCATE, which empties the tables that it names and, with CASCADE, those that refer
+/// to them.
 public final class Truncation {
   private Truncation() {}
 
@@ -82,11 +81,9 @@ public final class Truncation {
         .toList();
   }
 
-  /**
-   * The table with its rows and entries under new ids, where nothing lies. The old ones are given
-   * back like those of dropped indexes. While an index is being built, the table stays: its builder
-   * knows it by its id.
-   */
+  /// Gives all the table's indexes new ids, under which no data exists. The old data is reclaimed
+  /// like that of dropped indexes. It fails while an index is being built, because the backfill
+  /// refers to that index by id.
   public static TableDescriptor emptied(TableDescriptor table) {
     requireMayMove(table);
     return renumbered(table);
@@ -116,7 +113,7 @@ public final class Truncation {
     return table.indexes().stream().allMatch(index -> index.state().isPublic());
   }
 
-  /** RESTART IDENTITY: the table's sequences begin anew, under new ids too. */
+  /// Implements RESTART IDENTITY by giving the table's sequences new ids.
   private static CatalogSnapshot restarted(
       long tableId, CatalogSnapshot catalog, LongSupplier newId) {
     CatalogSnapshot result = catalog;

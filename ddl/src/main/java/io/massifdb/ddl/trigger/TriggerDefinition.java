@@ -22,7 +22,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// CREATE TRIGGER: which combinations of its clauses are allowed.
+/// Implements CREATE TRIGGER, and checks that its clauses fit together.
 record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, DdlContext context) {
   static SchemaChange create(TriggerChange.Create create, DdlContext context) {
     return new TriggerDefinition(create, Triggers.table(create.table(), context), context).define();
@@ -89,7 +89,7 @@ record TriggerDefinition(TriggerChange.Create create, TableDescriptor table, Ddl
     }
   }
 
-  /// The name of the old or the new table; empty for none.
+  /// Returns the name of the OLD or NEW transition table, or an empty string.
   private String transition(boolean isNew) {
     List<TriggerChange.Transition> given =
         Each.filter(create.transitions(), it -> it.isNew() == isNew);

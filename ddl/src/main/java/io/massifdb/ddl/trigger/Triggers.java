@@ -62,7 +62,7 @@ public final class Triggers {
         table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid())));
   }
 
-  /// @param name that of the table, and then that of the trigger
+  /// @param name the table's name followed by the trigger's
   public static SchemaChange comment(
       SqlIdentifier name, @Nullable String text, DdlContext context) {
     if (name.isSimple()) {
@@ -74,8 +74,8 @@ public final class Triggers {
     return store(table, trigger.withComment(text), context);
   }
 
-  /// What this refuses in PostgreSQL is only reported where earlier releases, which had no
-  /// triggers, have let it pass.
+  /// Implements ENABLE and DISABLE TRIGGER. Some of PostgreSQL's errors are only warnings here,
+  /// because earlier releases without triggers accepted those statements.
   public static SchemaChange setMode(
       TableDescriptor table, AlterAction.SetTriggerMode set, DdlContext context) {
     TableTriggers before = table.triggers();

@@ -57,7 +57,7 @@ public final class CastDefinitions {
     return with(casts.casts().stream().filter(cast -> !cast.equals(found)).toList(), context);
   }
 
-  /** The conversions from and to a type. */
+  /// Returns the casts from and to a type.
   public static List<UserCast> of(TypeDescriptor type, CatalogSnapshot catalog) {
     return catalog.database(type.databaseId()).map(DatabaseDescriptor::casts).stream()
         .flatMap(casts -> casts.casts().stream())
@@ -65,7 +65,7 @@ public final class CastDefinitions {
         .toList();
   }
 
-  /** The catalog without the conversions from and to a type that goes. */
+  /// Removes the casts from and to a dropped type.
   public static CatalogSnapshot without(TypeDescriptor type, CatalogSnapshot catalog) {
     List<UserCast> gone = of(type, catalog);
     DatabaseDescriptor database = catalog.database(type.databaseId()).orElse(null);

@@ -47,14 +47,15 @@ public final class CollationDefinitions {
         namesake != null && elsewhere && namesake.defined().collation().equals(collation);
     if (!copy && (namesake != null || BuiltInCollations.find(name) != null)) {
       String text = "collation \"" + name + "\" already exists";
-      // To skip would leave the name with other rules, where PostgreSQL makes a second collation.
+      // Skipping would leave the name with different rules, where PostgreSQL creates a second
+      // collation.
       boolean clashes = namesake == null ? !collation.deterministic() : elsewhere;
       if (create.ifNotExists() && !clashes) {
         return SchemaChange.nothing(
             context.catalog(), SqlState.DUPLICATE_OBJECT.code(), text + ", skipping");
       }
-      // A name of ours that the user's PostgreSQL did not have, such as de_DE.
-      // It replaces ours for all roles, so only the database's owner may give it other rules.
+      // The name may be a built-in one that the user's PostgreSQL lacked, such as de_DE. The new
+      // collation replaces it for all roles, so only the database's owner may change its rules.
       boolean takesOver =
           !collation.equals(BuiltInCollations.find(name))
               && !context.rights().owns(context.database().owner());
@@ -213,7 +214,7 @@ public final class CollationDefinitions {
     return change;
   }
 
-  /// DROP OWNED, once the role's own relations are gone.
+  /// Implements DROP OWNED for collations. The role's own relations must be dropped first.
   public static CatalogSnapshot withoutOwned(long roleId, boolean cascade, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (Found each : known(context).all()) {
@@ -226,7 +227,7 @@ public final class CollationDefinitions {
     return catalog;
   }
 
-  /** For DROP SCHEMA, when the relations of the schema are gone from the catalog. */
+  /// Checks a schema's collations for DROP SCHEMA, after its relations have been dropped.
   public static void requireDroppable(
       SchemaDescriptor schema, boolean cascade, CatalogSnapshot catalog) {
     for (DefinedCollation defined : schema.collations()) {
@@ -254,7 +255,8 @@ public final class CollationDefinitions {
     }
   }
 
-  /** A relation that needs it. A namesake serves those of other schemas as well. */
+  /// Returns a relation that needs the collation. If another schema has a collation of the same
+  /// name, that one serves the relations outside this schema.
   private static @Nullable Relation user(Found found, CatalogSnapshot catalog) {
     SchemaDescriptor home = found.schema();
     boolean only =
@@ -270,7 +272,7 @@ public final class CollationDefinitions {
         .orElse(null);
   }
 
-  /** The user's collation of that name. */
+  /// Looks up a user-defined collation.
   public static Optional<Found> find(SqlIdentifier name, DdlContext context) {
     List<Found> namesakes = known(context).namesakes(last(name));
     List<String> schemas = context.order().schemasWithoutTemporary(name.names);

@@ -16,11 +16,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * ALTER TYPE ... ATTRIBUTE. Stored rows know their fields by place, and read as NULL what they have
- * not: a field can be added or renamed at any time, but go or change its type only while no column
- * is of the type.
- */
+/// Implements ALTER TYPE ... ATTRIBUTE. Stored values have positional fields, and missing trailing
+/// ones read as NULL. So a field can be added or renamed at any time, but dropped or retyped only
+/// while no column has the type.
 public final class CompositeFields {
   private CompositeFields() {}
 
@@ -91,7 +89,7 @@ public final class CompositeFields {
     return member;
   }
 
-  /** Constants and the conditions of a domain know fields by place too. */
+  /// Constants and domain conditions also refer to fields by position.
   private static void requireUnused(TypeDescriptor type, DdlContext context) {
     for (TableDescriptor table : TypeUses.tables(type, context.catalog())) {
       throw TypeUses.inUse(
@@ -101,7 +99,7 @@ public final class CompositeFields {
       if (TypeUses.uses(other.type(), type.type())) {
         for (Definition dependent : context.catalog().dependents(other.id())) {
           if (dependent.kind() == Definition.Kind.ROUTINE) {
-            continue; // a routine looks its types up anew
+            continue; // a routine resolves its types at run time
           }
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,

@@ -13,12 +13,12 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A domain or composite type holds a copy of a table's row type, which neither names its table nor
-/// follows it. This refuses the changes of a table after which a field of such a copy would mean
-/// another column, or round its values.
+/// A domain or composite type holds a copy of a table's row type, which neither names the table nor
+/// follows its changes. This class refuses a change of the table after which a field of such a copy
+/// would mean another column, or round its values.
 ///
-/// A copy is recognized by its fields. While another table has just those, it may be that table's,
-/// and the binder's check of each assignment is what remains.
+/// A copy is recognized by its fields. If another table has exactly those fields, the copy may be
+/// that table's, and only the binder's check of each assignment protects it.
 final class CopiedRowTypes {
   private CopiedRowTypes() {}
 
@@ -57,7 +57,8 @@ final class CopiedRowTypes {
     return copies;
   }
 
-  /// The table may have got further columns since, and new names for up to half of them.
+  /// The table may have gained columns since the copy was made, and renamed up to half of the
+  /// copied ones.
   private static boolean isCopyOf(RowType copy, RowType table) {
     int width = copy.fields().size();
     return width <= table.fields().size()

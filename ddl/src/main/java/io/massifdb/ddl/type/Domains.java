@@ -36,9 +36,8 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * CREATE and ALTER DOMAIN. Conditions are bound once, here; conversions to the domain look at them.
- */
+/// Implements CREATE and ALTER DOMAIN. Conditions are bound once, here, and evaluated by casts to
+/// the domain.
 public final class Domains {
   private Domains() {}
 
@@ -47,7 +46,7 @@ public final class Domains {
     String name = last(create.name());
     TypeDefinitions.requireFree(schema.id(), name, context);
     SqlType given = context.resolve(create.base());
-    // The descriptor of a domain over a domain keeps only the type below both.
+    // The descriptor of a domain over a domain stores only the underlying base type.
     if (context.catalog().relation(given.catalogOid()).orElse(null) instanceof TypeDescriptor below
         && !context.rights().mayUse(below)) {
       throw Rights.denied("type", below.name());
@@ -348,7 +347,7 @@ public final class Domains {
         "contains values that violate the new constraint");
   }
 
-  /** With a look at the rows that are there; VALUE in the condition becomes the column. */
+  /// Adds checks of the existing rows, in which the column replaces VALUE.
   private static SchemaChange verified(
       SchemaChange change,
       TypeDescriptor type,
@@ -406,7 +405,7 @@ public final class Domains {
         type, context, (each, current) -> change(each, it -> withoutCopy(it, check), current));
   }
 
-  /** Without the check at this place. */
+  /// Removes the check at this position.
   public static SchemaChange withoutCheck(TypeDescriptor type, int place, DdlContext context) {
     List<DomainType.Check> checks =
         new ArrayList<>(Objects.requireNonNull(type.type().domain()).checks());

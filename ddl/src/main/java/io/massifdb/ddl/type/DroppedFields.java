@@ -15,14 +15,14 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Takes a dropped column of a table out of the stored values of its row type. They know their
-/// fields by place, so each column of that type is written anew in the same transaction.
+/// Removes a table's dropped column from the stored values of its row type. Their fields are
+/// positional, so each column of that type is rewritten in the same transaction.
 ///
-/// @param conversions the statements to run after the change, in which [TableRowTypes] makes the
-///   columns `record`
+/// @param conversions the statements to run after the change, in which [TableRowTypes] gives the
+///   columns the type `record`
 /// @param warnings one for each column that cannot be converted, and so keeps its fields
 public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> warnings) {
-  /// @param context before the statement
+  /// @param context the context before the statement
   public static DroppedFields of(Statement statement, CatalogSnapshot after, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     List<String> statements = new ArrayList<>();
@@ -60,7 +60,7 @@ public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> 
     return new DroppedFields(statements, warnings);
   }
 
-  /// A column whose values are converted is replaced by another of its name.
+  /// A retyped column is replaced by another of the same name, and does not count as lost.
   private static boolean hasLostColumn(TableDescriptor old, TableDescriptor table) {
     List<ColumnDescriptor> now = table.visibleColumns();
     return Each.any(
@@ -77,7 +77,7 @@ public record DroppedFields(List<String> conversions, List<SchemaChange.Notice> 
                 .isPresent());
   }
 
-  /// A default would go on listing the former fields.
+  /// A column with a default is not converted, because the default would still list the old fields.
   private static boolean mayRetype(
       TableDescriptor user, ColumnDescriptor column, DdlContext context) {
     return !user.isMaterializedView()

@@ -109,14 +109,14 @@ public final class RangeTypes {
     return context.resolve(subtype.withCollation(Collation.named(collation)));
   }
 
-  /** The catalog in which the other half knows the new name of this one. */
+  /// Updates the twin of a renamed range or multirange type.
   static CatalogSnapshot renamed(RangeDefinition half, CatalogSnapshot catalog) {
     SqlType twin = half.twin().type();
     return TypeUses.redefined(
         (TypeDescriptor) catalog.relation(twin.oid()).orElseThrow(), twin, catalog);
   }
 
-  /** A multirange type goes only with its range type. */
+  /// A multirange type can be dropped only with its range type.
   public static void requireIndependent(TypeDescriptor type) {
     if (type.type().user() instanceof RangeDefinition half && half.isMultirange()) {
       String range = half.range().name();

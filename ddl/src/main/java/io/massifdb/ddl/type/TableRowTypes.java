@@ -17,19 +17,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * Columns whose type is the row type of a table or view. Stored rows know their fields by place, so
- * such a column follows its table when that is renamed, or a column of it is renamed or added.
- */
+/// Maintains the columns whose type is the row type of a table or view. Stored values have
+/// positional fields, so such a column can follow a rename of the table, and a renamed or added
+/// column.
 public final class TableRowTypes {
   private TableRowTypes() {}
 
-  /**
-   * The change, with the columns of the row types that it changes.
-   *
-   * @param named whether a column may name a table as its type; a node of the last format version
-   *     would change the table without it
-   */
+  /// Extends the change to the columns whose row types it changes.
+  ///
+  /// @param named whether a column may refer to a table as its type. A node of the previous format
+  ///   version would change the table without updating the column.
   public static SchemaChange settled(SchemaChange change, boolean named, DdlContext context) {
     SchemaChange result = change;
     for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
@@ -55,7 +52,7 @@ public final class TableRowTypes {
     return result;
   }
 
-  /** Such a table ends with its session, whatever depends on it. */
+  /// Passes a table's change on to the columns of its row type, or refuses it.
   private static SchemaChange followed(
       TableDescriptor before, TableDescriptor after, CatalogSnapshot catalog, DdlContext context) {
     List<ColumnDescriptor> old = before.visibleColumns();
@@ -65,7 +62,7 @@ public final class TableRowTypes {
       ColumnDescriptor column = old.get(i);
       int number = before.columnNumber(column.id());
       boolean stays = i < now.size() && after.columnNumber(now.get(i).id()) == number;
-      // A column whose values are converted is replaced by another of its name.
+      // A retyped column is replaced by another of the same name.
       if (!stays && !Each.any(now, it -> it.name().equals(column.name()))) {
         return detached(after, users, catalog);
       }
@@ -96,10 +93,8 @@ public final class TableRowTypes {
         && Objects.equals(one.collation(), other.collation());
   }
 
-  /**
-   * A column of the table was dropped, and stored rows have it until {@link DroppedFields} converts
-   * them.
-   */
+  /// Unlinks the users from a table that has lost a column. Their stored values keep the field
+  /// until [DroppedFields] converts them.
   private static SchemaChange detached(
       TableDescriptor table, List<TableDescriptor> users, CatalogSnapshot catalog) {
     SchemaChange change = SchemaChange.of(catalog);
@@ -111,7 +106,7 @@ public final class TableRowTypes {
     return change;
   }
 
-  /** For the error of a DROP without CASCADE. */
+  /// Lists the columns of the table's row type, for the error of a DROP without CASCADE.
   public static List<String> dependents(
       TableDescriptor table, Set<Long> leaving, CatalogSnapshot catalog) {
     return catalog.usersOfRowType(table.id()).stream()

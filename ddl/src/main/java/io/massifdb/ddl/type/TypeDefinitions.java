@@ -74,7 +74,8 @@ public final class TypeDefinitions {
     return Math.toIntExact(context.newId().getAsLong());
   }
 
-  /** How the type is called where it must be found again: by its name alone in `public`. */
+  /// Returns the name by which the type is looked up again, which is qualified unless the schema is
+  /// `public`.
   static String shown(SchemaDescriptor schema, String name) {
     return schema.name().equals("public")
         ? Quoting.identifier(name)
@@ -169,7 +170,7 @@ public final class TypeDefinitions {
             : catalog);
   }
 
-  /** The type, and every column of it. */
+  /// Redefines the type and every column of that type.
   static SchemaChange changed(TypeDescriptor type, SqlType newType, DdlContext context) {
     return SchemaChange.of(TypeUses.redefined(type, newType, context.catalog()));
   }

@@ -97,7 +97,8 @@ public final class Views {
       view =
           view.withProperties(withOptions(replaced.properties(), statement))
               .withOwner(replaced.owner());
-      // Scripts often say again what is there: no new version of the catalogue, no new plans.
+      // Scripts often repeat an unchanged definition. That must not create a catalog version and
+      // invalidate plans.
       if (view.withVersion(replaced.version()).equals(replaced)) {
         return SchemaChange.of(context.catalog());
       }
@@ -136,11 +137,11 @@ public final class Views {
     return view.id();
   }
 
-  /** REFRESH: the rows are written by the session; null when the view is not to be filled. */
+  /// Changes the descriptor for REFRESH MATERIALIZED VIEW. The session writes the rows.
   public static SchemaChange refresh(Ddl.RefreshMaterializedView statement, DdlContext context) {
     TableDescriptor view = materializedView(statement, context);
     context.requireOwner(view);
-    // New indexes can be ingested, but the view's readers must then wait.
+    // Rows can be ingested into fresh indexes, but that blocks the view's readers.
     if (!statement.concurrently() && Truncation.mayMove(view)) {
       view = Truncation.emptied(view);
     }
@@ -148,7 +149,6 @@ public final class Views {
         view.withProperties(view.properties().withPopulated(statement.withData())));
   }
 
-  /** The view that REFRESH names. */
   public static TableDescriptor materializedView(
       Ddl.RefreshMaterializedView statement, DdlContext context) {
     Relation found =
@@ -174,7 +174,8 @@ public final class Views {
     return names;
   }
 
-  /// Whether the query of a new view reads a temporary relation, and so ends with the session.
+  /// Determines whether a new view's query reads a temporary relation, which makes the view
+  /// temporary.
   public static boolean readsTemporary(String query, DdlContext context) {
     if (!Each.any(context.searchPath(), CatalogNames::isTemporary)) {
       return false;

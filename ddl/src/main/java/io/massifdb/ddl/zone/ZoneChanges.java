@@ -28,16 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class ZoneChanges {
   private static final int REPLICAS_MAX = 15;
 
-  /** CockroachDB has them. */
+  /// Parameters that CockroachDB has and MassifDB does not support.
   private static final Set<String> UNSUPPORTED =
       Set.of(
           "range_min_bytes", "range_max_bytes", "global_reads", "num_voters", "voter_constraints");
 
   private ZoneChanges() {}
 
-  /**
-   * @param nodes where the active members stand; blocks
-   */
+  /// @param nodes supplies the localities of the active nodes, and blocks
   public static SchemaChange configure(
       Ddl.ConfigureZone statement, DdlContext context, Supplier<List<Locality>> nodes) {
     CatalogSnapshot before = context.catalog();
@@ -57,7 +55,7 @@ public final class ZoneChanges {
       return SchemaChange.of(before);
     }
     CatalogSnapshot after = with(before, object, zone);
-    // What is discarded must be able to go, whatever has become of the nodes.
+    // DISCARD must work whatever has happened to the nodes.
     new ZoneChecks(statement.values().isEmpty() ? null : nodes).check(before, after, object);
     return SchemaChange.of(after);
   }

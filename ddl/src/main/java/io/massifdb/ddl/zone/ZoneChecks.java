@@ -15,18 +15,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Refuses a zone configuration that contradicts itself or that the nodes cannot satisfy, for the
- * object and for all that inherit from it. It judges only what changes: retention can be set on a
- * table whose zone is gone.
- */
+/// Refuses a zone configuration that contradicts itself or that the nodes cannot satisfy, for the
+/// object and for all that inherit from it. It checks only what changes, so retention can be set on
+/// a table whose zone no longer has nodes.
 final class ZoneChecks {
   private final @Nullable Supplier<List<Locality>> source;
   private @Nullable List<Locality> asked;
 
-  /**
-   * @param source where the nodes stand; null if they do not matter
-   */
+  /// @param source supplies the nodes' localities; null to skip the checks against them
   ZoneChecks(@Nullable Supplier<List<Locality>> source) {
     this.source = source;
   }
@@ -49,7 +45,7 @@ final class ZoneChecks {
     }
   }
 
-  /** The object, and those below it that set something themselves. */
+  /// Returns the object, and those of its descendants that have their own configuration.
   private static List<Descriptor> affected(CatalogSnapshot catalog, Descriptor changed) {
     if (changed instanceof TableDescriptor) {
       return List.of(catalog.table(changed.id()).orElseThrow());
@@ -92,7 +88,7 @@ final class ZoneChecks {
         return "no node matches " + each.text();
       }
     }
-    // A cluster of one or two nodes makes do without the usual three.
+    // A cluster of one or two nodes may have fewer than the default three replicas.
     int needed =
         placement.replicas() > Placement.DEFAULT.replicas()
             ? placement.replicas()

@@ -21,8 +21,8 @@ import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// What the operators need of a transaction: [TransactionAccess] gives it, tests use a sorted map.
-/// All calls block. Reads do not show what the running statement wrote.
+/// The operators' view of a transaction. [TransactionAccess] implements it; tests use a sorted map.
+/// All calls block. Reads do not see the running statement's writes.
 public interface DataAccess {
   /// The value of a key, null when there is none.
   byte @Nullable [] get(Key key, Locking locking);
@@ -30,12 +30,12 @@ public interface DataAccess {
   /// The values of many keys in few round trips; the i-th entry is the value of the i-th key.
   List<byte @Nullable []> getAll(List<Key> keys, Locking locking);
 
-  /// As [#getAll] without a lock, for a caller that uses a part of each value only.
+  /// Like [#getAll] without a lock, for a caller that needs only part of each value.
   default List<byte @Nullable []> getPart(List<Key> keys, PartOfRow part) {
     return getAll(keys, Locking.NONE);
   }
 
-  /// As [#getAll], but shows the running statement's writes too: for constraints.
+  /// Like [#getAll], but also sees the running statement's writes. Constraint checks use it.
   List<byte @Nullable []> check(List<Key> keys, Locking locking);
 
   /// Whether [#followRows] and checks may see later versions than the statement's other reads.
@@ -58,15 +58,16 @@ public interface DataAccess {
     check.run();
   }
 
-  /// Begins to take locks that may be given back.
+  /// Starts a group of locks that can be released before the transaction ends.
   default Claims claims() {
     return (keys, policy) -> check(keys, new Locking(LockStrength.NO_KEY_EXCLUSIVE, policy));
   }
 
-  /// As [#check], for a foreign key, which relies on nothing but the rows being there.
+  /// Like [#check], for a foreign key, which depends only on the rows existing.
   List<Boolean> arePresent(List<Key> keys);
 
-  /// As [#arePresent]; `missing` gets the index of each key without a row, perhaps later.
+  /// Like [#arePresent], but calls `missing`, possibly later, with the index of each key that has
+  /// no row.
   default void requirePresent(List<Key> keys, IntConsumer missing) {
     List<Boolean> found = arePresent(keys);
     for (int i = 0; i < keys.size(); i++) {
@@ -76,12 +77,13 @@ public interface DataAccess {
     }
   }
 
-  /// Runs the work where [#requirePresent] would report, so again if the writes are repeated.
+  /// Runs the work at the point where [#requirePresent] would report. It runs again if the writes
+  /// are retried.
   default void withChecks(Runnable work) {
     work.run();
   }
 
-  /// The same access, but it leaves no check of an inserted key to the commit.
+  /// Returns a view that checks inserted keys at once instead of at commit.
   default DataAccess checkingAtOnce() {
     return this;
   }
@@ -91,7 +93,8 @@ public interface DataAccess {
     return false;
   }
 
-  /// A hint that these keys are about to be inserted, and those to be required present.
+  /// Hints that `inserted` are about to be inserted and `parents` are about to be checked for
+  /// existence.
   default void readAhead(List<Key> inserted, List<Key> parents) {}
 
   /// Reads spans in key order, or one backwards.
@@ -101,17 +104,17 @@ public interface DataAccess {
   Chunks scan(
       KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit, Locking locking);
 
-  /// As [#scan] for raw entries, and as [#check] in what it shows and how it is validated.
+  /// Scans raw entries with the visibility and validation of [#check].
   default Chunks scanToCheck(KeySpans spans) {
     return scan(spans, false, null, 0, Locking.NONE);
   }
 
-  /// The first piece of each scan, in few round trips; null where it has to be read by [#scan].
+  /// Reads the first page of each scan in few round trips. A null page must be read with [#scan].
   default List<@Nullable Page> firstPages(List<PageRead> reads) {
     return Collections.nCopies(reads.size(), null);
   }
 
-  /// As [#scan] without locks, for entries whose rows are asked for next: they may come along.
+  /// Like [#scan] without locks, for index entries whose rows are read next and may be prefetched.
   ///
   /// @param rowKeys encoded [io.massifdb.expression.program.RowKeyProgram] over the output
   default Chunks scanForRows(
@@ -124,7 +127,7 @@ public interface DataAccess {
     return null;
   }
 
-  /// Who is told what the operators read and write through this access.
+  /// Returns the statistics in which operators count their reads and writes.
   default TableUsage usage() {
     return TableUsage.NONE;
   }
@@ -134,23 +137,22 @@ public interface DataAccess {
     return Journal.NONE;
   }
 
-  /// Null where no cursor can see the writes.
+  /// Null if no open cursor can see the writes.
   default @Nullable RowMoves rowMoves() {
     return null;
   }
 
-  /// Writes, whatever is there.
+  /// Writes the value, overwriting any existing one.
   void put(Key key, byte[] value);
 
-  /// Writes entries whose keys must be free. A row deleted before by this transaction, also by this
-  /// very statement, leaves its key free; one inserted before occupies it.
+  /// Writes entries whose keys must not exist. A key is free after this transaction or this
+  /// statement has deleted it, and taken after either has inserted it. An implicit transaction may
+  /// defer the check to its commit, whose failure [DuplicateKeys#error] describes.
   ///
-  /// @return null when all are written, else a key that is taken (the statement must fail then). An
-  ///   implementation may put the check of an implicit transaction off until the commit, whose
-  ///   failure [DuplicateKeys#error] describes.
+  /// @return null if all were written, else a duplicate key; the statement must then fail
   @Nullable Key insert(List<KeyValue> entries);
 
-  /// As [#insert(List)]; throws the error for a key that is taken, perhaps later.
+  /// Like [#insert(List)], but throws the error for a duplicate key, possibly later.
   default void insert(List<KeyValue> entries, Function<Key, SqlException> taken) {
     Key key = insert(entries);
     if (key != null) {
@@ -166,8 +168,9 @@ public interface DataAccess {
   /// See [Transaction#touched].
   default void touched(Key key) {}
 
-  /// Writes or, with null, deletes the entry of a secondary index. The write of its row validates
-  /// it, so a version that the build of the index has added meanwhile is no conflict.
+  /// Writes a secondary index entry, or deletes it if the value is null. The write of the row is
+  /// validated in its place, so a version that an index backfill has added meanwhile is no
+  /// conflict.
   default void writeEntry(Key key, byte @Nullable [] value) {
     if (value == null) {
       delete(key);
@@ -176,12 +179,12 @@ public interface DataAccess {
     }
   }
 
-  /// The locks since a call of [#claims]. The defaults suit data that nobody else uses.
+  /// The locks taken since a call of [#claims]. The defaults assume no concurrent transactions.
   interface Claims {
     /// See [Transaction#claim].
     List<byte @Nullable []> claim(List<Key> keys, WaitPolicy policy);
 
-    /// Whether the checks since have read at different timestamps.
+    /// Whether the checks since [DataAccess#claims] have read at different timestamps.
     default boolean haveMoved() {
       return false;
     }
@@ -196,17 +199,17 @@ public interface DataAccess {
     default void giveBackUnwritten(List<Key> keys) {}
   }
 
-  /// The pieces of a scan's result, fetched on demand.
+  /// The chunks of a scan's result, fetched on demand.
   interface Chunks extends AutoCloseable {
-    /// The next piece, perhaps without rows; null at the end.
+    /// Returns the next chunk, which may be empty, or null at the end.
     default @Nullable Chunk next() {
       return next(0);
     }
 
-    /// @param rowsMax of this piece, 0 = no limit
+    /// @param rowsMax the most rows in this chunk; 0 means no limit
     @Nullable Chunk next(long rowsMax);
 
-    /// Entries that the ranges have looked at for the pieces so far.
+    /// Returns how many entries the ranges have examined so far.
     default long visited() {
       return 0;
     }
@@ -215,7 +218,7 @@ public interface DataAccess {
     void close();
   }
 
-  /// A [#scan] without locks, as a value.
+  /// The arguments of a [#scan] without locks.
   record PageRead(KeySpans spans, boolean reverse, byte @Nullable [] program, long rowLimit) {
     public PageRead over(KeySpans other, long limit) {
       return new PageRead(other, reverse, program, limit);

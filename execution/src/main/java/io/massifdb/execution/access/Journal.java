@@ -4,7 +4,7 @@ import io.massifdb.execution.journal.JournalEntry;
 import io.massifdb.execution.journal.JournalStep;
 import org.jspecify.annotations.Nullable;
 
-/// What the write operators need of their transaction's journal.
+/// The write operators' view of their transaction's journal.
 
 public interface Journal {
   /// For plans that run without a session.

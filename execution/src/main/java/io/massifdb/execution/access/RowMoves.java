@@ -72,7 +72,8 @@ public final class RowMoves {
       this.tables = tables;
     }
 
-    /// Missing a deletion does no harm until some row takes a key.
+    /// Whether rows can still be followed. A missed deletion is harmless until some row takes a
+    /// key.
     public boolean isReliable() {
       return !incomplete || !keyWasTaken;
     }
@@ -150,7 +151,6 @@ public final class RowMoves {
     }
   }
 
-  /// @param tables the ids of the tables that store the cursor's rows
   public Watch watch(Set<Long> tables) {
     Watch watch = new Watch(tables);
     watches.add(watch);
@@ -167,14 +167,14 @@ public final class RowMoves {
     return !watches.isEmpty() && Each.any(watches, it -> it.tables.contains(table.tableId()));
   }
 
-  /// The row is deleted, or is about to get another key.
+  /// Records that the row is deleted or is about to get another key.
   public void leave(TableLayout table, @Nullable Object[] row) {
     Key from = table.primary().key(row);
     touch(table);
     forEachWatch(table, watch -> watch.leave(new Move(from, ++clock)));
   }
 
-  /// A row of the table is updated or deleted.
+  /// Records that a row of the table is updated or deleted.
   public void touch(TableLayout table) {
     forEachWatch(table, watch -> watch.primaries.putIfAbsent(table.tableId(), table.primary()));
   }

@@ -28,13 +28,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A transaction as the operators see it.
+/// Implements [DataAccess] on a transaction.
 ///
-/// @param checksAtCommit true for a transaction of one statement: whether inserted keys are free is
-///   found out by the commit itself, without a round trip of its own
-/// @param guards true for statements that watch over constraints: what they read is validated at
-///   commit at every isolation level
-/// @param flows null = everything runs at the gateway
+/// @param checksAtCommit true for a single-statement transaction, whose commit checks that inserted
+///   keys are free and so saves a round trip @param guards true for statements that enforce
+///   constraints; their reads are validated at commit at every isolation level @param flows null if
+///   everything runs at the gateway
 public record TransactionAccess(
     Transaction transaction,
     boolean checksAtCommit,
@@ -63,7 +62,8 @@ public record TransactionAccess(
     this(transaction, checksAtCommit, false, null);
   }
 
-  /// Own writes are known to the gateway alone, and the past is read from its own replicas.
+  /// Uses no flows if the transaction has writes, which only the gateway knows, or reads a past
+  /// timestamp, which the gateway reads from its own replicas.
   @Override
   public @Nullable FlowTargets flows(KeySpans spans) {
     if (flows == null
@@ -156,7 +156,7 @@ public record TransactionAccess(
   public Chunks scanForRows(
       KeySpans spans, boolean reverse, byte[] program, long rowLimit, byte[] rowKeys) {
     ScanSpec spec = spec(spans, reverse, program, rowLimit, Locking.NONE);
-    // A check reads its rows anew.
+    // A constraint check re-reads its rows, so prefetching is useless.
     return new CursorChunks(transaction.scan(guards ? spec : spec.withRowKeys(rowKeys)));
   }
 

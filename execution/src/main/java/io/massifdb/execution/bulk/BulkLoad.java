@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the first rows of a table that only this transaction can see, and ingests them. Entries
-/// that come in key order leave at once; the others are sorted and leave in [#finish]. A small load
-/// becomes ordinary writes. Reads go to the transaction and must not touch the table.
+/// Ingests the first rows of a table that only this transaction can see. Entries that arrive in key
+/// order are sent at once; the others are sorted and sent by [#finish]. A small load becomes
+/// ordinary writes. Reads go to the transaction and must not touch the table.
 public final class BulkLoad extends LoadAccess implements AutoCloseable {
   private final TableLayout table;
   private final PrivateSpans spans;
@@ -30,7 +30,6 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
   private final List<KeyValue> inserts = new ArrayList<>();
   private long smallBytes;
 
-  /// Empty until the load is large.
   private final List<IndexLoad> indexes = new ArrayList<>();
 
   public BulkLoad(
@@ -44,13 +43,13 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
   @Override
   public void put(Key key, byte[] value) {
     if (JournalKeys.contains(key)) {
-      transaction.put(key, value); // streams find it by the commit's timestamp
+      transaction.put(key, value); // change streams find journal entries by their commit timestamp
     } else {
       add(new KeyValue(key, value), puts);
     }
   }
 
-  /// A key that is taken is reported by an exception, here or in [#finish].
+  /// Reports a duplicate key by throwing, here or in [#finish].
   @Override
   public @Nullable Key insert(List<KeyValue> entries) {
     entries.forEach(entry -> add(entry, inserts));
@@ -117,7 +116,6 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
     indexes.forEach(IndexLoad::close);
   }
 
-  /// The entries of one index.
   private final class IndexLoad {
     private final KeySpan span;
     private final Timestamp begin;

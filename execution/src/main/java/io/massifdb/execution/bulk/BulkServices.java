@@ -12,9 +12,9 @@ import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What a bulk load or an index build works with.
+/// The services that a bulk load or an index build uses.
 ///
-/// @param cancelled asked often; throws to give up
+/// @param cancelled is called often, and throws to cancel the work
 public record BulkServices(
     TransactionCoordinator transactions,
     MemoryBudget memory,
@@ -25,7 +25,7 @@ public record BulkServices(
   /// Longer runs save little in merging.
   private static final long SORT_BYTES_MAX = 32 << 20;
 
-  /// One of `sharers` sorters.
+  /// Returns a sorter that shares the sort memory with `sharers` sorters in total.
   public EntrySorter sorter(int sharers) {
     long bytes = Math.min(SORT_BYTES_MAX, memory.operatorBytes() / 2) / sharers;
     return new EntrySorter(memory, bytes, spill);
@@ -41,7 +41,8 @@ public record BulkServices(
     return Timestamp.endOfMillis(begin.millis() - pass);
   }
 
-  /// Ingests all that the sorter holds. `duplicate` throws for a key that it holds twice.
+  /// Ingests the sorter's entries. `duplicate` is called, and must throw, for a key that occurs
+  /// twice.
   static void ingestSorted(
       EntrySorter sorter, Ingester ingester, Consumer<Key> duplicate, Runnable eachEntry) {
     Key[] last = {Key.MIN};

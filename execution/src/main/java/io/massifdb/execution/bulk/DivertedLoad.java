@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class DivertedLoad implements AutoCloseable {
   private final List<IndexLayout> indexes;
 
-  /// What was written before [#divert].
+  /// The entries written before [#divert].
   private final List<KeyValue> written = new ArrayList<>();
 
   private final List<Route> routes = new ArrayList<>();
@@ -41,7 +41,6 @@ public final class DivertedLoad implements AutoCloseable {
     return writtenBytes;
   }
 
-  /// The access for one batch of rows.
   public DataAccess over(DataAccess data) {
     return new LoadAccess(data) {
       @Override
@@ -91,7 +90,7 @@ public final class DivertedLoad implements AutoCloseable {
     return new Key(bytes);
   }
 
-  /// Ingests all entries from now on, and those so far once more.
+  /// Switches to ingestion, and also ingests the entries written so far.
   ///
   /// @param spare the table with other ids for its indexes, in the same order
   public void divert(TableLayout spare, BulkLoad into) {
@@ -104,13 +103,12 @@ public final class DivertedLoad implements AutoCloseable {
     written.forEach(this::add);
   }
 
-  /// Returns when the spare indexes are complete.
   public void finish() {
     requireNonNull(load).finish();
   }
 
-  /// Writes the entries of the finished spare indexes to the table's own. Returns a key that is
-  /// taken.
+  /// Copies the entries of the finished spare indexes to the table's own. Returns a duplicate key,
+  /// or null.
   public @Nullable Key writeBack(DataAccess data) {
     Set<Key> present = new HashSet<>(Each.map(written, KeyValue::key));
     for (Route route : routes) {

@@ -21,9 +21,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the entries of a new index for the rows that are there already. It goes step by step, so
-/// that each step may be a transaction of its own: call [#run] with what the last call returned
-/// until it returns null.
+/// Writes the entries of a new index for the existing rows. It works in steps, so that each can be
+/// its own transaction: call [#run] with the span that the last call returned until that is null.
 public final class IndexBackfill {
   private static final int STEP_ROWS = 500;
   private static final Locking WITHOUT_WAITING =
@@ -117,7 +116,8 @@ public final class IndexBackfill {
     }
   }
 
-  /// Never waits with some of the keys in hand: a writer could be the victim of that deadlock.
+  /// Never waits while holding some of the locks, because a user's writer could become the victim
+  /// of that deadlock.
   private static List<byte @Nullable []> lockAll(DataAccess data, List<Key> keys) {
     DataAccess.Claims claims = data.claims();
     while (true) {

@@ -31,7 +31,7 @@ public final class IndexBuild implements AutoCloseable {
   private long entries;
   private int unreported;
 
-  /// Hears how far the build is.
+  /// Receives progress reports.
   public interface Listener {
     void scanned(long rows);
 
@@ -91,8 +91,8 @@ public final class IndexBuild implements AutoCloseable {
 
   /// Ingests into an index that writers have maintained since before the snapshot.
   ///
-  /// @param changedRows is given the primary key of each row whose entry is left out because a
-  ///   writer has touched its key; it must read the row again and write its entry
+  /// @param changedRows receives the primary key of each row whose entry was skipped because a
+  ///   writer touched its key; it must read the row again and write its entry
   public void loadBesideWriters(Timestamp snapshot, Consumer<Key> changedRows) {
     load(snapshot, null, entry -> changedRows.accept(rowKey(entry)));
   }

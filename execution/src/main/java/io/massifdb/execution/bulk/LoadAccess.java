@@ -9,7 +9,8 @@ import io.massifdb.planner.plan.Locking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An access that takes the inserted entries of a load, and leaves all reads to the transaction.
+/// A [DataAccess] that captures the entries inserted by a load and delegates reads to the
+/// transaction.
 abstract class LoadAccess implements DataAccess {
   final DataAccess transaction;
 

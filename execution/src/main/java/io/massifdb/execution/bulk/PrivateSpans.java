@@ -4,7 +4,8 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 
-/// The transaction that has created indexes, which are still empty and which nobody else can see.
+/// Lets a transaction ingest into empty indexes that it has created and that no other transaction
+/// can see.
 public interface PrivateSpans {
   /// To be called before anything is ingested: makes sure that the entries are removed if the
   /// transaction does not commit.
@@ -12,6 +13,5 @@ public interface PrivateSpans {
   /// @return the transaction's begin timestamp
   Timestamp beginIngestion(List<IndexLayout> indexes);
 
-  /// To be called when everything is ingested.
   void endIngestion();
 }

@@ -14,8 +14,8 @@ import io.massifdb.planner.plan.Locking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the stored rows of a table under another key. It evaluates nothing, so no trigger,
-/// policy, default or domain check can change or refuse a row.
+/// Copies the stored rows of a table to a new primary key. It evaluates nothing, so no trigger,
+/// policy, default or domain check can change or reject a row.
 public final class RowMove {
   private final TableLayout source;
   private final TableLayout target;

@@ -171,7 +171,7 @@ public final class IndexCheck {
       reportGhostsBefore(index.span().end());
     }
 
-    /// The same values have other bytes once their composite type has got another attribute.
+    /// Equal values can have different bytes after an attribute was added to their composite type.
     private boolean hasValue(KeyValue entry, byte[] value) {
       if (Arrays.equals(entry.value(), value)) {
         return true;

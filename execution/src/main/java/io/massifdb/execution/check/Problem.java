@@ -7,7 +7,6 @@ import java.util.Locale;
 /// @param object the name of the index, constraint or column
 /// @param row the key of the table row, as `(id)=(7)`; in hexadecimal if it cannot be decoded
 public record Problem(Kind kind, String object, String row, String detail) {
-  /// What is wrong.
   public enum Kind {
     MISSING_ENTRY,
     GHOST_ENTRY,

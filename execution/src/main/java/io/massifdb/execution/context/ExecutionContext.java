@@ -15,20 +15,15 @@ import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// All that a running plan touches.
+/// The services and state that a running plan uses.
 ///
-/// @param data the transaction
-/// @param evaluation session and parameters; its `checkCancelled` is asked once per batch
-/// @param memory limit of this query
-/// @param spill where rows go that do not fit
-/// @param rowIds keys for tables without a primary key
-/// @param systemTables the computed tables of the catalogue
-/// @param references where changes of keys of foreign keys are told
-/// @param system for whom they are computed; asked only when a plan reads one of them
-/// @param profile collects what the nodes do; null = nobody asks
-/// @param order which nodes of the plan work row by row
-/// @param partitions locks those that the rows turn out to need
-/// @param parts what earlier runs have derived from the plan
+/// @param evaluation session and parameters; its `checkCancelled` is called once per batch @param
+///   spill takes the rows that do not fit in memory @param rowIds keys for tables without a primary
+///   key @param references collects changes to keys that take part in foreign keys @param system
+///   the session's view for system tables; called only when a plan reads one @param profile
+///   collects statistics per plan node; null if not profiling @param order says which plan nodes
+///   run row by row @param partitions locks partitions when rows turn out to need them @param parts
+///   caches what earlier runs derived from the plan
 public record ExecutionContext(
     DataAccess data,
     EvaluationContext evaluation,
@@ -77,7 +72,7 @@ public record ExecutionContext(
     return order.isRowByRow(node);
   }
 
-  /// Tells whoever watches that a node wrote so many bytes to disk.
+  /// Records in the profile, if there is one, that a plan node spilled to disk.
   public void noteSpill(PhysicalPlan node, long bytes) {
     if (profile != null) {
       profile.measure(node).spilledBytes += bytes;
@@ -119,7 +114,7 @@ public record ExecutionContext(
     return with(data, evaluation, other, references, parts);
   }
 
-  /// For a plan that runs only once, whose parts must not take the places of those that are kept.
+  /// Returns a context for a plan that runs only once, so that its parts do not evict cached ones.
   public ExecutionContext withoutParts() {
     return with(data, evaluation, profile, references, PlanParts.NONE);
   }

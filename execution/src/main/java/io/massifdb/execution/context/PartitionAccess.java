@@ -9,24 +9,25 @@ public interface PartitionAccess {
   /// For plans that have all their locks from the start.
   PartitionAccess LOCKED = new PartitionAccess() {};
 
-  /// Locks a partition before rows are routed to it. Returns the write that fits the partition as
-  /// it is now: the given one, unless that was changed before it was locked.
+  /// Locks a partition before rows are routed to it. Returns the given write, or a new plan if the
+  /// partition changed before it was locked.
   default PhysicalPlan.PartitionedWrite open(PhysicalPlan.PartitionedWrite write, long tableId) {
     return write;
   }
 
-  /// Keeps a leaf in its table while the transaction refers to its rows. False if it was detached
-  /// already.
+  /// Keeps a leaf attached while the transaction refers to its rows. Returns false if it is already
+  /// detached.
   default boolean keepAttached(long leafId, long tableId) {
     return true;
   }
 
-  /// Locks the table that a foreign key refers to. Returns the check that fits that table as it is
-  /// now. Fails with 55P03 if it would have to wait and may not.
+  /// Locks the table that a foreign key refers to, and returns the check for its current
+  /// definition. Fails with 55P03 if it would have to wait and `waits` is false.
   default ReferenceCheck lockParent(TableLayout child, ReferenceCheck check, boolean waits) {
     return check;
   }
 
-  /// Waits for that lock without keeping it, as PostgreSQL does for a new reference that is NULL.
+  /// Waits for the lock on the referenced table without keeping it, as PostgreSQL does for a new
+  /// NULL reference.
   default void awaitParent(ReferenceCheck check) {}
 }

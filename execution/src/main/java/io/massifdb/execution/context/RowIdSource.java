@@ -1,6 +1,6 @@
 package io.massifdb.execution.context;
 
-/// Gives the hidden keys of tables without a primary key. Never the same number twice in a cluster.
+/// Allocates the hidden keys of tables without a primary key. Each number is unique in the cluster.
 @FunctionalInterface
 public interface RowIdSource {
   long next();

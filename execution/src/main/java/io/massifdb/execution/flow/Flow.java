@@ -12,7 +12,7 @@ public abstract class Flow {
     Flow create(FlowRequest.Open task, Transaction reader);
   }
 
-  /// When the gateway, or a flow that reads this one, last said something.
+  /// When the last request arrived from the gateway or from a flow that reads this one.
   volatile long heardNanos;
 
   protected abstract void run(Flows flows);

@@ -14,7 +14,7 @@ import io.massifdb.kvapi.trace.TraceParent;
 import java.time.Duration;
 import java.util.List;
 
-/// The messages of channel FLOW. What is malformed is an [IllegalArgumentException].
+/// Encodes the messages of channel FLOW. Malformed input throws [IllegalArgumentException].
 final class FlowCodec {
   private FlowCodec() {}
 

@@ -2,9 +2,10 @@ package io.massifdb.execution.flow;
 
 import java.util.List;
 
-/// The next rows of a flow; none when it only shows that it is alive.
+/// The next rows of a flow. A frame without rows is a heartbeat.
 ///
-/// @param efforts with the last frame of a measured flow: of each stage, from the root to the scan
+/// @param efforts the statistics of each stage, from the root to the scan; set only in the last
+///   frame of a profiled flow
 
 public record FlowFrame(
     List<byte[]> batches, boolean last, List<Effort> efforts, long lockWaitNanos) {

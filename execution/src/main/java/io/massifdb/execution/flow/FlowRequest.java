@@ -11,19 +11,18 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a gateway, or a flow that reads its rows, says to a flow.
+/// A request to a flow, from its gateway or from a flow that reads its rows.
 public record FlowRequest(Id flow, Action action) {
-  /// Unique in the cluster and for ever, as transactions are.
+  /// Unique in the cluster and never reused, like transaction ids.
   public record Id(TransactionId transaction, long number) {}
 
-  /// Where a flow runs.
   public record Address(NodeId node, Id id) {}
 
-  /// The place of a flow in the shuffles of its query.
+  /// How a flow is connected to the shuffles of its query.
   ///
-  /// @param partitions so many its rows go to; 0 = they go to the gateway
-  /// @param partition what it takes of each input
-  /// @param inputs for each shuffle that it reads, the flows that feed it
+  /// @param partitions the number of partitions that it feeds; 0 if its rows go to the gateway
+  ///   @param partition the partition that it reads of each input @param inputs for each shuffle
+  ///   that it reads, the flows that feed it
   public record Wiring(int partitions, int partition, List<List<Address>> inputs) {
     public static final int PARTITIONS_MAX = 16;
     public static final Wiring NONE = new Wiring(0, 0, List.of());
@@ -37,11 +36,11 @@ public record FlowRequest(Id flow, Action action) {
 
   public sealed interface Action {}
 
-  /// Starts it.
+  /// Starts the flow.
   ///
-  /// @param spans null when the fragment has no scan
-  /// @param creditBytes it stops when so many wait to be pulled
-  /// @param operatorBytes with `limitBytes` its [MemoryBudget]
+  /// @param spans null when the fragment has no scan @param creditBytes the flow pauses while this
+  ///   many bytes wait to be pulled @param operatorBytes defines its [MemoryBudget], together with
+  ///   `limitBytes`
 
   public record Open(
       Timestamp snapshot,
@@ -64,9 +63,9 @@ public record FlowRequest(Id flow, Action action) {
     public static final int FOR_GATEWAY = -1;
   }
 
-  /// Its turn will come.
+  /// Keeps a flow alive whose rows will be pulled later.
   public record Keep() implements Action {}
 
-  /// Nobody wants more.
+  /// Stops the flow.
   public record Close() implements Action {}
 }

@@ -52,20 +52,20 @@ import org.jspecify.annotations.Nullable;
 /// The flows of a shuffle pull from each other in the same way (`ShuffleSet`, ADR 0063).
 public final class Flows implements AutoCloseable {
 
-  /// Either side shows so often that it is alive.
+  /// The heartbeat interval of both flows and gateways.
   public static final Duration BEAT = Duration.ofMillis(500);
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
   private static final Duration LOOK_FOR_CANCEL = Duration.ofMillis(20);
   private static final Duration ORPHAN_AFTER = Duration.ofSeconds(15);
 
-  /// A node that runs so many leaves further ones to their gateways.
+  /// A node that runs this many flows leaves further ones to their gateways.
   private static final int RUNNING_MAX = 64;
 
-  /// So many ranges keep the nodes busy without being divided.
+  /// With this many ranges the nodes are busy enough, so no range is divided into pieces.
   private static final int PARTS_ENOUGH = 16;
 
-  /// About so much of a range, as it is stored, is the work of one flow.
+  /// Roughly how many stored bytes of a range one flow reads.
   public static final long PIECE_BYTES = 24 << 20;
 
   private final Transport transport;
@@ -103,12 +103,12 @@ public final class Flows implements AutoCloseable {
     this.tracer = tracer;
   }
 
-  /// On so many machines the cluster runs; 0 while one of its nodes may not know shuffles.
+  /// Returns the number of machines in the cluster, or 0 while some node may not support shuffles.
   public int machines() {
     return machines.getAsInt();
   }
 
-  /// Divides what large ranges have, so that several processors can work on one of them.
+  /// Divides large ranges into pieces, so that several processors can work on one range.
   public List<RangePart> inPieces(List<RangePart> parts) {
     if (parts.size() >= PARTS_ENOUGH) {
       return parts;
@@ -142,13 +142,13 @@ public final class Flows implements AutoCloseable {
     return new FlowRequest.Id(transaction, numbers.incrementAndGet());
   }
 
-  /// For all requests but pulls; may be lost.
+  /// Sends any request other than a pull, without waiting. It may be lost.
   public void tell(NodeId node, FlowRequest request) {
-    // A mere message would be dropped behind a large one.
+    // Use a call: a one-way message would be dropped when queued behind a large one.
     var _ = call(node, request);
   }
 
-  /// As [#tell]; completes normally when the node has heard it.
+  /// Like [#send], but the future completes normally once the node has received the request.
   public CompletableFuture<?> call(NodeId node, FlowRequest request) {
     if (node.equals(self())) {
       hear(node, request);
@@ -157,7 +157,7 @@ public final class Flows implements AutoCloseable {
     return transport.call(node, Transport.Channel.FLOW, FlowCodec.encode(request), ANSWER_TIMEOUT);
   }
 
-  /// Returns when the future is done, and throws when the statement is to end.
+  /// Waits for the future, and throws if the statement is cancelled.
   public void await(CompletableFuture<?> future, EvaluationContext statement) {
     try {
       do {
@@ -182,7 +182,6 @@ public final class Flows implements AutoCloseable {
             .thenApply(FlowCodec::decodeFrame);
   }
 
-  /// Serves channel FLOW.
   public Transport.Handler handler() {
     return (from, payload, reply) -> {
       FlowRequest request;
@@ -266,7 +265,6 @@ public final class Flows implements AutoCloseable {
     }
   }
 
-  /// Flows of any gateway that are open on this node.
   public int size() {
     return running.size();
   }

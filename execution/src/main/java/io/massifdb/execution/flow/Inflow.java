@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// Pulls from several flows at once, and gives their frames as they come. It holds one frame of
 /// each at most. Confined to one thread.
 public final class Inflow {
-  /// @param source the place of the flow among the sources
+  /// @param source the index of the flow among the sources
   public record Arrival(int source, FlowFrame frame) {}
 
   private record Pending(int source, int number, CompletableFuture<FlowFrame> frame) {}
@@ -20,7 +20,7 @@ public final class Inflow {
   private final int partition;
   private final EvaluationContext evaluation;
 
-  /// The oldest first, so that each source gets its turn.
+  /// Oldest first, so that no source starves.
   private final List<Pending> pending = new ArrayList<>();
 
   public Inflow(

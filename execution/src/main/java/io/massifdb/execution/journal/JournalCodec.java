@@ -12,7 +12,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
 import java.util.List;
 
-/// The bytes of a [JournalEntry]: the message of that name in `journal.proto`.
+/// Encodes a [JournalEntry] as the message of that name in `journal.proto`.
 final class JournalCodec {
   private JournalCodec() {}
 

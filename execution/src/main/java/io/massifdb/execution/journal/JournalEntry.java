@@ -3,12 +3,12 @@ package io.massifdb.execution.journal;
 import io.massifdb.catalog.descriptor.Descriptor;
 import java.util.List;
 
-/// A part of what a transaction did to one published table. Entries are ordinary writes of the
+/// Part of a transaction's changes to one published table. Entries are ordinary writes of the
 /// transaction, so they commit and roll back with its rows.
 ///
-/// @param descriptors those that decide how the table is published, where the transaction had
-///   changed them by then. No committed catalog shows the states within a transaction
-/// @param earlierDescriptors the same before a [Kind#REWRITE]
+/// @param descriptors the descriptors that decide how the table is published, if the transaction
+///   had changed them by then; no committed catalog version shows such intermediate states @param
+///   earlierDescriptors the same descriptors before a [Kind#REWRITE]
 public record JournalEntry(
     Kind kind,
     List<RowChange> changes,

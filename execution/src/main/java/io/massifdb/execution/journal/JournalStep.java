@@ -50,12 +50,11 @@ public final class JournalStep {
     } while (from < bytes.length);
   }
 
-  /// @param heading the entry that the rows are written in, as often as needed
+  /// @param heading an entry without rows, which is repeated for each group of rows
   public Rows rows(long tableId, JournalEntry heading) {
     return new Rows(tableId, heading);
   }
 
-  /// Gathers any number of changes into entries of bounded size.
   public final class Rows {
     private final long tableId;
     private final JournalEntry heading;

@@ -4,17 +4,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.memory.MemoryAccount;
 
-/// Bytes that one query may hold in hash tables, sorts and materialised inputs. An operator that
-/// can go to disk does so when it holds more than [#operatorBytes]; what cannot may hold all that
-/// the query may. Operators reserve as they grow and release when they close. The query's bytes are
-/// also the node's: it takes them from the [MemoryPool] in steps. Confined to the query's thread.
+/// The memory that one query may hold in hash tables, sorts and materialized inputs. An operator
+/// that can spill does so above [#operatorBytes]; any other may use the query's whole limit.
+/// Operators reserve as they grow and release when they close. The budget takes its bytes from the
+/// node's [MemoryPool] in steps. Confined to the query's thread.
 public final class MemoryBudget implements MemoryAccount {
-  /// 256 MiB.
   public static final long DEFAULT_BYTES = 256L << 20;
 
   private static final long STEP_BYTES = 64 << 10;
 
-  /// So much a query gets even when large ones have taken all that the node has for queries.
+  /// A query gets this much even when large queries have exhausted the node's pool.
   private static final long SMALL_BYTES = 4 * STEP_BYTES;
 
   private final long limitBytes;
@@ -23,15 +22,14 @@ public final class MemoryBudget implements MemoryAccount {
   private long usedBytes;
   private long takenBytes;
 
-  /// @param operatorBytes above it an operator goes to disk, if it can
-  /// @param limitBytes the query ends when it would hold more
+  /// @param operatorBytes an operator that can spill does so above this size @param limitBytes the
+  ///   query fails if it would hold more
   public MemoryBudget(long operatorBytes, long limitBytes, MemoryPool pool) {
     this.operatorBytes = operatorBytes;
     this.limitBytes = limitBytes;
     this.pool = pool;
   }
 
-  /// What an operator that can go to disk may hold.
   public long operatorBytes() {
     return operatorBytes;
   }

@@ -11,9 +11,10 @@ public final class MemoryPool {
     this.limitBytes = limitBytes;
   }
 
-  /// False, and nothing changed, when the node has no more.
+  /// Returns false, and reserves nothing, if the pool is exhausted.
   ///
-  /// @param small for a query that needs little: those have a quarter more among them
+  /// @param small true for a query that needs little; together these may exceed the limit by a
+  ///   quarter
   boolean tryReserve(long bytes, boolean small) {
     if (usedBytes.addAndGet(bytes) - (small ? limitBytes / 4 : 0) <= limitBytes) {
       return true;

@@ -20,14 +20,13 @@ public final class RowStore implements AutoCloseable {
     this(types, memory, 16);
   }
 
-  /// @param capacity the rows that it has room for at first
   public RowStore(List<SqlType> types, MemoryBudget memory, int capacity) {
     this.memory = memory;
     this.types = types;
     this.columns = Batch.vectors(types, capacity);
   }
 
-  /// Everything that the operator delivers; opens and closes it.
+  /// Opens the operator, stores all its rows and closes it.
   public static RowStore drain(
       Operator input, List<SqlType> types, MemoryBudget memory, EvaluationContext evaluation) {
     RowStore store = new RowStore(types, memory);
@@ -52,7 +51,6 @@ public final class RowStore implements AutoCloseable {
     account();
   }
 
-  /// Appends a row of vectors.
   public void append(Vector[] source, int row) {
     for (int c = 0; c < columns.length; c++) {
       columns[c].appendFrom(source[c], row);
@@ -88,7 +86,6 @@ public final class RowStore implements AutoCloseable {
     return rows;
   }
 
-  /// Memory reserved for the rows.
   public long heldBytes() {
     return reservedBytes;
   }
@@ -101,12 +98,12 @@ public final class RowStore implements AutoCloseable {
     return columns;
   }
 
-  /// All rows as one batch.
   public Batch batch() {
     return new Batch(rows, columns);
   }
 
-  /// Up to a batch of the rows that the order lists, from a place in it.
+  /// Copies at most one batch of rows, starting at position `from` of `order` (or of the store, if
+  /// `order` is null).
   public Batch slice(int @Nullable [] order, int from, int end) {
     int count = Math.min(Batch.CAPACITY, end - from);
     Vector[] copies = Batch.vectors(types, count);
@@ -116,7 +113,7 @@ public final class RowStore implements AutoCloseable {
     return new Batch(count, copies);
   }
 
-  /// Gives up the rows before one; the others move to the front.
+  /// Drops the rows before `row` and moves the others to the front.
   public void dropBefore(int row) {
     if (row >= rows) {
       clear();
@@ -137,7 +134,7 @@ public final class RowStore implements AutoCloseable {
     rows = 0;
   }
 
-  /// Gives the rows up, and their memory.
+  /// Drops all rows and releases their memory.
   public void discard() {
     close();
     Vector[] empty = Batch.vectors(types, 16);

@@ -14,10 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// Counts what a session holds outside of operators: the variables of its running routines, and its
 /// cursors. Together they may hold as much as one query. Confined to the session's thread.
 public final class SessionMemory implements MemoryAccount {
-  /// The pool is asked in whole steps, rounded down, so an ordinary call never touches it.
+  /// Memory is taken from the pool in whole steps, rounded down, so an ordinary call never touches
+  /// the pool.
   private static final long STEP_BYTES = 64 << 10;
 
-  /// A value of this size counts once, however many variables and cursors refer to it.
+  /// A value of at least this size counts once, however many variables and cursors refer to it.
   private static final long SHARED_BYTES = 4 << 10;
 
   private final MemoryBudget budget;
@@ -25,7 +26,7 @@ public final class SessionMemory implements MemoryAccount {
   private final IdentityHashMap<Object, Integer> references = new IdentityHashMap<>(0);
   private long usedBytes;
 
-  /// @param limitBytes may change while something is held
+  /// @param limitBytes may change while memory is held
   public SessionMemory(MemoryPool pool, LongSupplier limitBytes) {
     this.budget = new MemoryBudget(0, Long.MAX_VALUE, pool);
     this.limitBytes = limitBytes;
@@ -62,7 +63,7 @@ public final class SessionMemory implements MemoryAccount {
     return limitBytes.getAsLong();
   }
 
-  /// Returns places for so many values, all NULL.
+  /// Returns a list of `count` values, all NULL.
   public Values values(int count) {
     return new Values(count);
   }
@@ -102,7 +103,7 @@ public final class SessionMemory implements MemoryAccount {
       return values[index];
     }
 
-    /// @throws SqlException 53200, and then the old value stays
+    /// @throws SqlException 53200; the old value is kept
     @Override
     @SuppressWarnings("ReferenceEquality") // Only the same object shares its memory.
     public @Nullable Object set(int index, @Nullable Object value) {

@@ -15,7 +15,7 @@ public final class AppendOperator implements Operator {
   private int next;
   private @Nullable Operator current;
 
-  /// @param chosenInputs is asked at each `open`
+  /// @param chosenInputs is called at each `open`
   public AppendOperator(Supplier<List<Operator>> chosenInputs, EvaluationContext context) {
     this.chosenInputs = chosenInputs;
     this.context = context;

@@ -42,7 +42,7 @@ public final class BatchBuilder {
     return isFull() || bytes >= LARGE_BYTES + (long) EMPTY_COLUMN_BYTES * columns.length;
   }
 
-  /// Puts rows of vectors beside each other; a row number below 0 stands for NULLs.
+  /// Appends a left row and a right row side by side. A negative row number stands for NULLs.
   public void append(Vector[] left, int leftRow, Vector[] right, int rightRow) {
     place(0, left, leftRow);
     place(left.length, right, rightRow);
@@ -71,7 +71,7 @@ public final class BatchBuilder {
     rows++;
   }
 
-  /// The rows so far; the builder starts anew.
+  /// Returns the rows so far and resets the builder.
   public Batch take() {
     Batch batch = new Batch(rows, columns);
     columns = Batch.vectors(types, Math.min(Math.max(16, rows), Batch.CAPACITY));
@@ -79,7 +79,6 @@ public final class BatchBuilder {
     return batch;
   }
 
-  /// As [#take], null when there is no row.
   public @Nullable Batch takeIfAny() {
     return rows == 0 ? null : take();
   }

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/// Gives the operators of the partitions that the values of a run leave, in the plan's order.
+/// Supplies the operators of the partitions that remain after run-time pruning, in the plan's
+/// order.
 public final class ChosenPartitions implements Supplier<List<Operator>> {
   private final PhysicalPlan.Append plan;
   private final Function<PhysicalPlan, Operator> operators;
   private final EvaluationContext context;
 
-  /// Made when they are first read: of hundreds of partitions a run may need one.
+  /// Created on first use, because a run may need only one of hundreds of partitions.
   private final Map<Integer, Operator> inputs = new HashMap<>();
 
   public ChosenPartitions(

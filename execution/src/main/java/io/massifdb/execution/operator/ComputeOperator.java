@@ -9,7 +9,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Compute;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Filter and projections.
+/// Applies a filter and projections.
 public final class ComputeOperator implements Operator {
   private final Compute plan;
   private final Operator input;

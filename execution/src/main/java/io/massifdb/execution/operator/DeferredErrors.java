@@ -6,9 +6,9 @@ import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Errors of values that the gateway computed for a program before it read any row. Such an error
-/// counts only if a row reaches the value, and only the range finds that out. The program gets a
-/// conversion that fails in place of the value, which nodes of every version can run.
+/// Defers errors of values that the gateway computed for a scan program before reading any row.
+/// Such an error must be raised only if a row reaches the value, which only the range can tell. So
+/// the value is replaced by a cast that fails, which nodes of every version can run.
 public final class DeferredErrors {
   private static final String MARK = "massif deferred error ";
 
@@ -31,7 +31,6 @@ public final class DeferredErrors {
         List.of(new Expression.When(fails, new Expression.Constant(null, type))), null, type);
   }
 
-  /// The error that the failure stands for, or the failure itself.
   public SqlException original(SqlException failure) {
     for (int i = 0; i < errors.size(); i++) {
       if (failure.message().endsWith(MARK + i + '"')) {

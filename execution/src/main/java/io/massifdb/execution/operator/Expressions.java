@@ -30,7 +30,6 @@ public final class Expressions {
     this(expressions, PlanParts.NONE);
   }
 
-  /// @param expressions a list of the plan that has these parts
   public Expressions(List<? extends Expression> expressions, PlanParts parts) {
     compiled = parts.get(COMPILED, expressions);
     shared = parts == PlanParts.NONE ? null : expressions;

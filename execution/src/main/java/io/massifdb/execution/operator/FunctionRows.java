@@ -12,7 +12,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Calls a function for its rows.
+/// Calls a function as a source of rows.
 final class FunctionRows {
   private FunctionRows() {}
 

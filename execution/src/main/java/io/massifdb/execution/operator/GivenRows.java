@@ -11,22 +11,22 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A VALUES list with parameters is planned as a union of one projection for each row. As [Values]
-/// it needs one operator, not two for each row.
+/// Recognizes a VALUES list with parameters, which is planned as a union of one projection per row,
+/// and turns it back into [Values]. That needs one operator instead of two per row.
 public final class GivenRows {
   private static final PlanParts.Kind<PhysicalPlan, Optional<Values>> ROWS =
       new PlanParts.Kind<>(plan -> Optional.ofNullable(of(plan)));
 
   private GivenRows() {}
 
-  /// As [#of(PhysicalPlan)], worked out once for the plan.
+  /// Like [#of(PhysicalPlan)], but cached in `parts`.
   public static @Nullable Values of(PhysicalPlan plan, PlanParts parts) {
     return plan instanceof Values || plan instanceof Compute || plan instanceof SetOperation
         ? parts.get(ROWS, plan).orElse(null)
         : null;
   }
 
-  /// Null when the plan is anything else.
+  /// Returns null if the plan is not such a list.
   public static @Nullable Values of(PhysicalPlan plan) {
     if (plan instanceof Values values) {
       return values;

@@ -4,15 +4,15 @@ import io.massifdb.expression.hashtable.KeyFilter;
 import io.massifdb.expression.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
-/// One step of a running plan. Used by one thread: `open`, then `next` until it gives null, then
-/// `close`. An operator under a correlated join is opened again after `close`, with other values of
-/// the correlation; `close` may come without `open`, and twice. A batch stays valid until the next
-/// call of `next` or `close`; whoever keeps rows longer copies them.
+/// One step of a running plan. One thread calls `open`, then `next` until it returns null, then
+/// `close`. An operator under a correlated join is reopened after `close` with other correlation
+/// values. `close` may be called without `open`, and twice. A batch stays valid until the next call
+/// of `next` or `close`; a caller that keeps rows longer must copy them.
 public interface Operator extends AutoCloseable, Restrictable {
-  /// So many rows are wanted when there is no limit.
+  /// The value of `wanted` when there is no limit.
   int ALL = Integer.MAX_VALUE;
 
-  /// Counts for the next `open`.
+  /// Applies to the next `open`.
   @Override
   default void restrict(int column, KeyFilter keys) {}
 
@@ -21,8 +21,8 @@ public interface Operator extends AutoCloseable, Restrictable {
   /// The next rows, never an empty batch; null at the end.
   @Nullable Batch next();
 
-  /// As [#next()], for a caller who will be content with so many more rows. An operator may read
-  /// less ahead then; one that locks rows locks no more than these.
+  /// Like [#next()], for a caller that needs at most `wanted` more rows. An operator may then read
+  /// less ahead, and one that locks rows locks no more than that.
   default @Nullable Batch next(int wanted) {
     return next();
   }

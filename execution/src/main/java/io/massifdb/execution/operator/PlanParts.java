@@ -4,10 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// What operators derive from a plan alone, kept for its later runs. All sessions share the parts,
-/// so a part is immutable and holds nothing of a run: no parameter, setting, role or row.
+/// Caches what operators derive from a plan alone, for its later runs. All sessions share the
+/// parts, so a part is immutable and holds no state of a run: no parameter, setting, role or row.
 public final class PlanParts {
-  /// Keeps nothing.
   public static final PlanParts NONE = new PlanParts(0);
 
   private static final int PARTS_MAX = 64;
@@ -48,7 +47,7 @@ public final class PlanParts {
     return NONE;
   }
 
-  /// @param source an object of the plan, known by its identity
+  /// @param source an object of the plan, compared by identity
   @SuppressWarnings({"unchecked", "ReferenceEquality"})
   public <S, P> P get(Kind<S, P> kind, S source) {
     List<Kept> known = kept;

@@ -3,7 +3,8 @@ package io.massifdb.execution.operator;
 import io.massifdb.expression.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
-/// Hands out no more rows of its input than are wanted, for those who lock each row that they get.
+/// Returns no more rows of its input than are wanted, for consumers that lock every row they
+/// receive.
 public final class Portions implements Operator {
   private final Operator input;
   private @Nullable Batch rest;

@@ -2,9 +2,10 @@ package io.massifdb.execution.operator;
 
 import io.massifdb.expression.hashtable.KeyFilter;
 
-/// Rows of which a join may need a few only.
+/// A source of rows that a join can filter by its keys.
 public interface Restrictable {
-  /// Says, before they are read, that nobody has a use for rows whose value in a column is NULL or
-  /// not among the keys. They may be left out, or not. Counts for one reading.
+  /// Tells the source, before it is read, that rows are not needed if their value in `column` is
+  /// NULL or not among `keys`. The source may omit them but need not. Applies to the next read
+  /// only.
   void restrict(int column, KeyFilter keys);
 }

@@ -28,7 +28,7 @@ public class ScopedEvaluation implements EvaluationContext {
     this.session = session;
   }
 
-  /// Becomes the scope of another statement.
+  /// Resets this scope for another statement.
   public void restart(EvaluationContext next) {
     session = next;
     rows.clear();

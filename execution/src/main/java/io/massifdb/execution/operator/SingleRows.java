@@ -14,7 +14,6 @@ public final class SingleRows implements Operator {
     this.input = input;
   }
 
-  /// The number of rows since it was opened.
   public long delivered() {
     return delivered;
   }

@@ -11,7 +11,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Values;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Rows of expressions.
+/// Evaluates the rows of a VALUES list.
 public final class ValuesOperator implements Operator {
 
   private static final PlanParts.Kind<Expression, CompiledExpression> CELL =

@@ -4,7 +4,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.planner.plan.PhysicalPlan;
 import org.jspecify.annotations.Nullable;
 
-/// Counts and times a scan whose rows are used up beside the data.
+/// Counts and times a scan whose rows are aggregated at the ranges.
 final class MeasuredChunks implements DataAccess.Chunks {
   private final DataAccess.Chunks chunks;
   private final NodeMeasure measure;

@@ -67,7 +67,7 @@ public final class MeasuredOperator implements Operator {
     operator.close();
   }
 
-  /// The operator itself, whether it is measured or not.
+  /// Unwraps the operator if it is measured.
   public static Operator bare(Operator operator) {
     return operator instanceof MeasuredOperator measured ? measured.operator() : operator;
   }

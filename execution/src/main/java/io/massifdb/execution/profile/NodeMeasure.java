@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// The growing figures of one node.
+/// Accumulates the statistics of one plan node.
 public final class NodeMeasure {
   long loops;
   long rows;
@@ -51,7 +51,7 @@ public final class NodeMeasure {
     return new FlowFrame.Effort(rows, nanosToFirst, nanos, spilledBytes);
   }
 
-  /// One run in a flow.
+  /// Adds the statistics of one run in a flow.
   public void addRun(FlowFrame.Effort effort) {
     loops++;
     rows += effort.rows();

@@ -17,12 +17,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the nodes of one running plan did, for EXPLAIN ANALYZE. Confined to the query's thread, but
-/// for [#add].
+/// The statistics of each node of a running plan, for EXPLAIN ANALYZE. Confined to the query's
+/// thread, except for [#add].
 ///
-/// A request counts for the node that is running, and for the root when none is, as in the commit.
-/// Pages that are read ahead arrive while others run: they count for the last reader of their
-/// index.
+/// A request is attributed to the running plan node, or to the root if none is running, as during
+/// the commit. Pages that are read ahead arrive while other nodes run, so they are attributed to
+/// the last reader of their index.
 public final class PlanProfile {
   private final LongSupplier nanos;
   private final IdentityHashMap<PhysicalPlan, NodeMeasure> measures = new IdentityHashMap<>();
@@ -36,23 +36,23 @@ public final class PlanProfile {
     this.nanos = nanos;
   }
 
-  /// From any thread.
+  /// May be called from any thread.
   public void add(RequestCost cost) {
     arrived.add(cost);
   }
 
-  /// The node's operator, measured. Inputs come before their node.
+  /// Wraps the node's operator to measure it. Call it for the inputs before their parent.
   public Operator measured(PhysicalPlan node, Operator operator) {
     root = node;
     return new MeasuredOperator(operator, node, this);
   }
 
-  /// One run of a scan that is no operator of its own, measured.
+  /// Wraps one run of a scan that has no operator of its own, to measure it.
   public DataAccess.Chunks measured(PhysicalPlan scan, DataAccess.Chunks chunks) {
     return new MeasuredChunks(chunks, scan, this);
   }
 
-  /// The node runs until [#leave]; both give the time.
+  /// Marks the node as running until [#leave]. Both return the current time.
   long enter(PhysicalPlan node) {
     settle();
     running.push(node);
@@ -93,7 +93,7 @@ public final class PlanProfile {
     return measures.computeIfAbsent(node, _ -> new NodeMeasure());
   }
 
-  /// What the node did so far; null when it is none of this plan.
+  /// Returns the node's statistics so far, or null if it is not part of this plan.
   public @Nullable NodeRun run(PhysicalPlan node) {
     settle();
     NodeMeasure measure = measures.get(node);

@@ -17,28 +17,25 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Any number of keys of one foreign key to which the same thing happened. A few stay in a list;
-/// more go to a spool. Whoever holds the object closes it.
+/// Any number of keys of one foreign key that had the same kind of change. A few are kept in a
+/// list; more go to a spool. The owner must close it.
 public final class KeyEvents implements AutoCloseable {
-  /// Up to so many keys fit into the parameters of a statement.
+  /// Up to this many keys can be passed as the parameters of a statement.
   public static final int FEW_MAX = 256;
 
-  /// What happened to a key.
   public enum Kind {
-    /// A referencing row got it, and the referenced table lacked it then or was not asked.
+    /// A referencing row got this key, and the referenced table lacked it or was not checked.
     MISSING,
-    /// A referencing row got it with some NULLs, which MATCH FULL forbids in the end.
+    /// A referencing row got this key with some NULLs, which MATCH FULL rejects at the final check.
     PARTLY_NULL,
-    /// A referencing row got it from one part of a statement, and a later part may remove it.
+    /// One part of a statement wrote a reference to this key, and a later part may remove the key.
     WRITTEN,
-    /// A row got it as the value of a deferrable unique key, and another row may have it too.
+    /// A row got this value in a deferrable unique key, and another row may have it too.
     CLAIMED,
-    /// The referenced row is gone.
     DELETED,
-    /// The referenced row has another key, whose values follow those of the old one.
+    /// The referenced row's key changed. The event has the old values followed by the new ones.
     UPDATED;
 
-    /// Whether the referenced table lost the key.
     public boolean removes() {
       return this == DELETED || this == UPDATED;
     }
@@ -71,7 +68,6 @@ public final class KeyEvents implements AutoCloseable {
     return kind;
   }
 
-  /// The types of a row's values.
   public List<SqlType> types() {
     return types;
   }
@@ -139,7 +135,6 @@ public final class KeyEvents implements AutoCloseable {
     return rows.take();
   }
 
-  /// Moves all rows to the spool.
   public RowSpool spooled() {
     if (spool == null) {
       spool = new RowSpool(types, workspace);

@@ -24,7 +24,8 @@ public final class ParentKeys {
     return of(check, rows, unchanged, evaluation, _ -> {});
   }
 
-  /// @param hopeless gets the rows whose reference equals no value of the referenced type
+  /// @param hopeless receives the rows whose reference cannot equal any value of the referenced
+  ///   type
   public static Map<Key, Integer> of(
       ReferenceCheck check,
       Batch rows,

@@ -18,9 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The changes to foreign keys that only a statement's caller can judge: referenced keys that went,
-/// and references whose row may still come. The triggers that are still to fire wait here too.
-/// Large numbers of them are on disk until [#close].
+/// Collects the foreign key events that a statement's caller must check: referenced keys that were
+/// removed, and references whose parent row may still be written. It also holds the triggers that
+/// have yet to fire. Large numbers of events stay on disk until [#close].
 public final class ReferenceEvents implements AutoCloseable {
   private static final Comparator<KeyEvents> ORDER =
       Comparator.comparing((KeyEvents events) -> events.kind().removes())
@@ -50,8 +50,8 @@ public final class ReferenceEvents implements AutoCloseable {
     this.writesBefore = session.writes();
   }
 
-  /// The events of a statement that is part of another, such as a cascade, and fires its triggers
-  /// with those.
+  /// For a nested statement, such as a cascade, whose triggers fire with those of the enclosing
+  /// statement.
   public ReferenceEvents(TriggerSession session, StatementTriggers ofWhole) {
     this(session);
     this.triggers = ofWhole;
@@ -79,19 +79,17 @@ public final class ReferenceEvents implements AutoCloseable {
     return new WriteTriggers(table, duties, session, this::triggers, workspace);
   }
 
-  /// Hands the triggers over to the caller.
   public StatementTriggers takeTriggers() {
     StatementTriggers taken = triggers();
     triggers = null;
     return taken;
   }
 
-  /// The events that follow belong to this part.
   public void enterPart(int position) {
     currentPart = parts.computeIfAbsent(position, _ -> new ReferenceEvents());
   }
 
-  /// New references are events too from now on, as they are in a statement with parts.
+  /// From now on, also records new references as events, as a statement with parts does.
   public void noteWritten() {
     notesWritten = true;
   }
@@ -112,13 +110,13 @@ public final class ReferenceEvents implements AutoCloseable {
     return groups.stream().anyMatch(group -> group.kind() == kind);
   }
 
-  /// Whether keys that this foreign key references went.
+  /// Whether any keys that this foreign key references were removed.
   public boolean removesKeysOf(long keyOid) {
     return groups.stream().anyMatch(group -> group.keyOid() == keyOid && group.kind().removes());
   }
 
-  /// A missing key of this table is no error until the statement ends: its row may come later, or
-  /// the reference may go.
+  /// Defers the check for missing keys of this table to the end of the statement, because the row
+  /// may still be written or the reference removed.
   public void checkAtEnd(long tableId) {
     checkedAtEnd.add(tableId);
   }
@@ -127,7 +125,7 @@ public final class ReferenceEvents implements AutoCloseable {
     return checkedAtEnd.contains(tableId);
   }
 
-  /// The group to which such events are added.
+  /// Returns the group for events of this kind, creating it if needed.
   public KeyEvents group(long keyOid, Kind kind, List<SqlType> types, Workspace workspace) {
     if (currentPart != null) {
       return currentPart.group(keyOid, kind, types, workspace);
@@ -149,7 +147,7 @@ public final class ReferenceEvents implements AutoCloseable {
     return null;
   }
 
-  /// Takes the events over from their holder.
+  /// Adds the events and takes ownership of them.
   public void add(KeyEvents events) {
     KeyEvents group = find(events.keyOid(), events.kind(), events.types());
     if (group == null) {
@@ -161,12 +159,11 @@ public final class ReferenceEvents implements AutoCloseable {
     }
   }
 
-  /// Adds the same events, which stay with their holder.
+  /// Adds a copy of the events; the caller keeps ownership.
   public void addCopy(KeyEvents events) {
     group(events.keyOid(), events.kind(), events.types(), events.workspace()).addAll(events);
   }
 
-  /// Moves all events here.
   public void takeFrom(ReferenceEvents other) {
     while (!other.groups.isEmpty()) {
       KeyEvents events = other.groups.getFirst();
@@ -175,12 +172,11 @@ public final class ReferenceEvents implements AutoCloseable {
     }
   }
 
-  /// The groups, references before removed keys. They stay here.
+  /// Returns the groups, references before removed keys, without transferring ownership.
   public List<KeyEvents> groups() {
     return groups.isEmpty() ? List.of() : groups.stream().sorted(ORDER).toList();
   }
 
-  /// Hands a group over to the caller.
   public void remove(KeyEvents events) {
     groups.remove(events);
   }

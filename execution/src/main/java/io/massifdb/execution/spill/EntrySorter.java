@@ -34,7 +34,7 @@ public final class EntrySorter implements AutoCloseable {
   private long heldBytes;
   private int mergedRuns;
 
-  /// @param bytesMax how much it holds before it writes a run
+  /// @param bytesMax how many bytes to buffer before writing a run
   public EntrySorter(MemoryBudget memory, long bytesMax, SpillSpace spill) {
     this.memory = memory;
     this.bytesMax = bytesMax;
@@ -64,7 +64,7 @@ public final class EntrySorter implements AutoCloseable {
     merge(runs, visitor);
   }
 
-  /// As [#drain], for a reader that asks for each entry; null is the end.
+  /// Like [#drain], but the caller pulls each entry. The supplier returns null at the end.
   public Supplier<@Nullable KeyValue> cursor() {
     if (runs.isEmpty()) {
       Deque<KeyValue> entries = new ArrayDeque<>();
@@ -139,7 +139,6 @@ public final class EntrySorter implements AutoCloseable {
     };
   }
 
-  /// A run that is being read, with the rest of its current block.
   private record Run(SpillReader reader, Deque<KeyValue> block) {
     Key key() {
       return block.getFirst().key();

@@ -104,7 +104,7 @@ final class KeyRun implements AutoCloseable {
         && Collections.binarySearch(leafOf(key).keys, key) >= 0;
   }
 
-  /// The leaf with the greatest key at or below one that is not below the first.
+  /// Returns the leaf that would hold the key, which must not be below the first key.
   private Level leafOf(Key key) {
     long position = root;
     for (int height = levels.size() - 1; height > 0; height--) {
@@ -129,7 +129,7 @@ final class KeyRun implements AutoCloseable {
     return level;
   }
 
-  /// Yields the keys in order, then null. No lookup may come in between.
+  /// Yields the keys in order, then null. No lookup may run while it is in use.
   Supplier<@Nullable Key> reader() {
     int[] next = new int[levels.size()];
     read(levels.size() - 1, root);

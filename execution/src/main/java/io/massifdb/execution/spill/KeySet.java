@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs of like size are merged, so a lookup asks a logarithmic number of them. Confined to one
 /// thread.
 public final class KeySet implements AutoCloseable {
-  /// The objects around the bytes of a key.
+  /// The object overhead of a key.
   private static final int KEY_BYTES = 80;
 
   private final SpillSpace space;

@@ -20,7 +20,7 @@ public final class PagedRows implements AutoCloseable {
   private static final long PAGE_BYTES = 256 << 10;
   private static final long ROW_BYTES = 24;
 
-  /// A file counts like a page, which bounds the number of open files too.
+  /// An open file is charged as one page of memory, which also bounds the number of open files.
   private static final long FILE_BYTES = PAGE_BYTES;
 
   private final List<SqlType> types;
@@ -44,7 +44,7 @@ public final class PagedRows implements AutoCloseable {
     this.space = space;
   }
 
-  /// How many rows were appended, the discarded ones too.
+  /// Returns how many rows were appended, including discarded ones.
   public long size() {
     return firstNewest + newest.size();
   }
@@ -83,7 +83,7 @@ public final class PagedRows implements AutoCloseable {
     return created;
   }
 
-  /// Gives up the rows that are not on disk, for a reader that never goes back.
+  /// Drops the rows that are not on disk, for a reader that never goes back.
   public void discardNewest() {
     firstNewest += newest.size();
     newest.clear();

@@ -27,7 +27,7 @@ public final class RowSpool implements AutoCloseable {
     held = new RowStore(types, workspace.memory(), 1); // Most statements write one row.
   }
 
-  /// What a statement that writes keeps in memory for one purpose.
+  /// Returns the memory limit for each buffer of a writing statement.
   public static long bytesMax(MemoryBudget memory) {
     return Math.min(MEMORY_BYTES_MAX, memory.operatorBytes());
   }

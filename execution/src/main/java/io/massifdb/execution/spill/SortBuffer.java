@@ -10,13 +10,14 @@ import java.util.Deque;
 /// Entries in one array, sorted by four bytes of their keys at a time. Sorting numbers instead of
 /// objects spares the processor's caches and the garbage collector. Confined to one thread.
 final class SortBuffer {
-  /// The low bits of a sort word number its entry. More entries would sort too long without a
-  /// checkpoint.
+  /// The low bits of a sort word hold the entry's number. Sorting more entries would run too long
+  /// without a checkpoint.
   private static final int ENTRY_BITS = 18;
 
   private static final int DIGIT_BYTES = 4;
 
-  /// Between digit and entry: how many bytes the key has left, so that a prefix sorts first.
+  /// The bits between the digit and the entry number hold the key's remaining length, so that a
+  /// prefix sorts first.
   private static final int LENGTH_BITS = 3;
 
   private static final int KEY_GOES_ON = DIGIT_BYTES + 1;
@@ -32,7 +33,7 @@ final class SortBuffer {
   /// Sort words whose keys are equal in their first `depth` bytes.
   private record Group(int from, int to, int depth) {}
 
-  /// What an entry takes at most, with the slack of arrays that double.
+  /// Returns an upper bound on an entry's memory, allowing for arrays that grow by doubling.
   static long bytesOf(Key key, byte[] value) {
     return 2L * (key.length() + value.length + 2 * Integer.BYTES) + Long.BYTES;
   }
@@ -58,7 +59,6 @@ final class SortBuffer {
     count++;
   }
 
-  /// Visits the entries in key order.
   void forEach(SortedEntries.Visitor visitor) {
     for (long word : sorted()) {
       Work.checkpoint();

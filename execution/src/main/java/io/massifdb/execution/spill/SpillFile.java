@@ -8,13 +8,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// A sequence of batches on disk: written once from front to back, then read as often as wanted.
-///
-/// ```
-/// for each batch:  length(4, big-endian)  batch in the form of BatchCodec
-/// ```
-///
-/// Confined to one query's thread.
+/// A sequence of batches on disk, written once and then read any number of times. Each batch is
+/// stored as its length (4 bytes, big-endian) followed by its `BatchCodec` encoding. Confined to
+/// one query's thread.
 public final class SpillFile implements AutoCloseable {
   private static final int BUFFER_BYTES = 256 << 10;
 
@@ -38,17 +34,15 @@ public final class SpillFile implements AutoCloseable {
     return types;
   }
 
-  /// Rows appended so far.
   public long rows() {
     return rows;
   }
 
-  /// Bytes of them.
   public long bytes() {
     return written + buffer.position();
   }
 
-  /// Appends the living rows.
+  /// Appends the selected rows.
   public void append(Batch batch) {
     byte[] encoded = BatchCodec.encode(batch);
     rows += batch.size();
@@ -75,7 +69,8 @@ public final class SpillFile implements AutoCloseable {
     }
     space.reserve(length);
     long position = written;
-    // Counted first: what was reserved is given back at the end, also when the write fails.
+    // Count before writing, so that the reserved space is released on close even if the write
+    // fails.
     written += length;
     try {
       file.write(position, bytes);
@@ -84,19 +79,19 @@ public final class SpillFile implements AutoCloseable {
     }
   }
 
-  /// Gives the buffer up: a sort may have thousands of finished runs.
+  /// Flushes and frees the buffer, because a sort may have thousands of finished runs.
   public void finish() {
     flush();
     buffer = ByteBuffer.allocate(0);
   }
 
-  /// Reads from the beginning all that was appended before.
   public SpillReader reader() {
     flush();
     return new SpillReader(file, written, types);
   }
 
-  /// The batch that was appended when the file had so many [#bytes]. After [#finish].
+  /// Reads the batch that was appended when [#bytes] returned `position`. Call it only after
+  /// [#finish].
   Batch read(long position) {
     try {
       int length = ByteBuffer.wrap(file.read(position, 4)).getInt();

@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// Rows spread over sixteen files by four bits of their hash. A partition that is still too large
 /// is spread again one level deeper, by other bits.
 public final class SpillPartitions implements AutoCloseable {
-  /// Files of one level.
   public static final int COUNT = 16;
 
-  /// After so many levels the hash has no bits left.
+  /// Beyond this level the hash has no bits left.
   public static final int LEVELS_MAX = 6;
 
   private final SpillSpace space;
@@ -30,7 +29,6 @@ public final class SpillPartitions implements AutoCloseable {
     this.level = level;
   }
 
-  /// Appends a row to the partition of its hash.
   public void append(int hash, Vector[] columns, int row) {
     int partition = partition(hash);
     Vector[] rows = pending[partition];
@@ -66,12 +64,12 @@ public final class SpillPartitions implements AutoCloseable {
     pendingRows[partition] = 0;
   }
 
-  /// Bytes in all files together.
   public long bytes() {
     return bytes;
   }
 
-  /// No more rows: the partitions in order, null for an empty one. They are the caller's to close.
+  /// Ends writing and returns the partitions in order, with null for an empty one. The caller must
+  /// close them.
   public List<@Nullable SpillFile> finish() {
     List<@Nullable SpillFile> finished = new ArrayList<>();
     for (int i = 0; i < COUNT; i++) {

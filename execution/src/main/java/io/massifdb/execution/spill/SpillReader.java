@@ -25,7 +25,6 @@ public final class SpillReader {
     this.types = types;
   }
 
-  /// The next batch, null at the end.
   public @Nullable Batch next() {
     if (position == end && !chunk.hasRemaining()) {
       return null;

@@ -8,11 +8,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Where a node's queries put rows that do not fit in memory: files below one directory, which live
-/// no longer than their query. Nothing of them is ever synced; what a crash leaves behind is
-/// removed at the next start. Thread-safe.
+/// The directory in which a node's queries put rows that do not fit in memory. Files live no longer
+/// than their query and are never synced; any left by a crash are removed at the next start.
+/// Thread-safe.
 public final class SpillSpace {
-  /// 64 GiB.
   public static final long DEFAULT_LIMIT_BYTES = 64L << 30;
 
   private static final String DIRECTORY = "spill";
@@ -23,7 +22,7 @@ public final class SpillSpace {
   private final AtomicLong usedBytes;
   private final Listener listener;
 
-  /// Hears of files that are made and bytes that are written, on the query's thread.
+  /// Is notified, on the query's thread, of created files and written bytes.
   public interface Listener {
     void spilled(int files, long bytes);
   }
@@ -39,7 +38,7 @@ public final class SpillSpace {
 
   /// Opens the space and empties it.
   ///
-  /// @param limitBytes all files together
+  /// @param limitBytes the limit for all files together
   public static SpillSpace open(Disk disk, long limitBytes) throws IOException {
     disk.createDirectories(DIRECTORY);
     for (String left : disk.list(DIRECTORY)) {
@@ -48,14 +47,12 @@ public final class SpillSpace {
     return new SpillSpace(disk, limitBytes, new AtomicLong(), new AtomicLong(), (_, _) -> {});
   }
 
-  /// The same space, for a user whose share is counted.
+  /// Returns a view of the same space that reports its use to another listener.
   public SpillSpace heardBy(Listener other) {
     return new SpillSpace(disk, limitBytes, names, usedBytes, other);
   }
 
-  /// A new, empty file for rows of these types.
-  ///
-  /// @throws SqlException 58030 when the disk refuses
+  /// @throws SqlException 58030 if the file cannot be created
   public SpillFile create(List<SqlType> types) {
     String name = DIRECTORY + "/" + names.incrementAndGet();
     listener.spilled(1, 0);
@@ -66,7 +63,6 @@ public final class SpillSpace {
     }
   }
 
-  /// Bytes in all files.
   public long usedBytes() {
     return usedBytes.get();
   }

@@ -4,7 +4,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.expression.vector.Batch;
 import org.jspecify.annotations.Nullable;
 
-/// Delivers the rows of a file, which the owner removes; null stands for no rows.
+/// Delivers the rows of a file without taking ownership of it. A null file has no rows.
 public final class SpilledRows implements Operator {
   private final @Nullable SpillFile file;
   private @Nullable SpillReader reader;

@@ -30,7 +30,6 @@ final class ArmedTrigger {
     return site.trigger().time() == time && site.trigger().forEachRow() == forEachRow;
   }
 
-  /// Whether WHEN is true of these table rows.
   boolean holds(@Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
     if (condition == null) {
       return true;

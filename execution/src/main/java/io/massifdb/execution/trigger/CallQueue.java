@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class CallQueue implements AutoCloseable {
   private static final int RECENT_MAX = 32;
 
-  /// The place of the site, the old row and the new row.
+  /// The index of the site, the old row and the new row.
   private static final List<SqlType> SPOOLED = List.of(SqlType.INT8, SqlType.BYTEA, SqlType.BYTEA);
 
   private final Workspace workspace;

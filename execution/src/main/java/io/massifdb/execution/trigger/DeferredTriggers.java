@@ -14,13 +14,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The calls of constraint triggers that a transaction has put off. They are numbered and never
-/// changed, since they may be on disk: a rollback to a savepoint notes the numbers that are void,
-/// and for each trigger a number says how far its calls were made.
+/// The calls of constraint triggers that a transaction has deferred. They may be on disk, so they
+/// are numbered and never changed. A rollback to a savepoint records which numbers are void, and
+/// each trigger has a number up to which its calls have been made.
 public final class DeferredTriggers {
   private final List<Segment> segments = new ArrayList<>();
 
-  /// From the first number of each run of void calls to the one behind it.
+  /// The ranges of rolled-back call numbers, from the first (inclusive) to the end (exclusive).
   private final NavigableMap<Long, Long> rolledBack = new TreeMap<>();
 
   /// By the oid of the trigger.
@@ -56,7 +56,7 @@ public final class DeferredTriggers {
     count++;
   }
 
-  /// Grows with each call that is put off.
+  /// Returns how many calls have been deferred in total.
   public long added() {
     return count;
   }
@@ -65,14 +65,14 @@ public final class DeferredTriggers {
     return progress.isEmpty();
   }
 
-  /// Those for whose rows calls are still to be made.
+  /// Returns the tables that have pending calls.
   public Set<Long> tables() {
     Set<Long> all = new TreeSet<>();
     progress.values().forEach(it -> all.addAll(it.tables()));
     return all;
   }
 
-  /// Makes the calls of the triggers that are due, and those that these put off in turn.
+  /// Makes the calls of the triggers that are due, including calls that these defer in turn.
   public void fire(Predicate<Trigger> isDue, Consumer<TriggerCall> fire) {
     firing++;
     try {
@@ -84,7 +84,7 @@ public final class DeferredTriggers {
     }
   }
 
-  /// Returns the number of the next call of each such trigger, and counts all its calls as made.
+  /// Returns the number of the next call of each due trigger, and marks all its calls as made.
   private Map<Long, Long> take(Predicate<Trigger> isDue) {
     Map<Long, Long> due = new TreeMap<>();
     for (Progress each : progress.values()) {
@@ -121,7 +121,8 @@ public final class DeferredTriggers {
     return run != null && number < run.getValue();
   }
 
-  /// What takes back the calls that are added from now on, and puts off again those that are made.
+  /// Returns an action that rolls back to this point: it voids the calls added since, and defers
+  /// again those made since.
   public Runnable restorer() {
     long mark = count;
     Map<Long, Progress> kept = Map.copyOf(progress);
@@ -135,7 +136,8 @@ public final class DeferredTriggers {
     };
   }
 
-  /// Frees the calls if all are made. Not while a savepoint may ask for them again.
+  /// Frees the calls if all have been made. Must not be called while a savepoint could restore
+  /// them.
   public void releaseIfDone() {
     if (firing == 0 && isEmpty()) {
       clear();

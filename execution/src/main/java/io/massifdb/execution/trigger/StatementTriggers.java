@@ -12,14 +12,15 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The statement triggers of a statement and the AFTER triggers that it has queued, those of the
-/// actions of its foreign keys included.
+/// The statement triggers of a statement and the AFTER triggers that it has queued, including those
+/// of foreign key actions.
 ///
 /// A statement with several kinds of change to a table (ON CONFLICT, MERGE) fires the BEFORE
 /// STATEMENT triggers in the order INSERT, UPDATE, DELETE before the first row, and the AFTER
-/// STATEMENT triggers in the reverse order behind the last.
+/// STATEMENT triggers in the reverse order after the last.
 public final class StatementTriggers implements AutoCloseable {
-  /// PostgreSQL fires triggers in the order of their names, and those of its foreign keys begin so.
+  /// The name prefix of PostgreSQL's foreign key triggers. It matters because triggers fire in name
+  /// order.
   private static final String FOREIGN_KEY_TRIGGERS = "RI_ConstraintTrigger_a";
 
   private final TriggerSession session;
@@ -33,11 +34,11 @@ public final class StatementTriggers implements AutoCloseable {
   /// Copies of the calls that [#fireBeforeActions] has still to make.
   private @Nullable CallQueue early;
 
-  /// The early ones among so many calls of the queue were made already.
+  /// The early calls among the first `firedEarly` calls of the queue have been made already.
   private long firedEarly;
 
-  /// By oid, whether an early trigger was deferred when its turn came. SET CONSTRAINTS in a trigger
-  /// must not make a call happen twice or never.
+  /// By oid, whether an early trigger was deferred when it was due. It is remembered so that SET
+  /// CONSTRAINTS in a trigger cannot make a call happen twice or never.
   private final Map<Long, Boolean> passedOver = new HashMap<>();
 
   public StatementTriggers(TriggerSession session) {
@@ -61,12 +62,13 @@ public final class StatementTriggers implements AutoCloseable {
         .toList();
   }
 
-  /// Grows with each row that is kept for a trigger. Those cannot be taken back.
+  /// Counts the rows kept for triggers. Keeping a row cannot be undone.
   public long rowsKept() {
     return (queue == null ? 0 : queue.size()) + events.stream().mapToLong(it -> it.kept).sum();
   }
 
-  /// For a part of the statement that may be undone: its BEFORE STATEMENT triggers then fire again.
+  /// Returns an action that undoes a part of the statement, so that its BEFORE STATEMENT triggers
+  /// fire again.
   public Runnable restorer() {
     List<TableEvent> begun = events.stream().filter(it -> it.begun).toList();
     return () -> events.forEach(it -> it.begun = begun.contains(it));

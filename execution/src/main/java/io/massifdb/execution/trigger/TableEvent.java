@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One kind of change of one table within a statement, whichever of its parts and cascades make it:
-/// the statement triggers, which fire once for all of them, and the transition tables.
+/// The statement triggers and transition tables for one kind of change to one table. All parts and
+/// cascades of a statement share them, so the triggers fire once.
 final class TableEvent implements AutoCloseable {
   final long tableId;
   final Trigger.Event event;
@@ -21,10 +21,9 @@ final class TableEvent implements AutoCloseable {
   private @Nullable TransitionRows newRows;
   boolean begun;
 
-  /// How many rows went to the transition tables.
   long kept;
 
-  /// The AFTER STATEMENT triggers follow so many calls of row triggers.
+  /// The number of row trigger calls that precede the AFTER STATEMENT triggers.
   long dueAt;
 
   TableEvent(long tableId, Trigger.Event event) {
@@ -61,7 +60,7 @@ final class TableEvent implements AutoCloseable {
     }
   }
 
-  /// Those that the trigger names.
+  /// Returns the transition tables that the trigger declares.
   List<TriggerCall.TransitionTable> tables(Trigger trigger) {
     List<TriggerCall.TransitionTable> tables = new ArrayList<>(2);
     if (oldRows != null && !trigger.oldTable().isEmpty()) {

@@ -6,10 +6,10 @@ import io.massifdb.expression.value.RecordValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a trigger function is handed.
+/// The arguments of a trigger function.
 ///
-/// @param oldRow null for INSERT and for a statement trigger
-/// @param newRow null for DELETE and for a statement trigger
+/// @param oldRow null for INSERT and for a statement trigger @param newRow null for DELETE and for
+///   a statement trigger
 public record TriggerCall(
     TriggerSite site,
     @Nullable RecordValue oldRow,

@@ -4,15 +4,14 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.expression.value.RecordValue;
 import org.jspecify.annotations.Nullable;
 
-/// What firing triggers needs of the session.
+/// The session services needed to fire triggers.
 public interface TriggerSession {
-  /// For plans that run without one.
+  /// For plans that run without a session.
   TriggerSession NONE =
       _ -> {
         throw new AssertionError("no trigger fires without a session");
       };
 
-  /// Runs the trigger's function, and returns its result.
   @Nullable RecordValue call(TriggerCall call);
 
   /// Whether `session_replication_role` is `replica`, which also turns foreign keys off.
@@ -36,7 +35,7 @@ public interface TriggerSession {
     return 0;
   }
 
-  /// What [#writes] was after the last such statement on this table, or at some later time.
+  /// Returns the value of [#writes] after the last write to this table, or some later value.
   default long lastWriteTo(long tableId) {
     return 0;
   }

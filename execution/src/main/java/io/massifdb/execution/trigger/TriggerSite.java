@@ -6,6 +6,6 @@ import io.massifdb.expression.type.SqlType;
 
 /// A trigger for one event of one table.
 ///
-/// @param rowType of OLD and NEW
+/// @param rowType the type of OLD and NEW
 public record TriggerSite(
     Trigger trigger, Trigger.Event event, TableLayout table, SqlType rowType) {}

@@ -54,29 +54,30 @@ public final class WriteTriggers {
     types = armed.isEmpty() ? List.of() : Objects.requireNonNull(duties.rowType().row()).types();
   }
 
-  /// Before the operator reads its input.
+  /// Called before the operator reads its input.
   public void begin() {
     if (!armed.isEmpty()) {
       statement.get().begin(table.tableId());
     }
   }
 
-  /// After its last row.
+  /// Called after the operator's last row.
   public void end() {
     if (!armed.isEmpty()) {
       statement.get().end(table.tableId());
     }
   }
 
-  /// Such a trigger sees the rows before its own, so they must be written one by one.
+  /// Whether there is a BEFORE row trigger. It sees the earlier rows, so rows must then be written
+  /// one by one.
   public boolean fireBeforeRows() {
     return !armed.isEmpty() && armed.stream().anyMatch(it -> it.is(Trigger.Time.BEFORE, true));
   }
 
   /// Fires the BEFORE or INSTEAD OF triggers of a row.
   ///
-  /// @param row the new row; of a DELETE the old one
-  /// @return the row to go on with; null when a trigger has skipped it
+  /// @param row the new row, or the old one for a DELETE @return the row to continue with; null if
+  ///   a trigger skipped it
   public @Nullable Object @Nullable [] before(
       Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
     boolean deletes = event == Trigger.Event.DELETE;

@@ -7,11 +7,11 @@ import io.massifdb.planner.plan.PhysicalPlan.KeyLookup;
 import io.massifdb.planner.plan.PhysicalPlan.LookupJoin;
 import org.jspecify.annotations.Nullable;
 
-/// Tells a [TableUsage] of the reads of plan nodes, as PostgreSQL would count them.
+/// Reports the reads of plan nodes to a [TableUsage], counted as PostgreSQL would.
 public final class Reads {
   private Reads() {}
 
-  /// For what EXPLAIN calls a table scan, [TableUsage#WHOLE_TABLE].
+  /// Returns [TableUsage#WHOLE_TABLE] if EXPLAIN would call this a table scan.
   public static int indexId(IndexScan scan) {
     return scan.index().primary() && scan.spans().isAll()
         ? TableUsage.WHOLE_TABLE
@@ -22,7 +22,7 @@ public final class Reads {
     usage.read(scan.index().tableId(), indexId(scan), scans, entries);
   }
 
-  /// Fetching the rows behind a secondary index is no use of the primary key.
+  /// Fetching rows for a secondary index does not count as a use of the primary key.
   public static void lookup(TableUsage usage, LookupJoin join, long keys, long found) {
     IndexLayout index = join.entries().index();
     IndexLayout source = sourceInTable(join.input(), index);
@@ -33,7 +33,7 @@ public final class Reads {
     }
   }
 
-  /// Nor is locking the rows that a scan has found.
+  /// Locking the rows that a scan has found does not count as a use of the primary key.
   public static void lookup(TableUsage usage, KeyLookup lookup, long keys, long found) {
     IndexLayout index = lookup.index();
     IndexLayout source = sourceInTable(lookup.input(), index);

@@ -1,25 +1,22 @@
 package io.massifdb.execution.usage;
 
-/// Is told what plans read and write. Work that is later rolled back is told too.
+/// Counts the reads and writes of plans, including work that is later rolled back.
 public interface TableUsage {
-  /// In the place of an index id: a scan of all rows, a sequential scan to PostgreSQL.
+  /// Used as the index id for a scan of all rows, which PostgreSQL calls a sequential scan.
   int WHOLE_TABLE = -1;
 
-  /// Counts nothing.
   TableUsage NONE = new TableUsage() {};
 
-  /// What happens to a row.
   enum Change {
     INSERT,
     UPDATE,
     DELETE
   }
 
-  /// @param scans begun; each key that is looked up is one
-  /// @param entries looked at, whether or not they passed a filter
+  /// @param scans the scans started; each key lookup counts as one @param entries the entries
+  ///   examined, whether or not they passed a filter
   default void read(long tableId, int indexId, long scans, long entries) {}
 
-  /// Rows were fetched for the entries of a secondary index.
   default void fetched(long tableId, int indexId, long rows) {}
 
   default void written(long tableId, Change change, long rows) {}

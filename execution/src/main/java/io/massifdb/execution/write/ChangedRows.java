@@ -27,7 +27,8 @@ public final class ChangedRows implements AutoCloseable {
     this.context = context;
   }
 
-  /// Announces a part that writes to the table. All parts do so before the first one runs.
+  /// Registers a part of the statement that writes to the table. All parts do so before the first
+  /// one runs.
   ///
   /// @param part its identity; the clauses of a MERGE are one part, since their rows are disjoint
   @SuppressWarnings("ReferenceEquality") // equal plans are different parts
@@ -61,7 +62,7 @@ public final class ChangedRows implements AutoCloseable {
     keys.add(table.primary().key(row));
   }
 
-  /// As [#add], for a row that the statement has stored in this form.
+  /// Like [#add], and also remembers the version of the row that the statement has stored.
   void addVersion(TableLayout table, @Nullable Object[] row) {
     add(table, row);
     if (keys != null && tracks(table) && context.data().isReadCommitted()) {
@@ -69,7 +70,7 @@ public final class ChangedRows implements AutoCloseable {
     }
   }
 
-  /// Known only at READ COMMITTED.
+  /// Versions are recorded only at READ COMMITTED.
   boolean containsVersion(TableLayout table, @Nullable Object[] row) {
     return keys != null && keys.contains(version(table, row));
   }

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The table rows that hold the arbiter keys of some proposed rows. Free keys are locked, and for
-/// DO UPDATE the holders are too. As in PostgreSQL, a row that has to wait holds none of its own
-/// keys meanwhile, nor those of later rows.
+/// Finds the existing rows that hold the ON CONFLICT arbiter keys of proposed rows. It locks the
+/// free keys and, for DO UPDATE, the existing rows too. As in PostgreSQL, a proposed row that has
+/// to wait holds no locks on its own keys meanwhile, nor on those of later rows.
 public final class ConflictHolders {
   private final TableLayout table;
   private final List<IndexLayout> arbiters;
@@ -98,7 +98,8 @@ public final class ConflictHolders {
     }
   }
 
-  /// Above READ COMMITTED, what DO UPDATE has read must not change, so it gives nothing back.
+  /// Above READ COMMITTED, the keys that DO UPDATE has read must not change, so no lock is released
+  /// early.
   private boolean locksAllKeys() {
     return updates && !data.isReadCommitted();
   }
@@ -129,7 +130,8 @@ public final class ConflictHolders {
     Locking locking = new Locking(strength, policy);
     boolean settled = keys.isEmpty();
     while (!settled) {
-      // Who deletes a row locks it before its entries, so an entry must not be locked first here.
+      // A deleter locks the row before its index entries, so locking an entry first here could
+      // deadlock.
       List<byte @Nullable []> entries =
           locksAllKeys() || (updates && index.primary())
               ? data.check(keys, locking)
@@ -176,7 +178,7 @@ public final class ConflictHolders {
     return arbiters.stream().filter(it -> it.mayConflict(row)).map(it -> it.key(row)).toList();
   }
 
-  /// The table row that the row conflicts with.
+  /// Returns the existing row that this row conflicts with, or null.
   @Nullable Object @Nullable [] of(@Nullable Object[] row) {
     for (Key key : keys(row)) {
       @Nullable Object[] holder = holders.get(key);
@@ -198,7 +200,7 @@ public final class ConflictHolders {
     keys(replaced).forEach(holders::remove);
   }
 
-  /// A row that met a conflict on one key leaves its other keys free.
+  /// Releases the locks on unused keys, such as the other keys of a row that conflicted on one.
   void giveBackUnused() {
     claims.giveBackUnwritten(List.copyOf(unused));
   }

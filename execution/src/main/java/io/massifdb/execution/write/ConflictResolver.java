@@ -103,8 +103,8 @@ final class ConflictResolver {
 
   /// Inserts each row or handles its conflict.
   ///
-  /// @param written gets each row that was inserted or updated, as it is now and then as it was,
-  ///   and its place in the batch
+  /// @param written receives each inserted or updated row (new values followed by old ones) and its
+  ///   index in the batch
   void write(Batch batch, ObjIntConsumer<@Nullable Object[]> written) {
     Batch source = arbiterValues.ofNew(batch);
     for (int from = 0; from < batch.size(); from += Batch.CAPACITY) {
@@ -182,7 +182,6 @@ final class ConflictResolver {
     return row;
   }
 
-  /// Returns the row that was written, null when there is none.
   private @Nullable Object @Nullable [] update(
       @Nullable Object[] present, @Nullable Object[] excluded) {
     if (update == null) {
@@ -236,7 +235,7 @@ final class ConflictResolver {
       Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
     if (rowByRow) {
       leaving.lock();
-      writer.flush(); // A function in the WHEN of the trigger sees the row.
+      writer.flush(); // A function in the trigger's WHEN must see the row.
     }
     triggers.after(event, oldRow, row);
   }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What DO UPDATE makes of a conflict.
+/// Computes the new row for ON CONFLICT DO UPDATE.
 public interface ConflictUpdate {
   /// @param pair `old table row ++ excluded table row`
   /// @return one row, the new one of the table; null when the old one stays

@@ -45,7 +45,8 @@ public final class InsertOperator extends WritingOperator {
   private final ChangedRows changed;
   private final GeneratedColumns generated;
 
-  /// Parents that are read ahead but not used would be read again after each flush of the writes.
+  /// False if foreign keys are checked only after the last write. Parents are then not read ahead,
+  /// because each flush would make them be read again.
   private boolean checksEachBatch;
 
   /// Of the input rows that were given to BEFORE triggers, how many were begun and finished.
@@ -53,7 +54,7 @@ public final class InsertOperator extends WritingOperator {
 
   private int rowsDone;
 
-  /// The places of the rows that ON CONFLICT has written, among all that it was given.
+  /// The indexes, among all proposed rows, of those that ON CONFLICT has written.
   private final BitSet resolved = new BitSet(0);
 
   private int rowsProposed;
@@ -137,7 +138,7 @@ public final class InsertOperator extends WritingOperator {
     return written.take();
   }
 
-  /// After a failure while rows were written one by one: the place of that row in the input.
+  /// After a failure while writing row by row, returns the input index of the failed row.
   public OptionalInt unfinishedRow() {
     return rowsBegun > rowsDone ? OptionalInt.of(rowsDone) : OptionalInt.empty();
   }
@@ -166,7 +167,7 @@ public final class InsertOperator extends WritingOperator {
       references.written(null, inserted);
       changed.addVersion(table, inserted);
       if (rowByRow) {
-        writer.flush(); // A function in the WHEN of the trigger sees the row.
+        writer.flush(); // A function in the trigger's WHEN must see the row.
       }
       triggers.after(Trigger.Event.INSERT, null, inserted);
     }

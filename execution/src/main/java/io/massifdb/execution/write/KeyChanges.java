@@ -17,9 +17,10 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of an UPDATE at READ COMMITTED, and which of them change a unique key. The input has
-/// locked them all FOR NO KEY UPDATE. PostgreSQL computes a row before it locks it, so it holds
-/// nothing while it waits for FOR KEY SHARE, whose holder may go on to update the row.
+/// Finds which rows of an UPDATE at READ COMMITTED change a unique key, and upgrades their locks
+/// from the FOR NO KEY UPDATE that the input took. PostgreSQL computes a row before locking it, so
+/// it holds no lock while it waits for a FOR KEY SHARE holder, which may go on to update the row.
+/// The upgrade imitates that.
 public final class KeyChanges {
   private final SortedMap<Integer, Key> rows = new TreeMap<>();
   private final Set<Key> leaving = new HashSet<>();

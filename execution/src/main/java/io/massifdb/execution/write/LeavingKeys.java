@@ -14,9 +14,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Locks exclusively the keys that a statement takes away, so that it waits for those who hold them
-/// FOR KEY SHARE. An update has locked its row only against writers, and the check of a foreign key
-/// locks the entry of the index that it refers to.
+/// Exclusively locks the keys that a statement removes, so that it waits for transactions that hold
+/// them FOR KEY SHARE. This is needed because an update has locked its row only against writers,
+/// and a foreign key check locks the entry of the referenced index.
 public final class LeavingKeys {
   private final IndexLayout primary;
   private final DataAccess data;
@@ -27,8 +27,8 @@ public final class LeavingKeys {
   /// The secondary ones among them that a foreign key does refer to.
   private final List<IndexLayout> referenced;
 
-  /// The secondary indexes whose entries are locked for inserters of the same value to wait. That
-  /// takes a round, which the higher isolation levels save.
+  /// The secondary indexes whose removed entries are locked so that inserters of the same value
+  /// wait. This costs a round trip, so only READ COMMITTED does it.
   private final List<IndexLayout> awaited;
 
   private final Set<Key> keys = new TreeSet<>();
@@ -71,18 +71,20 @@ public final class LeavingKeys {
     }
   }
 
-  /// A row that an update takes to another partition.
+  /// Adds the keys of a row that an update moves to another partition.
   public void moved(@Nullable Object[] row) {
     keys.add(primary.key(row));
     referenced.forEach(index -> addEntry(index, row));
   }
 
-  /// Tells those who wait for the row, or for a key of it, that it went to another partition.
+  /// Records, for transactions that wait for the row or one of its keys, that it moved to another
+  /// partition.
   public void noteMoved(@Nullable Object[] row) {
     data.moved(primary.key(row), RowFate.Gone.TO_OTHER_PARTITION);
     for (IndexLayout index : referenced) {
       if (index.mayConflict(row)) {
-        // A move begins as a deletion, which only a row notes by itself.
+        // A move starts as a deletion, which is recorded automatically for rows but not for index
+        // entries.
         data.moved(index.key(row), RowFate.Gone.DELETED);
         data.moved(index.key(row), RowFate.Gone.TO_OTHER_PARTITION);
       }
@@ -101,7 +103,7 @@ public final class LeavingKeys {
     }
   }
 
-  /// One round for the rows since the last call.
+  /// Locks the keys collected since the last call, in one round trip.
   public void lock() {
     if (!keys.isEmpty()) {
       var _ = data.check(List.copyOf(keys), Locking.EXCLUSIVE);

@@ -4,6 +4,5 @@ import io.massifdb.execution.operator.Operator;
 
 /// An operator that writes.
 public interface MutationOperator extends Operator {
-  /// Rows written so far.
   long affectedRows();
 }

@@ -46,7 +46,6 @@ public final class TargetRows {
     forEachOnce(input, changed.tracks(table) ? batch -> action.accept(claim(batch, verb)) : action);
   }
 
-  /// Records the new form of an updated row.
   void noteChanged(@Nullable Object[] row) {
     changed.addVersion(table, row);
   }

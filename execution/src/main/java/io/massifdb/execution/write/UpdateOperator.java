@@ -62,7 +62,8 @@ public final class UpdateOperator extends WritingOperator {
     this.findsKeyChanges =
         readCommitted && KeyChanges.assignsKey(plan) && KeyChanges.ownsLocks(plan.input());
     if (readCommitted && rowByRow && input instanceof PointGetOperator byKey) {
-      byKey.keepSnapshot(); // StaleRows must be able to tell that another has updated the row.
+      // StaleRows must be able to tell that another transaction has updated the row.
+      byKey.keepSnapshot();
     }
     if (readCommitted
         && input instanceof PointGetOperator byKey
@@ -84,7 +85,7 @@ public final class UpdateOperator extends WritingOperator {
 
   @Override
   protected void findKeyChanges(Batch old, KeyChanges changes) {
-    // A generated value could fail for a row that a trigger will mend.
+    // A generated value could fail for a row that a trigger will fix.
     changes.add(
         table,
         old,
@@ -124,7 +125,7 @@ public final class UpdateOperator extends WritingOperator {
           });
       return;
     }
-    // All old keys go before a new one comes, and references are checked after the last write.
+    // Remove all old keys before adding new ones, and check references after the last write.
     List<SqlType> types = new ArrayList<>(tableTypes());
     types.addAll(rows.types());
     try (RowSpool pairs = new RowSpool(types, context.workspace())) {
@@ -159,7 +160,6 @@ public final class UpdateOperator extends WritingOperator {
     }
   }
 
-  /// The new table rows as SET makes them.
   private Batch assigned(Batch old) {
     return new Batch(
         old.rowCount(), row.evaluate(old, context.evaluation()), old.selection(), old.size());
@@ -191,7 +191,7 @@ public final class UpdateOperator extends WritingOperator {
       references.written(oldRow, newRow);
       if (rowByRow) {
         leaving.lock();
-        writer.flush(); // A function in the WHEN of the trigger sees the row.
+        writer.flush(); // A function in the trigger's WHEN must see the row.
       }
       triggers.after(Trigger.Event.UPDATE, oldRow, newRow);
     }

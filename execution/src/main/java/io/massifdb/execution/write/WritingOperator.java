@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What INSERT, UPDATE and DELETE share: all work is done at the first call of `next`, then the
-/// rows of RETURNING are delivered. The input is read to its end before the first write, unless the
-/// node works row by row. Either way it shows the tables as they were before the statement. Input
-/// and results go to disk when they are large.
+/// The base of INSERT, UPDATE and DELETE. The first call of `next` does all the work; then the rows
+/// of RETURNING are delivered. The input is read to its end before the first write, unless the node
+/// works row by row. Either way it shows the tables as they were before the statement. Large inputs
+/// and results spill to disk.
 public abstract class WritingOperator implements MutationOperator {
   protected final TableLayout table;
   protected final ExecutionContext context;
@@ -64,18 +64,17 @@ public abstract class WritingOperator implements MutationOperator {
     this.triggers = context.references().armTriggers(table, plan.duties(), context.workspace());
   }
 
-  /// Writes what the input rows ask for.
   protected abstract void write(RowSpool rows);
 
-  /// Whether [#findKeyChanges] is to see the input before anything is written.
+  /// Whether [#findKeyChanges] must see the input before anything is written.
   protected boolean findsKeyChanges() {
     return false;
   }
 
   protected void findKeyChanges(Batch rows, KeyChanges changes) {}
 
-  /// Returns the checks to make before a row is written. A function in the CHECK OPTION of a view
-  /// sees the row itself, so [#returnRows] makes those checks.
+  /// Returns the checks to make before a row is written. A function in a view's CHECK OPTION must
+  /// see the written row, so [#returnRows] makes those checks.
   final List<RowCheck> postponeViewChecks(List<RowCheck> checks, RowConstraints.Queries queries) {
     if (!rowByRow) {
       return checks;
@@ -104,13 +103,12 @@ public abstract class WritingOperator implements MutationOperator {
     affected += rows;
   }
 
-  /// Counts rows for the command tag and for the statistics of the table.
   protected final void count(Change change, long rows) {
     count(rows);
     context.data().usage().written(table.tableId(), change, rows);
   }
 
-  /// Adds the RETURNING row of each living row; the batch is what RETURNING's expressions see.
+  /// Adds a RETURNING row for each selected row. The batch is the input of RETURNING's expressions.
   protected final void returnRows(Batch batch) {
     if (checksAfterWrite != null && batch.size() > 0) {
       checksAfterWrite.testChecks(batch);
@@ -135,14 +133,13 @@ public abstract class WritingOperator implements MutationOperator {
     return table.columns().stream().map(TableColumn::type).toList();
   }
 
-  /// A batch of one table row.
   final Batch tableRow(@Nullable Object[] row) {
     BatchBuilder one = new BatchBuilder(tableTypes());
     one.appendDatums(row);
     return one.take();
   }
 
-  /// A batch of one of the rows.
+  /// Copies one row into a batch of its own.
   protected static Batch rowOf(Batch rows, int index, List<SqlType> types) {
     BatchBuilder one = new BatchBuilder(types);
     one.append(rows.columns(), rows.row(index));

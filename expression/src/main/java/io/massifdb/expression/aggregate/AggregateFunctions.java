@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BinaryOperator;
 
-/// The aggregates: what they take and give, and which accumulator computes them.
+/// Registers the aggregates with their signatures and accumulators.
 public final class AggregateFunctions {
   private static final List<String> ORDERED =
       Texts.words(
@@ -83,7 +83,7 @@ public final class AggregateFunctions {
     }
   }
 
-  /// What stands in WITHIN GROUP is their last argument.
+  /// The WITHIN GROUP expression is the last argument of these aggregates.
   private static void registerOrderedSets(FunctionRegistry registry) {
     for (String type : List.of("float8", "interval")) {
       registry.aggregate(
@@ -104,8 +104,8 @@ public final class AggregateFunctions {
         (types, _) -> new OrderedSetAccumulator(OrderedSetAccumulator.Kind.MODE, types));
   }
 
-  /// Sums of floats depend on their order, and those of intervals may leave the range of the type
-  /// on the way: their parts would not give what the whole gives.
+  /// Sums of floats and intervals are not mergeable: a float sum depends on the order of its terms,
+  /// and a partial sum of intervals may overflow.
   private static void registerSums(FunctionRegistry registry) {
     registry.mergeable("sum(int2) int8", (_, _) -> new LongSumAccumulator());
     registry.mergeable("sum(int4) int8", (_, _) -> new LongSumAccumulator());

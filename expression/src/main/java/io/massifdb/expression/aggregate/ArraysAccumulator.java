@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// array_agg over arrays: one with a dimension more, of arrays of the same shape.
+/// array_agg over arrays of equal shape. The result has one more dimension.
 final class ArraysAccumulator extends BoxedAccumulator<List<ArrayValue>> {
   private final SqlType element;
 

@@ -42,13 +42,13 @@ public abstract class BoxedAccumulator<S> implements Accumulator {
     states.set(group, state);
   }
 
-  /// To be told of each value that becomes a part of a state: aggregates that collect grow with
-  /// their rows, not with their groups.
+  /// Accounts for a value that a state retains. The memory of a collecting aggregate grows with its
+  /// rows, not its groups.
   final void kept(@Nullable Object value) {
     keptBytes += Footprint.of(value);
   }
 
-  /// As [#kept], for what is no datum; negative when a state has shrunk.
+  /// Accounts for memory that is not a datum; negative when a state has shrunk.
   protected final void grown(long bytes) {
     keptBytes += bytes;
   }

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// array_agg, json_agg, jsonb_agg: all values, NULLs too, in the order of arrival.
 final class CollectAccumulator extends BoxedAccumulator<List<@Nullable Object>> {
-  /// What the collected values become.
   enum Shape {
     ARRAY,
     JSON,

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class IntervalAverageAccumulator extends BoxedAccumulator<IntervalAverageAccumulator.Sum> {
   private static final List<SqlType> STATE = List.of(SqlType.INTERVAL, SqlType.INT8);
 
-  /// Sum and number of the values so far.
   record Sum(Interval total, long count) {}
 
   private void add(int group, Interval value, long count) {

@@ -17,14 +17,12 @@ import org.jspecify.annotations.Nullable;
 /// percentile_cont, percentile_disc and mode. The values come in the order of WITHIN GROUP, as the
 /// last argument; NULLs do not count. The fraction, or an array of them, is the same in each row.
 final class OrderedSetAccumulator extends BoxedAccumulator<OrderedSetAccumulator.Values> {
-  /// What is taken from the ordered values.
   enum Kind {
     CONTINUOUS,
     DISCRETE,
     MODE
   }
 
-  /// The values so far.
   static final class Values {
     private @Nullable Object fraction;
     private final List<Object> sorted = new ArrayList<>();

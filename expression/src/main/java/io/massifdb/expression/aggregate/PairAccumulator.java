@@ -18,7 +18,6 @@ final class PairAccumulator extends BoxedAccumulator<PairAccumulator.Sums> {
           SqlType.FLOAT8,
           SqlType.FLOAT8);
 
-  /// What is made of the sums.
   enum Kind {
     REGR_COUNT,
     REGR_SXX,

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// Variance and standard deviation. Exact numbers keep (count, sum, sum of squares); floats keep
 /// (count, sum, sum of squared distances) after Youngs and Cramer, as PostgreSQL does.
 final class SpreadAccumulator extends BoxedAccumulator<SpreadAccumulator.Moments> {
-  /// The four aggregates.
   enum Kind {
     STDDEV_SAMP("stddev", true, true),
     STDDEV_POP("stddev_pop", false, true),

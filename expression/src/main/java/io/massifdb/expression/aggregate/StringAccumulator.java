@@ -4,8 +4,8 @@ import io.massifdb.expression.type.SqlType;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// string_agg: the delimiter of a value stands before it, except for the first. It cannot be split
-/// into two phases without the first delimiter, so the state keeps it in front.
+/// string_agg. The state keeps the delimiter before every value, even the first, because merging
+/// partial states needs it. The result omits the first delimiter.
 final class StringAccumulator extends BoxedAccumulator<StringAccumulator.Text> {
   /// The text so far, and the length of the first delimiter at its front.
   static final class Text {
@@ -17,7 +17,7 @@ final class StringAccumulator extends BoxedAccumulator<StringAccumulator.Text> {
     }
   }
 
-  /// Bytes are kept as the characters of their numbers.
+  /// If true, the values are bytea, held as Latin-1 strings.
   private final boolean binary;
 
   StringAccumulator(boolean binary) {

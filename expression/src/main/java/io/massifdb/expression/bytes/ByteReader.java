@@ -32,7 +32,7 @@ public final class ByteReader {
     this.end = end;
   }
 
-  /// From now on reads something else: an object for each of many values is not free.
+  /// Points this reader at other bytes, which avoids allocating a reader per value.
   public void reset(byte[] newBuffer, int newPosition, int newEnd) {
     buffer = newBuffer;
     position = newPosition;

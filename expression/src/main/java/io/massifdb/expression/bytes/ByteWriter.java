@@ -34,7 +34,6 @@ public final class ByteWriter {
     return Arrays.copyOf(buffer, size);
   }
 
-  /// The bytes of all, one behind the other.
   public static byte[] join(List<ByteWriter> parts) {
     int size = 0;
     for (ByteWriter part : parts) {
@@ -68,7 +67,6 @@ public final class ByteWriter {
     size += 4;
   }
 
-  /// Overwrites what was written there.
   public void setInt(int at, int value) {
     INT.set(buffer, at, value);
   }
@@ -90,7 +88,7 @@ public final class ByteWriter {
     buffer[size++] = (byte) rest;
   }
 
-  /// Signed numbers, small ones short.
+  /// Writes a zigzag varint.
   public void writeSigned(long value) {
     writeVarint((value << 1) ^ (value >> 63));
   }

@@ -1,8 +1,8 @@
 package io.massifdb.expression.call;
 
-/// Port to the locks that applications name themselves (`pg_advisory_lock` and its kin).
+/// Port to advisory locks, whose keys applications choose.
 public interface AdvisoryLocks {
-  /// A number of 64 bits, or two of 32, which never meet one of 64.
+  /// A lock key: one 64-bit number or a pair of 32-bit numbers. The two kinds never conflict.
   record Name(boolean pair, long value) {}
 
   /// Takes a lock.
@@ -13,7 +13,7 @@ public interface AdvisoryLocks {
   /// @return whether it was taken
   boolean lock(Name name, boolean shared, boolean session, boolean wait);
 
-  /// Gives a lock of the session back; false when the session does not have it.
+  /// Releases a session-level lock. Returns false if the session does not hold it.
   boolean unlock(Name name, boolean shared);
 
   void unlockAll();

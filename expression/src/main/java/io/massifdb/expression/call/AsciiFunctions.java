@@ -53,12 +53,12 @@ public final class AsciiFunctions {
         function.feature());
   }
 
-  /// Whether built-in functions of this name ask which characters are letters.
+  /// Whether built-in functions of this name depend on which characters count as letters.
   public static boolean dependsOnLetters(String name) {
     return DEPENDENT.matcher(name).matches();
   }
 
-  /// Whether this call is one of a variant.
+  /// Whether this call runs the ASCII variant of its function.
   public static boolean isAscii(Function.CallSite site) {
     Collation stated =
         site.arguments().isEmpty() ? null : site.arguments().getFirst().statedCollation();

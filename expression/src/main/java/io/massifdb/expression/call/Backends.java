@@ -2,7 +2,7 @@ package io.massifdb.expression.call;
 
 import java.util.List;
 
-/// Port to the sessions of others (`pg_cancel_backend`, `pg_blocking_pids` ...).
+/// Port to other sessions, for functions such as `pg_cancel_backend` and `pg_blocking_pids`.
 public interface Backends {
   /// The sessions that keep this one from getting a lock; empty when it waits for none.
   List<Integer> blockersOf(int processId);

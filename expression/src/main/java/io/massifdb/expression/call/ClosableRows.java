@@ -9,7 +9,6 @@ public interface ClosableRows extends AutoCloseable {
   @Override
   void close();
 
-  /// Closes the rows if they are of this kind.
   static void release(Iterator<?> rows) {
     if (rows instanceof ClosableRows held) {
       held.close();

@@ -19,7 +19,6 @@ public interface EvaluationContext {
     throw new SqlException(SqlState.UNDEFINED_PARAMETER, "there is no parameter $" + (index + 1));
   }
 
-  /// Value of a column of the current row of an enclosing query.
   default @Nullable Object correlation(int id, int index) {
     throw new AssertionError("no correlation " + id);
   }
@@ -61,7 +60,7 @@ public interface EvaluationContext {
     throw gatewayOnly("pg_trigger_depth");
   }
 
-  /// Blocks for so long; ends early with 57014 when the statement is cancelled.
+  /// Sleeps, and ends early with 57014 if the statement is cancelled.
   default void sleep(double seconds) {
     throw gatewayOnly("pg_sleep");
   }
@@ -75,12 +74,11 @@ public interface EvaluationContext {
     throw gatewayOnly("setseed");
   }
 
-  /// 64 random bits.
   default long randomLong() {
     throw gatewayOnly("random");
   }
 
-  /// A number that this query has not had before: it tells its rows apart.
+  /// Returns a number that is unique within this query, to identify a row.
   default long rowNumber() {
     throw gatewayOnly("massif_row_number");
   }
@@ -168,7 +166,6 @@ public interface EvaluationContext {
     throw gatewayOnly("catalog functions");
   }
 
-  /// Text of `version()`.
   default String version() {
     return "PostgreSQL 15.20 (MassifDB 0.1)";
   }
@@ -183,7 +180,7 @@ public interface EvaluationContext {
         SqlState.FEATURE_NOT_SUPPORTED, what + " is not available outside of a session");
   }
 
-  /// Precedes all that has an effect, or another result each time. A sub-query that gets here is
-  /// neither tried ahead of its turn nor answered from an earlier result.
+  /// Called before anything that has a side effect or a varying result. A sub-query that calls this
+  /// is neither evaluated early nor answered from an earlier result.
   default void beforeVolatileCall() {}
 }

@@ -48,12 +48,12 @@ public enum Extension {
     return comment;
   }
 
-  /// Whether every database has it, in `pg_catalog`.
+  /// Whether the extension is installed in `pg_catalog` of every database.
   public boolean isPermanent() {
     return this == PLPGSQL || this == PG_STAT_STATEMENTS;
   }
 
-  /// Whether CREATE and DROP EXTENSION of it never fail for want of a right or a format version.
+  /// Whether CREATE and DROP EXTENSION accept it regardless of privileges and format version.
   public boolean isAlwaysAccepted() {
     return isPermanent() || ALWAYS_KNOWN.containsValue(this);
   }
@@ -66,7 +66,7 @@ public enum Extension {
     return Stream.of(values()).filter(it -> it.sqlName().equals(name)).findFirst().orElse(null);
   }
 
-  /// The owner of the type, or of its elements; null for PostgreSQL's own.
+  /// Returns the extension that defines the type or its element type; null for a core type.
   public static @Nullable Extension of(SqlType type) {
     return switch ((type.isArray() ? type.elementType() : type).kind().catalogName()) {
       case "citext" -> CITEXT;
@@ -76,7 +76,7 @@ public enum Extension {
     };
   }
 
-  /// The owner of the function or operator; null for PostgreSQL's own.
+  /// Returns the extension that defines the function or operator; null for a core one.
   public static @Nullable Extension of(Function function) {
     return function.origin() instanceof Function.Origin.OfExtension(Extension owner) ? owner : null;
   }

@@ -28,7 +28,6 @@ public record Function(
     Origin origin,
     FormatFeature feature) {
 
-  /// Where a function comes from.
   public sealed interface Origin {
     Origin BUILT_IN = new BuiltIn();
 
@@ -40,14 +39,12 @@ public record Function(
     record Routine(long id, String name) implements Origin {}
   }
 
-  /// What a function is called for.
   public enum Kind {
     SCALAR,
     AGGREGATE,
     SET_RETURNING
   }
 
-  /// Properties that the planner asks for.
   public enum Flag {
     /// NULL for any argument gives NULL, without a call.
     STRICT,
@@ -59,8 +56,8 @@ public record Function(
     GATEWAY_ONLY,
     /// One of [io.massifdb.expression.call.AsciiFunctions], which no codec can write.
     ASCII_VARIANT,
-    /// An aggregate that may be computed of parts of the rows and merged in their order: it gives
-    /// the same value then, in its last digit, and fails on the same rows.
+    /// An aggregate that can be computed over parts of the rows and merged in order, with exactly
+    /// the same result and the same errors.
     MERGEABLE
   }
 
@@ -69,7 +66,6 @@ public record Function(
     flags = Set.copyOf(flags);
   }
 
-  /// A built-in function.
   public Function(
       String name,
       List<SqlType> arguments,
@@ -103,17 +99,15 @@ public record Function(
     }
   }
 
-  /// The code of a function.
   public sealed interface Implementation {}
 
-  /// A value from values. The arguments hold datums; null stands for NULL, and only for functions
-  /// that are not strict.
+  /// Computes one value from datums. Only functions that are not strict receive null, which stands
+  /// for NULL.
   @FunctionalInterface
   public non-sealed interface Scalar extends Implementation {
     @Nullable Object call(@Nullable Object[] arguments, CallSite site);
   }
 
-  /// Rows of one or more columns from values.
   @FunctionalInterface
   public non-sealed interface SetReturning extends Implementation {
     /// Each element is one row's value: a datum, or a [RecordValue] when the function has several
@@ -121,7 +115,6 @@ public record Function(
     Iterator<? extends @Nullable Object> call(@Nullable Object[] arguments, CallSite site);
   }
 
-  /// One value from many rows.
   @FunctionalInterface
   public non-sealed interface Aggregate extends Implementation {
     Accumulator create(List<SqlType> arguments, SqlType result, EvaluationContext context);

@@ -3,7 +3,7 @@ package io.massifdb.expression.call;
 /// Port to large objects: files of bytes that are known by a number, which drivers use for BLOB and
 /// CLOB. They are opened, read and written through descriptors, which end with the transaction.
 public interface LargeObjects {
-  /// Whence [#seek] counts.
+  /// The `whence` values of [#seek].
   int FROM_START = 0;
 
   int FROM_POSITION = 1;
@@ -14,14 +14,14 @@ public interface LargeObjects {
 
   int READ = 0x40000;
 
-  /// Makes an empty one; its number.
+  /// Creates an empty large object and returns its oid.
   ///
-  /// @param oid the wanted number, 0 for any that is free
+  /// @param oid the wanted oid, or 0 for any free one
   long create(long oid);
 
   void remove(long oid);
 
-  /// A descriptor for it, at its beginning.
+  /// Returns a descriptor positioned at the start of the object.
   long open(long oid, long flags);
 
   void close(long descriptor);
@@ -31,7 +31,7 @@ public interface LargeObjects {
 
   void write(long descriptor, byte[] content);
 
-  /// The new position.
+  /// Returns the new position.
   long seek(long descriptor, long offset, long whence);
 
   void truncate(long descriptor, long length);

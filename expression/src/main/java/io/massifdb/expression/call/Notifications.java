@@ -2,7 +2,8 @@ package io.massifdb.expression.call;
 
 import java.util.List;
 
-/// What `pg_notify` and its kin need of their session. A port; the server implements it.
+/// Port through which `pg_notify` and related functions reach the session. The server implements
+/// it.
 public interface Notifications {
   /// Sends when the transaction commits.
   void send(String channel, String payload);

@@ -6,7 +6,6 @@ import java.util.Map;
 
 /// Port to the cluster's replication slots; the session implements it, and checks the privileges.
 public interface SlotAccess {
-  /// The position of the present moment.
   long currentLsn();
 
   /// @return the position from which the slot has every change
@@ -17,11 +16,11 @@ public interface SlotAccess {
   /// @return where the slot stands afterwards
   long advance(String slot, long lsn);
 
-  /// Rows of `lsn`, `xid` and `data`.
+  /// Returns rows of `lsn`, `xid` and `data`.
   ///
-  /// @param uptoLsn only transactions that commit before it; 0 for no limit
-  /// @param uptoRows no further transaction begins after so many rows; 0 for no limit
-  /// @param consume whether the slot moves past them
+  /// @param uptoLsn only transactions that commit before it; 0 for no limit @param uptoRows no
+  ///   further transaction starts after this many rows; 0 for no limit @param consume whether the
+  ///   slot moves past the changes
   Iterator<RecordValue> changes(
       String slot, long uptoLsn, long uptoRows, Map<String, String> options, boolean consume);
 }

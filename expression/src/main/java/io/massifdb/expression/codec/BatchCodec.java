@@ -32,14 +32,14 @@ public final class BatchCodec {
 
   private BatchCodec() {}
 
-  /// Encodes the living rows.
+  /// Encodes the selected rows.
   public static byte[] encode(Batch batch) {
     ByteWriter out = new ByteWriter(estimate(batch));
     write(out, batch);
     return out.toBytes();
   }
 
-  /// Adds a length of four bytes, and the living rows.
+  /// Appends a four-byte length and the selected rows.
   public static void writeFrame(ByteWriter out, Batch batch) {
     out.need(estimate(batch));
     int start = out.size();
@@ -48,7 +48,7 @@ public final class BatchCodec {
     out.setInt(start, out.size() - start - Integer.BYTES);
   }
 
-  /// So that the buffer seldom grows on the way.
+  /// Estimates the encoded size, so that the buffer rarely has to grow.
   private static int estimate(Batch batch) {
     long bytes = 64 + (long) batch.size() * batch.columnCount() * 8;
     for (Vector column : batch.columns()) {
@@ -98,7 +98,8 @@ public final class BatchCodec {
     if (in.readCount() != types.size()) {
       throw ByteReader.corrupted();
     }
-    // A row takes a bit at least, so a wrong count allocates nothing.
+    // Each row takes at least one bit. Checking that stops a corrupt count from causing a huge
+    // allocation.
     if (!types.isEmpty() && rows / Byte.SIZE > in.remaining()) {
       throw ByteReader.corrupted();
     }

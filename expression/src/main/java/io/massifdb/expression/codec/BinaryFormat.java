@@ -28,7 +28,7 @@ public final class BinaryFormat {
     return decode(bytes, type, TextEncoding.UTF8);
   }
 
-  /// Reads a value; 22P03 when the bytes are none of the type.
+  /// Decodes a value, or raises 22P03 if the bytes are not valid for the type.
   public static Object decode(byte[] bytes, SqlType type, TextEncoding encoding) {
     ByteReader in = new ByteReader(bytes);
     Object value;
@@ -46,7 +46,6 @@ public final class BinaryFormat {
     return value;
   }
 
-  /// The 22P03 of bytes that are no value.
   public static SqlException malformed(String message) {
     return new SqlException(SqlState.INVALID_BINARY_REPRESENTATION, message);
   }

@@ -29,7 +29,8 @@ public final class DatumCodec {
 
   private DatumCodec() {}
 
-  /// A type of the system is its oid and modifier, one of a user's 0 and its definition.
+  /// Writes a built-in type as its oid and modifier, and a user-defined type as 0 and its
+  /// definition.
   public static void writeType(ByteWriter out, SqlType type) {
     if (UserTypeCodec.isNeeded(type)) {
       out.writeVarint(0);
@@ -82,7 +83,7 @@ public final class DatumCodec {
     return type.kind().isBytes() ? in.readBytes(in.readCount()) : readBody(in, type);
   }
 
-  /// Form whose length the container keeps.
+  /// Writes the value without its length, which the container must record.
   static void writeBody(ByteWriter out, Object value, SqlType type) {
     switch (value) {
       case Boolean truth -> out.writeByte(truth ? 1 : 0);
@@ -148,7 +149,7 @@ public final class DatumCodec {
     }
   }
 
-  /// The number of a row, as [#write] has it.
+  /// Writes the numeric at `row` in the format of [#write].
   static void writeNumeric(ByteWriter out, NumericVector numbers, int row) {
     if (numbers.isCompact(row)) {
       out.writeByte(SMALL);
@@ -198,8 +199,8 @@ public final class DatumCodec {
     }
   }
 
-  /// The type that was written with a value is as old as the value; an enum or a composite type may
-  /// have been altered since.
+  /// Prefers the declared type to the one stored with the value, because an enum or composite type
+  /// may have been altered since.
   private static SqlType current(SqlType written, SqlType declared) {
     return declared.kind() == written.kind() && UserTypeCodec.isNeeded(declared)
         ? declared
@@ -233,7 +234,7 @@ public final class DatumCodec {
     }
   }
 
-  /// Fields that the type got later are NULL.
+  /// Fields added to the type after the value was written are NULL.
   private static RecordValue readRecord(ByteReader in, @Nullable RowType row) {
     List<SqlType> declared = row == null ? List.of() : row.types();
     int count = in.readCount();

@@ -255,8 +255,8 @@ public final class ExpressionCodec {
     return new CaseWhen(branches, readOptional(in), type);
   }
 
-  /// A descriptor that names a function which no node can look up would make the catalog
-  /// unreadable.
+  /// Rejects ASCII variants: no node can look them up, so a descriptor that named one would make
+  /// the catalog unreadable.
   private static String signature(Function function) {
     if (function.flags().contains(Function.Flag.ASCII_VARIANT)) {
       throw new AssertionError("cannot encode a call of " + function);

@@ -47,7 +47,7 @@ public final class KeyCodec {
     };
   }
 
-  /// Whether keys have the order of the values. Those of jsonb have that of its text.
+  /// Whether keys sort like their values. jsonb keys do not: they sort by text.
   public static boolean keepsOrder(SqlType type) {
     SqlType scalar = type.isArray() ? type.elementType() : type;
     RowType row = scalar.row();
@@ -56,13 +56,15 @@ public final class KeyCodec {
         : Each.all(row.fields(), it -> keepsOrder(it.type()));
   }
 
-  /// Whether a column of the type can stand in an index, where composite values can too.
+  /// Whether a column of this type can be indexed. Unlike [#isSupported], this accepts composite
+  /// types.
   public static boolean isIndexable(SqlType type) {
     RowType row = (type.isArray() ? type.elementType() : type).row();
     return row == null ? isSupported(type) : Each.all(row.fields(), it -> isIndexable(it.type()));
   }
 
-  /// Whether values of the type can stand in any key, also one of statistics or a hash table.
+  /// Whether values of this type can be encoded in any key, including those of statistics and hash
+  /// tables.
   public static boolean isSupported(SqlType type) {
 
     return switch (type.kind()) {
@@ -108,7 +110,6 @@ public final class KeyCodec {
     return values;
   }
 
-  /// The table of a key.
   public static long tableId(byte[] key) {
     return new KeyReader(key).readId();
   }

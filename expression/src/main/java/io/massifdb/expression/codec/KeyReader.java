@@ -80,7 +80,6 @@ public final class KeyReader {
     inversion = 0;
   }
 
-  /// Where the next part starts.
   public int position() {
     return in.position();
   }

@@ -55,7 +55,6 @@ public final class KeyWriter {
     return this;
   }
 
-  /// Bytes as they are, such as a prefix made before.
   public KeyWriter writeRaw(byte[] bytes) {
     out.writeBytes(bytes);
     return this;

@@ -43,7 +43,8 @@ public final class RowCodec {
     };
   }
 
-  /// Whether two rows of one type are stored alike: 1.0 and 1.00 differ, and json can be compared.
+  /// Whether two rows of one type have the same stored bytes. Unlike `=`, this distinguishes 1.0
+  /// from 1.00 and works for json.
   public static boolean areIdentical(RecordValue left, RecordValue right) {
     List<RowColumn> columns = new ArrayList<>();
     left.types().forEach(type -> columns.add(new RowColumn(columns.size() + 1, type, null)));

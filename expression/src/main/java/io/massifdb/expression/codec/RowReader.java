@@ -30,7 +30,7 @@ public final class RowReader {
 
   private final int[] variableCount;
 
-  // Where the parts of the row lie that was opened last.
+  // The layout of the row that was opened last.
   private int columns;
   private int nulls;
   private int fixed;
@@ -38,7 +38,7 @@ public final class RowReader {
   private int endWidth;
   private int bytes;
 
-  /// Reads the value that it is set to.
+  /// Reused for each value.
   private final ByteReader body = new ByteReader(new byte[0]);
 
   /// A reader of these columns.
@@ -83,7 +83,8 @@ public final class RowReader {
     read(row, vectors, at);
   }
 
-  /// Sets a place in each vector; it must be below the vector's size and never have been NULL.
+  /// Decodes a row into position `at` of each vector. The position must be below the vector's size
+  /// and never have been NULL.
   public void read(byte[] row, Vector[] vectors, int at) {
     open(row);
     for (int i = 0; i < wanted.length; i++) {
@@ -91,7 +92,8 @@ public final class RowReader {
     }
   }
 
-  /// Sets the places in a vector that rows with these numbers have, from one of the wanted columns.
+  /// Decodes the wanted column `which` of the rows listed in `numbers`, each into the same position
+  /// of the vector.
   public void readColumn(int which, byte[][] rows, int[] numbers, int count, Vector vector) {
     if (count > 1 && widths[which] == 0 && vector instanceof BytesVector values) {
       values.expectBytes(lengthOf(which, rows, numbers, count));

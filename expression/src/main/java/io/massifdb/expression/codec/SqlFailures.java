@@ -15,7 +15,7 @@ public final class SqlFailures {
     ByteWriter out = new ByteWriter(128);
     out.writeString(exception.state().code());
     out.writeString(exception.message());
-    // The receiver could not tell who may see the values.
+    // Values are left out, because the receiver cannot check who may see them.
     writeOptional(out, exception.withoutValues().detail());
     writeOptional(out, exception.hint());
     writeOptional(out, exception.subject().schema());

@@ -12,7 +12,8 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
 import java.util.List;
 
-/// The definitions of users' types in programs and batches: whoever runs them knows no catalog.
+/// Encodes the definitions of user-defined types into programs and batches, because the receiver
+/// has no catalog.
 final class UserTypeCodec {
   private static final int ENUM = 0;
   private static final int ARRAY = 1;
@@ -152,7 +153,7 @@ final class UserTypeCodec {
     return new EnumType(oid, arrayOid, name, labels);
   }
 
-  /// Without the default, which nobody asks for there.
+  /// Omits the default value, which the receiver never needs.
   private static void writeDomain(ByteWriter out, DomainType domain) {
     out.writeVarint(domain.oid());
     out.writeVarint(domain.arrayOid());

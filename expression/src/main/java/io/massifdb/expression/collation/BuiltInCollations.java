@@ -20,7 +20,7 @@ public final class BuiltInCollations {
   /// A collation of ICU's and its `pg_collation.oid`.
   public record Entry(long oid, Collation collation) {}
 
-  /// Apart, so that ICU is loaded only for who asks.
+  /// A holder class, so that ICU is loaded only on first use.
   private static final class Icu {
     private static final Map<String, Entry> BY_NAME = entries();
   }

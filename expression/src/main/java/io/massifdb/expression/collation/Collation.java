@@ -8,12 +8,13 @@ import java.util.List;
 
 /// The rules by which strings are ordered.
 ///
-/// @param name means the same rules in all schemas of its database
-/// @param locale ICU's; empty for the order of code points, and while the name is not looked up
-/// @param deterministic only the same characters are equal
-/// @param version of the ICU whose sort keys indexes hold
-/// @param explicit said by COLLATE in the expression at hand, so that it overrides those of columns
-/// @param qualifier the schema that the text names, until the name is looked up; else empty
+/// @param name denotes the same rules in all schemas of its database
+/// @param locale the ICU locale; empty for code point order, and until the name is resolved
+/// @param deterministic whether only identical strings are equal
+/// @param version the ICU version whose sort keys the indexes hold
+/// @param explicit whether a COLLATE clause in the expression set it, which overrides the
+///   collations of columns
+/// @param qualifier the schema written in the SQL text, until the name is resolved; else empty
 public record Collation(
     String name,
     String locale,
@@ -26,12 +27,12 @@ public record Collation(
     this(name, locale, deterministic, version, explicit, "");
   }
 
-  /// A name that the parser read.
+  /// Returns an unresolved collation, as the parser reads it.
   public static Collation named(String name) {
     return new Collation(name, "", true, "", false);
   }
 
-  /// The same for a name that may have a schema.
+  /// Returns an unresolved collation whose name may be schema-qualified.
   public static Collation named(List<String> parts) {
     return new Collation(
         parts.getLast(), "", true, "", false, parts.size() > 1 ? parts.get(parts.size() - 2) : "");
@@ -47,7 +48,7 @@ public record Collation(
     return locale.isEmpty();
   }
 
-  /// 55000 when its sort keys are those of another ICU than this node has.
+  /// Raises 55000 if the collation's sort keys come from a different ICU version than this node's.
   public void requireThisVersion() {
     if (!isByCodePoints() && !version.equals(IcuOrder.VERSION)) {
       throw new SqlException(

@@ -12,8 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// Strings by one of ICU's collators. A key is ICU's sort key, which ends with its only zero byte;
-/// of a deterministic collation the UTF-8 follows, which breaks ties and gives the value back.
+/// Orders strings with an ICU collator. A key is ICU's sort key, which ends with its only zero
+/// byte. For a deterministic collation the UTF-8 text follows, which breaks ties and lets the value
+/// be decoded.
 record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
   static final String VERSION =
       VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor();
@@ -60,7 +61,7 @@ record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
   public Object value(byte[] key) {
     int start = 0;
     while (start < key.length && key[start++] != 0) {
-      // Passes the sort key.
+      // Skips the sort key.
     }
     return collation.deterministic()
         ? new String(key, start, key.length - start, StandardCharsets.UTF_8)

@@ -2,7 +2,7 @@ package io.massifdb.expression.collation;
 
 import java.util.Arrays;
 
-/// The order and equality of values whose datums do not show them: sort keys.
+/// Sort keys for types whose datums do not compare correctly as they are.
 public interface KeyOrder {
   /// Keys compare without sign as the values do, and equal values have equal keys. Indexes store
   /// them, so they never change.
@@ -11,7 +11,7 @@ public interface KeyOrder {
   /// The value itself if [#isExact]; else one that stands for it in messages.
   Object value(byte[] key);
 
-  /// Whether equal values are the same. If not, an index stores the value beside its key.
+  /// Whether equal values are identical. If not, an index stores the value beside its key.
   default boolean isExact() {
     return false;
   }

@@ -37,14 +37,15 @@ public final class CanonicalText {
 
   private CanonicalText() {}
 
-  /// Of the value that the session reads from a text.
+  /// Returns the canonical text of the value that the session parses from `text`.
   public static String of(String text, SqlType type, EvaluationContext session) {
     Object value = TextParser.parse(text, type, session);
     // The oids of built-in objects may change between releases; their names do not.
     return namesObjects(type) ? text : TextFormat.format(value, type, EvaluationContext.NONE);
   }
 
-  /// For a text whose session is unknown: what sessions read differently stays as it is.
+  /// Canonicalizes a text whose session is unknown. A text whose meaning depends on the session is
+  /// left unchanged.
   public static String withoutSession(String text, SqlType type) {
     try {
       String value = of(text, type, EvaluationContext.NONE);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// the listed pairs every type converts to the text types in an assignment, and from them when
 /// asked explicitly, by its text form; `unknown` converts to everything.
 public final class Casts {
-  /// In which places a conversion is applied: each admits those above it.
+  /// Where a cast may be applied. Each context also allows the casts of the earlier ones.
   public enum Context {
     IMPLICIT,
     ASSIGNMENT,
@@ -78,7 +78,7 @@ public final class Casts {
     return isString(from) ? Context.EXPLICIT : null;
   }
 
-  /// Of a pair that `pg_cast` has from the start; null for any other.
+  /// Returns the context of a built-in `pg_cast` pair; null for any other pair.
   public static @Nullable Context listed(SqlType from, SqlType to) {
     if (to.kind() == TypeKind.HSTORE && SqlType.TEXT.equals(from.element())) {
       return Context.EXPLICIT;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class Comparisons {
   private Comparisons() {}
 
-  /// Order of two values of one type.
   public static int compare(Object left, Object right, SqlType type) {
     KeyOrder order = DataTypes.keyOrder(type);
     if (order != null) {

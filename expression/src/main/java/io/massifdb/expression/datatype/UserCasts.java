@@ -5,10 +5,9 @@ import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The conversions that users defined in a database by `CREATE CAST ... WITH INOUT`. They hold
-/// while a statement is bound and planned: whoever asks [Casts#context] there sees them, as if they
-/// were built in. To run a plan they are not needed, since such a conversion goes by the text of
-/// the value, as all conversions of strings do.
+/// The casts that users defined in a database with `CREATE CAST ... WITH INOUT`. While a statement
+/// is bound and planned, [Casts#context] reports them like built-in casts. Execution does not need
+/// them, because such a cast goes through the value's text form.
 public record UserCasts(List<UserCast> casts) {
   private static final ScopedValue<UserCasts> CURRENT = ScopedValue.newInstance();
   private static final UserCasts NONE = new UserCasts(List.of());
@@ -25,7 +24,7 @@ public record UserCasts(List<UserCast> casts) {
     casts = List.copyOf(casts);
   }
 
-  /// Does something for which these conversions hold.
+  /// Runs `work` with these casts in effect.
   public <T> T during(ScopedValue.CallableOp<T, RuntimeException> work) {
     return casts.isEmpty() ? work.call() : ScopedValue.where(CURRENT, this).call(work);
   }
@@ -39,7 +38,7 @@ public record UserCasts(List<UserCast> casts) {
     return null;
   }
 
-  /// Of the conversion that holds now between the types; null when users defined none.
+  /// Returns the context of the user-defined cast in effect between the types, or null.
   static @Nullable Context context(SqlType from, SqlType to) {
     UserCast cast = CURRENT.orElse(NONE).find(from, to);
     return cast == null ? null : cast.context();

@@ -5,11 +5,11 @@ import java.time.LocalDateTime;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// The setting of this name: how dates are written, and what comes first in `1/2/03`.
+/// The `DateStyle` setting: how dates are written, and which field comes first in `1/2/03`.
 public record DateStyle(Form form, Order order) {
   public static final DateStyle DEFAULT = new DateStyle(Form.ISO, Order.MDY);
 
-  /// Of the second of January: `2003-01-02`, `01/02/2003`, `01-02-2003`, `02.01.2003`.
+  /// January 2 is written `2003-01-02`, `01/02/2003`, `01-02-2003` and `02.01.2003` respectively.
   public enum Form {
     ISO("ISO"),
     SQL("SQL"),
@@ -23,14 +23,13 @@ public record DateStyle(Form form, Order order) {
     }
   }
 
-  /// Of day, month and year.
   public enum Order {
     MDY,
     DMY,
     YMD
   }
 
-  /// This style with what the words of a SET say; null when one of them is unknown.
+  /// Applies the words of a SET to this style. Returns null if one is unknown.
   public @Nullable DateStyle with(String words) {
     Form newForm = form;
     Order newOrder = null;
@@ -55,7 +54,7 @@ public record DateStyle(Form form, Order order) {
     return new DateStyle(newForm, newOrder == null ? implied : newOrder);
   }
 
-  /// As SHOW has it.
+  /// Formats the style as SHOW does.
   @Override
   public String toString() {
     return form.shown + ", " + order;

@@ -5,8 +5,8 @@ import io.massifdb.expression.value.Interval;
 import java.math.BigDecimal;
 import java.util.List;
 
-/// The texts of an interval, by the setting of this name. All are read alike, but that under
-/// `sql_standard` a lone minus before the first field holds for all.
+/// The `IntervalStyle` setting. All styles parse alike, except that under `sql_standard` a lone
+/// minus before the first field applies to all fields.
 public enum IntervalStyle {
   POSTGRES,
   POSTGRES_VERBOSE,
@@ -77,7 +77,7 @@ public enum IntervalStyle {
     return value < 0 ? "-" : "+";
   }
 
-  /// The first field's sign becomes "ago", which turns the others round.
+  /// A negative first field is written as "ago", which negates the other fields.
   private static String verbose(List<BigDecimal> fields) {
     boolean ago =
         fields.stream().mapToInt(BigDecimal::signum).filter(sign -> sign != 0).findFirst().orElse(0)

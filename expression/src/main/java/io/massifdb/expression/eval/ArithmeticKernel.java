@@ -79,7 +79,7 @@ final class ArithmeticKernel extends CompiledExpression {
     return result;
   }
 
-  /// int2 and int4: a long cannot overflow, so the range is checked behind the loop's arithmetic.
+  /// int2 and int4 arithmetic cannot overflow a long, so the range is checked in a second loop.
   private void narrow(Rows rows, long[] x, long[] y, LongVector result) {
     long[] out = result.values();
     int count = rows.count();
@@ -148,7 +148,7 @@ final class ArithmeticKernel extends CompiledExpression {
     }
   }
 
-  /// Computes without objects, if the operands and the result need none.
+  /// Tries to compute the row in longs. Returns false if an operand or the result does not fit.
   private boolean isCompact(NumericVector a, NumericVector b, int row, NumericVector result) {
     if (!a.isCompact(row) || !b.isCompact(row)) {
       return false;

@@ -59,8 +59,8 @@ final class CallNode extends CompiledExpression {
         : call(values, new Function.CallSite(context, types, type(), 1));
   }
 
-  /// Makes sure of room for a result twice as long as the arguments. A function that can need more
-  /// asks for it by itself.
+  /// Checks for memory for a result twice as long as the arguments. A function that can need more
+  /// checks for itself.
   private @Nullable Object call(@Nullable Object[] values, Function.CallSite site) {
     long length = 0;
     for (Object value : values) {

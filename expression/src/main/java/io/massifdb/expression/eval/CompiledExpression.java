@@ -22,9 +22,8 @@ public abstract class CompiledExpression {
     return type;
   }
 
-  /// The values for the living rows of the batch. The result is aligned with the physical rows of
-  /// the batch: the value of the i-th living row is at `batch.row(i)`; other rows are undefined. It
-  /// is read-only.
+  /// Evaluates the selected rows of the batch. The read-only result is aligned with the physical
+  /// rows: the value of the i-th selected row is at `batch.row(i)`, and other rows are undefined.
   public final Vector evaluate(Batch batch, EvaluationContext context) {
     return evaluate(Rows.of(batch), context);
   }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public interface DomainChecks {
   DomainChecks NONE = (_, _) -> {};
 
-  /// 23502 or 23514 when the value, or a part of it, is none of its domain.
+  /// Raises 23502 or 23514 if the value, or a part of it, violates its domain.
   void check(@Nullable Object value, EvaluationContext context);
 
   static DomainChecks of(SqlType type) {

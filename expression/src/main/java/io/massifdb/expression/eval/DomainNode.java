@@ -12,7 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-/// A conversion to a domain, of values that have the type below already: looks at the conditions.
+/// Casts values of a domain's base type to the domain by checking its constraints.
 public final class DomainNode extends CompiledExpression {
   private final CompiledExpression operand;
   private final DomainType domain;

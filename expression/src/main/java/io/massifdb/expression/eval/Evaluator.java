@@ -15,8 +15,8 @@ public final class Evaluator {
     return new Compiler(false).compile(expression);
   }
 
-  /// For a value that is stored or shown. Unlike a condition, it calls a stable routine for each
-  /// row.
+  /// Compiles a value that is stored or returned. Unlike a condition, it calls a stable routine for
+  /// each row.
   public static CompiledExpression compileResult(Expression expression) {
     return new Compiler(true).compile(expression);
   }

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// `->`, `->>`, `#>`, `#>>` and `jsonb_extract_path` with constant steps. It copies the part out of
 /// the stored bytes.
 final class JsonbPartKernel extends CompiledExpression {
-  /// What a step takes from an object and from an array; null where it takes nothing.
+  /// One path step: the key to use on an object and the index to use on an array, each null if it
+  /// does not apply.
   private record Step(byte @Nullable [] key, @Nullable Integer index) {
     int from(JsonbReader reader, int value) {
       if (reader.isArray(value)) {
@@ -40,13 +41,13 @@ final class JsonbPartKernel extends CompiledExpression {
     this.steps = steps;
   }
 
-  /// Null for any other call.
+  /// Returns null if this kernel does not handle the call.
   static @Nullable CompiledExpression find(Expression.Call call, CompiledExpression document) {
     List<Step> steps = Kernels.isBuiltInOn(call, TypeKind.JSONB) ? steps(call) : null;
     if (steps == null) {
       return null;
     }
-    // A chain such as `-> 'a' ->> 'b'` need not copy the parts on its way.
+    // Merging a chain such as `-> 'a' ->> 'b'` avoids copying intermediate values.
     if (document instanceof JsonbPartKernel outer) {
       steps.addAll(0, outer.steps);
       return new JsonbPartKernel(call.type(), outer.document, steps);

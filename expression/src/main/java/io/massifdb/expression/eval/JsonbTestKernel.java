@@ -39,7 +39,7 @@ final class JsonbTestKernel extends CompiledExpression {
     this.tests = tests;
   }
 
-  /// Null for any other call of two arguments.
+  /// Returns null if this kernel does not handle the call.
   static @Nullable CompiledExpression find(Expression.Call call, CompiledExpression document) {
     if (!Kernels.isBuiltInOn(call, TypeKind.JSONB)) {
       return null;

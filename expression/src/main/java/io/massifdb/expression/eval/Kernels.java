@@ -7,7 +7,7 @@ import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import org.jspecify.annotations.Nullable;
 
-/// What all kernels share.
+/// Helpers shared by the kernels.
 final class Kernels {
   private Kernels() {}
 
@@ -23,7 +23,7 @@ final class Kernels {
     return expression instanceof Expression.Constant constant ? constant.value() : null;
   }
 
-  /// A row is NULL where an operand is.
+  /// Sets the result to NULL wherever an operand is NULL.
   static void copyNulls(Rows rows, Vector a, Vector b, Vector result) {
     if (!a.hasNulls() && !b.hasNulls()) {
       return;

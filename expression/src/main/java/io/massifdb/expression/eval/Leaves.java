@@ -37,7 +37,7 @@ final class Leaves {
     }
   }
 
-  /// Keeps the vector for the next batch of no more rows.
+  /// Reuses its vector for later batches that are no larger.
   static final class ConstantNode extends CompiledExpression {
     private final @Nullable Object value;
     private volatile @Nullable Vector kept;

@@ -7,7 +7,8 @@ import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import java.util.Arrays;
 
-/// [Expression.Let]: the body sees a batch with the values behind its columns, the first one last.
+/// Evaluates [Expression.Let]. The body sees the batch with the bound values appended as columns,
+/// in reverse order.
 final class LetNode extends CompiledExpression {
   private final CompiledExpression[] values;
   private final CompiledExpression body;

@@ -28,8 +28,8 @@ final class LetterCaseKernel extends CompiledExpression {
   private final CompiledExpression operand;
   private final boolean lowers;
 
-  /// Added to a byte of ASCII, these set its high bit from the first letter on that changes, and
-  /// from the character behind the last one on.
+  /// Adding `fromFirst` to an ASCII byte sets its high bit if it is at least the first letter to
+  /// convert. Adding `fromBehindLast` does so if it is past the last.
   private final long fromFirst;
 
   private final long fromBehindLast;
@@ -42,7 +42,7 @@ final class LetterCaseKernel extends CompiledExpression {
     this.fromBehindLast = (0x7f - (lowers ? 'Z' : 'z')) * ONES;
   }
 
-  /// Null for any other call of one argument.
+  /// Returns null if this kernel does not handle the call.
   static @Nullable CompiledExpression find(Expression.Call call, CompiledExpression operand) {
     String name = call.function().name();
     return (name.equals("lower") || name.equals("upper"))

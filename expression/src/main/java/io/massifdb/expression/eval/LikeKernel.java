@@ -52,8 +52,8 @@ final class LikeKernel extends CompiledExpression {
         : new LikeKernel(searched, pieces, name.startsWith("!"));
   }
 
-  /// What stands between the `%`: n of them make n + 1 pieces, empty ones included. Null for a
-  /// pattern that ends in its escape character, which is an error for some texts.
+  /// Splits the pattern at each `%`, keeping empty pieces. Returns null if the pattern ends in its
+  /// escape character, which is an error for some texts.
   private static byte @Nullable [][] pieces(String pattern) {
     byte[] bytes = pattern.getBytes(StandardCharsets.UTF_8);
     List<byte[]> pieces = new ArrayList<>();
@@ -101,10 +101,11 @@ final class LikeKernel extends CompiledExpression {
     return at >= 0 && endsWith(pieces[pieces.length - 1], data, at, end);
   }
 
-  /// Behind the first place at or after `from` where the piece stands; -1 when there is none.
+  /// Returns the end of the first match of the piece at or after `from`, or -1.
   private static int endOfNext(byte[] piece, byte[] data, int from, int end) {
     if (piece.length == 0 || piece[0] == ANY) {
-      // A try within a character only repeats the one at its start.
+      // Starting inside a multi-byte character is harmless: it repeats the attempt at that
+      // character's first byte.
       int found = -1;
       for (int at = from; found < 0 && at <= end - piece.length; at++) {
         found = endOf(piece, data, at, end);
@@ -121,7 +122,7 @@ final class LikeKernel extends CompiledExpression {
     return -1;
   }
 
-  /// Behind the piece if it stands at `from`; else -1.
+  /// Returns the end of the piece if it matches at `from`, else -1.
   private static int endOf(byte[] piece, byte[] data, int from, int end) {
     int at = from;
     for (byte wanted : piece) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// hash table for a row, however long the list. The table is made for each batch, since nodes are
 /// shared and parameters change.
 final class MembershipNode extends CompiledExpression {
-  /// For fewer the table costs more than it saves.
+  /// With fewer rows, the hash table costs more than it saves.
   private static final int ROWS_MIN = 4;
 
   private final CompiledExpression operand;

@@ -16,7 +16,7 @@ final class OnceNode extends CompiledExpression {
     this.expression = expression;
   }
 
-  /// False when it reads columns or gives something else each time.
+  /// Returns false if the expression reads columns or is volatile.
   static boolean isSteady(Expression source) {
     return switch (source) {
       case Expression.Column _, Expression.Bound _ -> false;

@@ -9,7 +9,7 @@ import io.massifdb.expression.vector.Rows;
 import io.massifdb.expression.vector.Vector;
 import org.jspecify.annotations.Nullable;
 
-/// `substring(text, start, count)` with constant bounds, on the UTF-8 bytes as they lie.
+/// `substring(text, start, count)` with constant bounds, computed directly on the UTF-8 bytes.
 
 final class SubstringKernel extends CompiledExpression {
   private final CompiledExpression operand;
@@ -23,7 +23,7 @@ final class SubstringKernel extends CompiledExpression {
     this.count = count;
   }
 
-  /// Null for any other call of three arguments, and for bounds below the usual.
+  /// Returns null if this kernel does not handle the call or its bounds.
   static @Nullable CompiledExpression find(Expression.Call call, CompiledExpression operand) {
     String name = call.function().name();
     boolean ofText =

@@ -18,7 +18,6 @@ public final class Arguments {
     return (Long) value(a, index);
   }
 
-  /// An int4 argument, or the default when it was left out.
   public static int small(@Nullable Object[] a, int index) {
     return (int) integer(a, index);
   }

@@ -8,7 +8,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 
-/// What a query can ask about collations.
+/// The function `pg_collation_for`.
 public final class CollationFunctions {
   private CollationFunctions() {}
 

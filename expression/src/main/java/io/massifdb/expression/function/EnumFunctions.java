@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `enum_first`, `enum_last` and `enum_range`: they look at the type of their argument; its value
-/// matters to the two bounds of a range alone.
+/// `enum_first`, `enum_last` and `enum_range`. They use only the type of their argument, except
+/// that `enum_range` with two bounds uses their values.
 public final class EnumFunctions {
   private EnumFunctions() {}
 

@@ -21,7 +21,6 @@ public final class FunctionRegistry {
   private final List<Entry> entries = new ArrayList<>();
   private FormatFeature feature = FormatFeature.BASE;
 
-  /// One entry under construction.
   public static final class Entry {
     private final String name;
     private final List<SqlType> arguments = new ArrayList<>();
@@ -116,12 +115,12 @@ public final class FunctionRegistry {
     return entry;
   }
 
-  /// A function that gives NULL for NULL.
+  /// Registers a function that returns NULL if any argument is NULL.
   public Entry strict(String signature, Function.Scalar implementation) {
     return add(new Entry(signature, Kind.SCALAR, EnumSet.of(Flag.STRICT), implementation));
   }
 
-  /// A function that wants to see NULLs.
+  /// Registers a function that is also called with NULL arguments.
   public Entry lax(String signature, Function.Scalar implementation) {
     return add(new Entry(signature, Kind.SCALAR, EnumSet.noneOf(Flag.class), implementation));
   }
@@ -130,13 +129,13 @@ public final class FunctionRegistry {
     return add(new Entry(signature, Kind.SET_RETURNING, EnumSet.of(Flag.STRICT), implementation));
   }
 
-  /// Rows of a function that wants to see NULLs.
+  /// Registers a set-returning function that is also called with NULL arguments.
   public Entry laxRows(String signature, Function.SetReturning implementation) {
     return add(
         new Entry(signature, Kind.SET_RETURNING, EnumSet.noneOf(Flag.class), implementation));
   }
 
-  /// An aggregate that does not care for the session.
+  /// Registers an aggregate that does not need the session.
   public Entry aggregate(
       String signature, BiFunction<List<SqlType>, SqlType, Accumulator> implementation) {
     return aggregate(signature, (types, result, _) -> implementation.apply(types, result));
@@ -146,7 +145,7 @@ public final class FunctionRegistry {
     return add(new Entry(signature, Kind.AGGREGATE, EnumSet.noneOf(Flag.class), implementation));
   }
 
-  /// An aggregate that ranges may compute of their rows.
+  /// Registers an aggregate that each range can compute over its own rows.
   public Entry mergeable(
       String signature, BiFunction<List<SqlType>, SqlType, Accumulator> implementation) {
     return aggregate(signature, implementation).with(Flag.MERGEABLE);

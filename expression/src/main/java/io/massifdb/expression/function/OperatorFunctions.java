@@ -17,7 +17,8 @@ public final class OperatorFunctions {
 
   private OperatorFunctions() {}
 
-  /// `int4larger` and its siblings are, though `greatest` is not.
+  /// `int4larger` and similar functions are strict, although `greatest` and `least`, which
+  /// implement them, are not.
   public static boolean isStrict(Function entry) {
     return entry.isStrict() || entry.name().equals("greatest") || entry.name().equals("least");
   }

@@ -187,7 +187,8 @@ public final class KeyBytes {
     putBytes(digits, 0, digits.length);
   }
 
-  /// As a large number of the same value: the shortest two's complement without zeros at the end.
+  /// Writes the same bytes as for a large number of equal value: the shortest two's complement,
+  /// without trailing zeros.
   private void putNumeric(long unscaled, int scale) {
     long digits = unscaled;
     long stripped = digits == 0 ? 0 : scale;

@@ -6,19 +6,19 @@ import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import org.jspecify.annotations.Nullable;
 
-/// Tells which whole numbers, dates or times can have a partner in a join whose other side is
-/// known: all that have one, and perhaps a few more. Immutable.
+/// A join filter over the integers, dates or times of a join's known side. It may have false
+/// positives but no false negatives. Immutable.
 ///
-/// Numbers that lie close together have a bit each. Others share words of a Bloom filter: each
-/// number sets three bits of one word, so that a test reads memory once.
+/// A dense set of numbers uses one bit each. Otherwise it is a Bloom filter in which each number
+/// sets three bits of one word, so that a test reads memory once.
 public final class KeyFilter {
-  /// A quarter of a megabyte travels with each page of a scan at most.
+  /// Limits the filter, which is sent with each page of a scan, to 256 KiB.
   private static final int WORDS_MAX = 1 << 15;
 
   private static final int WORDS_MIN = 32;
   private static final int NUMBERS_PER_WORD = 4;
 
-  /// The largest filter takes so many, and still stops four in five of the others.
+  /// At this density, the largest filter still rejects four in five non-matching numbers.
   private static final int NUMBERS_PER_WORD_MAX = 16;
 
   private final long minimum;
@@ -33,7 +33,8 @@ public final class KeyFilter {
     this.words = words;
   }
 
-  /// Of the values that are not NULL; null when the type has no numbers or there are too many.
+  /// Builds a filter of the non-NULL keys. Returns null if they are not held as longs or are too
+  /// many.
   public static @Nullable KeyFilter of(Vector keys) {
     if (!(keys instanceof LongVector numbers)) {
       return null;
@@ -75,7 +76,7 @@ public final class KeyFilter {
     }
   }
 
-  /// False: certainly no partner.
+  /// If false, the number certainly has no join partner.
   public boolean mayHave(long number) {
     if (number < minimum || number > maximum) {
       return false;

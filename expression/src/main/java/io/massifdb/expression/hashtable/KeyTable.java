@@ -98,7 +98,6 @@ public final class KeyTable implements AutoCloseable {
     return offsets[size];
   }
 
-  /// Memory reserved for the keys.
   public long heldBytes() {
     return reservedBytes;
   }

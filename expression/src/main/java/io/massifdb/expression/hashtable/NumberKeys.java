@@ -14,8 +14,8 @@ final class NumberKeys implements RowKeys {
   /// Pairs of a key and its number plus one; 0 marks a free slot.
   private long[] slots = new long[2 * 32];
 
-  /// One multiplication spreads neighbouring keys with hardly a collision, but heaps up some other
-  /// series. Those are mixed thoroughly.
+  /// A single multiplication spreads consecutive keys well but clusters some other sequences. When
+  /// that happens, the table switches to a stronger hash.
   private boolean mixes;
 
   private int ofNull = KeyTable.ABSENT;

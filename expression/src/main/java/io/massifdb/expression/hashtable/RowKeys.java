@@ -8,7 +8,6 @@ import java.util.List;
 
 /// Numbers the distinct keys of rows densely from 0; NULL equals NULL.
 public sealed interface RowKeys extends AutoCloseable permits NumberKeys, EncodedKeys {
-  /// @param types of the key's columns
   static RowKeys of(List<SqlType> types, MemoryAccount memory) {
     return types.size() == 1
             && types.getFirst().kind().representation() == TypeKind.Representation.LONG
@@ -24,10 +23,9 @@ public sealed interface RowKeys extends AutoCloseable permits NumberKeys, Encode
   /// The number of the key, [KeyTable#ABSENT] when it was never added.
   int find(Vector[] columns, int row);
 
-  /// Of all keys in the form of [KeyBytes].
+  /// The total size of the keys, encoded as [KeyBytes].
   long keyBytes();
 
-  /// Memory reserved for the keys.
   long heldBytes();
 
   @Override

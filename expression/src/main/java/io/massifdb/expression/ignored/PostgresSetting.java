@@ -62,8 +62,8 @@ public record PostgresSetting(
     return ALL.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /// No other role may fill a node's log, or hide from it. Earlier releases let every role set it
-  /// without effect, so others get a warning and no error.
+  /// Only a superuser may flood a node's log or hide from it. Earlier releases let any role set
+  /// this without effect, so other roles get a warning instead of an error.
   public static boolean needsSuperuser(String name) {
     return name.equalsIgnoreCase("log_min_duration_statement");
   }

@@ -15,7 +15,7 @@ public final class ArrayTerms implements TermScheme {
   private static final Set<String> OPERATORS = Set.of("@>", "<@", "&&", "=");
   private static final byte[] EMPTY = {};
 
-  /// Not arrays of references to objects: a restore gives those other numbers.
+  /// Rejects arrays of object references, because a restore renumbers the objects.
   public static boolean accepts(SqlType type) {
     return type.isArray() && KeyCodec.isSupported(type) && !refersToObjects(type);
   }

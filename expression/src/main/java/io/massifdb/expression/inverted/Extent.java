@@ -4,9 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A closed interval on a line of 64-bit positions, as a term: the class of its length, then its
-/// start. Those that overlap an interval start, in each class, at most the class's length before
-/// it. So a value has one term, and a search reads one span for each class.
+/// A closed interval of 64-bit positions. Its term is its length class followed by its start.
+/// Within a class, an overlapping extent starts at most the class's length before the searched
+/// interval. So each value has one term, and a search reads one span per class.
 public record Extent(long low, long high) {
   /// Each class holds lengths up to 16 times those of the one before.
   private static final int CLASS_BITS = 4;

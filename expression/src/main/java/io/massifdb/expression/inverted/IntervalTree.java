@@ -24,7 +24,7 @@ public final class IntervalTree {
     terms.accept(term(BY_HIGH, fork(extent), unsigned(extent.high())));
   }
 
-  /// Extents that share it overlap.
+  /// Extents with the same fork term overlap.
   public static byte[] forkTerm(Extent extent) {
     return term(FORK, fork(extent), 0);
   }
@@ -37,7 +37,8 @@ public final class IntervalTree {
         : high & -Long.highestOneBit(extent.low() ^ extent.high());
   }
 
-  /// Those whose fork lies within the extent, and those that reach it from a fork above an end.
+  /// Finds extents whose fork is inside this one, and those that reach it from a fork that is an
+  /// ancestor of one of its ends.
   public static TermQuery overlapping(Extent extent) {
     long low = unsigned(extent.low());
     long high = unsigned(extent.high());

@@ -16,7 +16,7 @@ public final class ScalarClasses {
 
   private ScalarClasses() {}
 
-  /// Of two default classes that accept a column the first is taken.
+  /// If two default classes accept a column, the first one wins.
   public static List<OperatorClass> classes() {
     ScalarClasses all = new ScalarClasses();
     for (String type :

@@ -27,14 +27,15 @@ public interface TermScheme {
     return false;
   }
 
-  /// The scheme by which an exclusion constraint looks for conflicts. There each needless candidate
-  /// can make a concurrent transaction fail, so it may spend more to have fewer. It has this
-  /// scheme's terms too, by which many rows are checked faster.
+  /// Returns the scheme that exclusion constraints use to find conflicts. A false candidate can
+  /// abort a concurrent transaction there, so that scheme may cost more to be more precise. It also
+  /// emits this scheme's terms, which are faster for checking many rows.
   default TermScheme forExclusion() {
     return this;
   }
 
-  /// Terms that only values which overlap have in common, for their writers to wait on.
+  /// Emits terms that only overlapping values share, so that their writers can wait for each other
+  /// on them.
   default void claims(Object value, SqlType type, Consumer<byte[]> terms) {}
 
   /// The growing distances within which the nearest rows are looked for; none unless the operator
@@ -52,8 +53,8 @@ public interface TermScheme {
   ///
   /// @param columnFirst whether the column is the left argument
   record Operator(String name, SqlType column, SqlType operand, boolean columnFirst) {
-    /// The name that it has with the column on the left: `@>` for `operand <@ column`. One without
-    /// a known mirror image gets a mark that no operator has.
+    /// Returns the operator's name with the column on the left: `@>` for `operand <@ column`. An
+    /// operator with no known commutator gets a name that matches none.
     public String nameWithColumnFirst() {
       if (columnFirst) {
         return name;

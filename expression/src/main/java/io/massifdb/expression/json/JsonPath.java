@@ -5,11 +5,10 @@ import io.massifdb.expression.SqlState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A path of SQL/JSON: what it selects from a document. [JsonPathParser] reads it, [JsonPathSteps]
-/// follows it.
+/// A SQL/JSON path. [JsonPathParser] parses it and [JsonPathSteps] evaluates it.
 ///
-/// @param strict structural errors are errors; else (lax) arrays are unwrapped where an object is
-///   wanted, values taken for arrays of one, and what is not there is not found
+/// @param strict whether structural mismatches are errors. Lax mode instead unwraps arrays where an
+///   object is expected, treats other values as one-element arrays, and skips missing items.
 public record JsonPath(boolean strict, Node root) {
   /// Part of a path: gives a sequence of items for an item, or a truth value.
   public sealed interface Node {}

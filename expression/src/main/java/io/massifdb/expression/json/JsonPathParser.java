@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads the text of a path; 42601 where it is none.
+/// Parses the text of a path, and raises 42601 if it is invalid.
 public final class JsonPathParser {
   private static final Set<String> METHODS =
       Set.of("type", "size", "double", "ceiling", "floor", "abs", "keyvalue");

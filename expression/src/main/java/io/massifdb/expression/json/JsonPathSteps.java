@@ -32,7 +32,6 @@ public final class JsonPathSteps {
   private static final SqlState SINGLETON_REQUIRED = new SqlState("22038");
   private static final SqlState NON_NUMERIC = new SqlState("22036");
 
-  /// Takes the items of a step.
   private interface Sink {
     /// Returns whether the search goes on.
     boolean take(Object item);
@@ -94,7 +93,8 @@ public final class JsonPathSteps {
     throw new SqlException(SINGLETON_REQUIRED, "single boolean result is expected");
   }
 
-  /// A lax path ends at its first item. A strict one must also be free of errors behind it.
+  /// A lax path stops at its first item. A strict path is evaluated fully, so that later errors are
+  /// raised.
   private boolean exists(Node node, Object current, @Nullable Integer last) {
     return lax ? !visit(node, current, last, _ -> false) : !items(node, current, last).isEmpty();
   }

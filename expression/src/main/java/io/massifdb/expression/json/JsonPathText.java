@@ -72,7 +72,8 @@ public final class JsonPathText {
         + operand(right, precedence(whole));
   }
 
-  /// What a step follows: the point of `1.a` would belong to the number.
+  /// Prints the operand of a step. A number needs parentheses, or the dot of `1.a` would belong to
+  /// it.
   private static String before(Node node) {
     boolean enclosed = node instanceof JsonPath.Literal(Numeric _) || JsonPath.isCondition(node);
     return operand(node, enclosed ? PRIMARY : PRIMARY - 1);

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// writes them in the canonical form of jsonb: keys ordered by length, then bytes; one blank behind
 /// `,` and `:`.
 public final class JsonText {
-  /// The JSON null.
   public enum Null {
     NULL
   }

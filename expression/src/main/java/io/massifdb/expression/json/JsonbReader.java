@@ -43,7 +43,7 @@ public final class JsonbReader {
 
   private final byte[] data;
 
-  /// The keys that a path has asked for, which it asks of each document.
+  /// Caches the encoded keys of a path, which are looked up in every document.
   private final Map<String, byte[]> spellings = new HashMap<>();
 
   /// No value of the present document reaches beyond this offset.
@@ -51,12 +51,11 @@ public final class JsonbReader {
 
   private int steps;
 
-  /// Reads the documents in a buffer, each after a call of [#open].
   public JsonbReader(byte[] data) {
     this.data = data;
   }
 
-  /// Turns to the document between the offsets, and returns the offset of its root.
+  /// Selects the document between the offsets, and returns the offset of its root.
   public int open(int start, int end) {
     limit = end;
     return start;
@@ -69,7 +68,7 @@ public final class JsonbReader {
     return quoted.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  /// A step of a path as the place in an array; null if it is no number.
+  /// Parses a path step as an array index; null if it is not a number.
   public static @Nullable Integer index(String step) {
     return INDEX.matcher(step).matches() ? Integer.valueOf(step) : null;
   }
@@ -90,7 +89,7 @@ public final class JsonbReader {
     return data[value] == 'n';
   }
 
-  /// The offset behind a value.
+  /// Returns the offset just past a value.
   public int end(int value) {
     step();
     if (isString(value)) {
@@ -149,7 +148,7 @@ public final class JsonbReader {
     return at;
   }
 
-  /// Lets a statement end amid a large document.
+  /// Checks periodically for cancellation within a large document.
   private void step() {
     if (++steps % STEPS_PER_CHECKPOINT == 0) {
       Work.checkpoint();
@@ -162,7 +161,7 @@ public final class JsonbReader {
     return next == '}' || next == ']' ? ABSENT : container + 1;
   }
 
-  /// The element behind an element, or the key behind a field's value.
+  /// Returns the next element after an element, or the next key after a field's value.
   private int next(int value) {
     int end = end(value);
     return data[end] == ',' ? end + SEPARATOR : ABSENT;

@@ -9,17 +9,18 @@ import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Keeps a part of the heap free of values that no [MemoryAccount] sees: what a function builds,
-/// and the batch that is under way. A heap that runs out fails whichever thread allocates next,
-/// perhaps one that the node cannot do without; so who makes something large asks first, and is the
-/// one that fails.
+/// Protects part of the heap from values that no [MemoryAccount] tracks, such as function results
+/// and the current batch. An exhausted heap fails whichever thread allocates next, possibly one
+/// that the node depends on. So code that allocates something large checks here first, and fails
+/// instead.
 ///
-/// It goes by what has survived a collection, and has the garbage collected before it refuses.
+/// The check counts memory that survived a garbage collection, and runs a collection before it
+/// refuses.
 public final class Headroom {
-  /// Less than this is not worth a look of its own.
+  /// Smaller requests do not trigger a heap check of their own.
   private static final int LARGE_BYTES = 256 << 10;
 
-  /// What a small object with its reference is taken to cost.
+  /// The assumed size of a small object and its reference.
   private static final int OBJECT_BYTES = 64;
 
   private static final int OBJECTS_PER_LOOK = LARGE_BYTES / OBJECT_BYTES;
@@ -27,16 +28,17 @@ public final class Headroom {
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
   private static final long RESERVE_BYTES = Math.min(HEAP_BYTES / 5, 256L << 20);
 
-  /// Requests from this size on add up to a look, since a batch or a recursion makes thousands.
+  /// Requests of at least this size are counted towards a heap check, because a batch or a
+  /// recursion makes thousands.
   private static final int MEDIUM_BYTES = 32 << 10;
 
   private static final AtomicInteger MEDIUM_REQUESTS = new AtomicInteger();
 
   private Headroom() {}
 
-  /// Before so many bytes are allocated.
+  /// Call this before allocating `bytes`.
   ///
-  /// @throws SqlException 53200
+  /// @throws SqlException 53200 if the heap has no room
   public static void require(long bytes) {
     if (bytes >= LARGE_BYTES
         || (bytes >= MEDIUM_BYTES
@@ -59,9 +61,9 @@ public final class Headroom {
     }
   }
 
-  /// For each of many small objects. It is also a turn of a [LongLoop].
+  /// Call this for each of many small objects. It also counts as a [LongLoop] iteration.
   ///
-  /// @param count how many there are so far, in a list that grows by copying
+  /// @param count the objects so far, in a list that grows by copying
   public static void requireNext(int count) {
     LongLoop.turn(count);
     if (count % OBJECTS_PER_LOOK == OBJECTS_PER_LOOK - 1) {
@@ -109,7 +111,8 @@ public final class Headroom {
     return HEAP_BYTES - (used > capacity ? used : survived);
   }
 
-  /// Loaded at the first look. Only the young generation takes no threshold.
+  /// Loaded at the first heap check. The filter excludes the young generation, the only pool
+  /// without a usage threshold.
   private static final class Survivors {
     static final List<MemoryPoolMXBean> POOLS =
         ManagementFactory.getMemoryPoolMXBeans().stream()

@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 
-/// Lets a loop whose length a value decides end with its statement: it gives way to other work,
-/// notices a cancellation or timeout, and fails with 53200 before the heap is full. A short loop
-/// pays one comparison for each turn.
+/// A checkpoint for loops whose length depends on the data. It yields to other work, notices
+/// cancellation and timeouts, and fails with 53200 before the heap is full. A short loop pays one
+/// comparison per iteration.
 public final class LongLoop {
   private static final int TURNS_PER_CHECK = 1024;
 
@@ -20,7 +20,7 @@ public final class LongLoop {
     turn(turns++);
   }
 
-  /// @param number goes up or down by one from turn to turn
+  /// @param number a counter that goes up or down by one per iteration
   public static void turn(int number) {
     if ((number & (TURNS_PER_CHECK - 1)) == TURNS_PER_CHECK - 1) {
       Work.checkpoint();
@@ -28,7 +28,7 @@ public final class LongLoop {
     }
   }
 
-  /// Makes a sort take turns.
+  /// Wraps a comparator so that a sort runs the checkpoints.
   public static <T> Comparator<T> comparing(Comparator<T> order) {
     LongLoop loop = new LongLoop();
     return (left, right) -> {

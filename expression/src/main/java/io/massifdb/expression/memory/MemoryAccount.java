@@ -1,8 +1,8 @@
 package io.massifdb.expression.memory;
 
-/// Who is told of memory before it is taken, and may refuse it.
+/// Tracks memory before it is allocated, and may refuse it.
 public interface MemoryAccount {
-  /// For what is bounded by other means.
+  /// For memory that is bounded by other means.
   MemoryAccount UNBOUNDED =
       new MemoryAccount() {
         @Override
@@ -12,7 +12,7 @@ public interface MemoryAccount {
         public void release(long bytes) {}
       };
 
-  /// @throws SqlException 53200 when there is not so much
+  /// @throws SqlException 53200 if not enough memory is available
   void reserve(long bytes);
 
   void release(long bytes);

@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/// The columns of a [RowBlock] that scans have decoded so far, for the scans that come: to read a
-/// few values of each row touches as many distant places of the memory as there are rows, to read a
-/// column touches one. Safe for all threads; two that decode the same column at the same time
-/// decode the same.
+/// Caches the decoded columns of a [RowBlock] for later scans, because reading a column has much
+/// better memory locality than reading a few values from each row. Thread-safe: two threads that
+/// decode a column at once get the same result.
 final class BlockColumns {
   private final List<KeyColumn> keyColumns;
   private final RowLayout layout;
@@ -25,7 +24,7 @@ final class BlockColumns {
     this.ofValue = new AtomicReferenceArray<>(layout.size());
   }
 
-  /// What is there for a program; anew when the table has changed since.
+  /// Returns the block's cached columns, or a new cache if the table's layout has changed.
   static BlockColumns of(RowBlock rows, ScanProgram program) {
     if (rows.decoded() instanceof BlockColumns present) {
       if (present.keyColumns.equals(program.keyColumns())
@@ -52,12 +51,12 @@ final class BlockColumns {
     return sum;
   }
 
-  /// The whole column, or null when nobody has decoded it.
+  /// Returns the whole column, or null if it is not cached.
   @Nullable Vector find(ScanProgram.Source source) {
     return place(source).get(index(source));
   }
 
-  /// Leaves a whole column for others, when there is memory for it.
+  /// Caches a whole column, if there is memory for it.
   void keep(ScanProgram.Source source, Vector column, RowBlock rows) {
     if (rows.takeMemory(column.memoryBytes())
         && !place(source).compareAndSet(index(source), null, column)) {

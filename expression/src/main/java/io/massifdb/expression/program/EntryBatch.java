@@ -12,9 +12,9 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Collects index entries as they are stored and filters them many at a time, one condition after
-/// the other. A column is decoded when the first condition needs it, and only for the rows that are
-/// still alive; what no condition needs, for the rows that pass.
+/// Collects stored index entries and filters them in batches, one condition at a time. A column is
+/// decoded when a condition first needs it, and only for the remaining rows. Other columns are
+/// decoded only for the rows that pass.
 final class EntryBatch {
   private static final int FIRST_CAPACITY = 4;
   private static final byte[] NOTHING = {};
@@ -22,7 +22,7 @@ final class EntryBatch {
   /// A condition, and the columns that it needs.
   private record Stage(CompiledExpression condition, BitSet columns) {}
 
-  /// Of the rows of a block, columns for fewer than one in so many are not worth keeping.
+  /// A block's columns are not worth caching if fewer than one in this many rows is read.
   private static final int FEW = 16;
 
   private final ScanProgram program;
@@ -36,8 +36,8 @@ final class EntryBatch {
   private byte[][] values = new byte[FIRST_CAPACITY][];
   private int size;
 
-  /// @param joinKeys tested first: a join leaves few rows more often than a condition
-  /// @param conditions all must be true, each is tested where those before it are
+  /// @param joinKeys tested first, because a join is more often selective than a condition @param
+  ///   conditions all must be true; each is tested only on the rows that passed the earlier ones
   EntryBatch(ScanProgram program, List<ScanProgram.JoinKey> joinKeys, List<Expression> conditions) {
     this.program = program;
     this.reader = new EntryReader(program);
@@ -78,7 +78,7 @@ final class EntryBatch {
     values[size++] = value;
   }
 
-  /// The rows that pass, valid until the next call; the collection starts anew.
+  /// Returns the rows that pass and starts a new batch. The result is valid until the next call.
   Batch take() {
     int rowCount = size;
     for (Vector vector : vectors) {
@@ -113,13 +113,13 @@ final class EntryBatch {
     return passed;
   }
 
-  /// Loops over all rows are the fastest.
+  /// Returns null if all rows are selected, because loops without a selection are fastest.
   private int @Nullable [] selection(int[] alive, int count) {
     return count == size ? null : alive;
   }
 
-  /// The rows `from` to `to` of a block that pass. Valid until the next call; nothing that was
-  /// added may be waiting.
+  /// Returns the rows `from` to `to` of a block that pass, valid until the next call. No added
+  /// entries may be pending.
   Batch take(RowBlock rows, int from, int to) {
     int rowCount = rows.size();
     Vector[] columns = new Vector[vectors.length];
@@ -163,7 +163,7 @@ final class EntryBatch {
     }
   }
 
-  /// So few of a block's rows are better decoded one by one.
+  /// Whether `count` is so small a part of the block that decoding row by row is cheaper.
   static boolean areFew(int count, RowBlock rows) {
     return count * FEW < rows.size();
   }

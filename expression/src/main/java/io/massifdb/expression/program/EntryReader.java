@@ -58,7 +58,8 @@ public final class EntryReader {
     this.valueTargets = new Vector[valuePlaces.length];
   }
 
-  /// Sets row `at` of the vectors, which must have it, fresh since they were cleared.
+  /// Decodes an entry into row `at` of the vectors. That row must exist and be unset since they
+  /// were cleared.
   public void read(byte[] key, byte[] value, Vector[] target, int at) {
     readKey(key, target, at);
     if (valuePlaces.length > 0) {
@@ -91,14 +92,14 @@ public final class EntryReader {
     return program.columns().get(column) instanceof ScanProgram.Source.KeyPart;
   }
 
-  /// Sets the rows with these numbers in all vectors that come from the key.
+  /// Decodes all key columns of the rows listed in `numbers`.
   public void readKeys(byte[][] keys, int[] numbers, int count, Vector[] target) {
     for (int i = 0; i < count; i++) {
       readKey(keys[numbers[i]], target, numbers[i]);
     }
   }
 
-  /// Sets the rows with these numbers in the vector of one column that comes from the key.
+  /// Decodes one key column of the rows listed in `numbers`.
   public void readKeyColumn(int column, byte[][] keys, int[] numbers, int count, Vector target) {
     int part = 0;
     while (keyPlaces[part] != column) {
@@ -115,7 +116,7 @@ public final class EntryReader {
     }
   }
 
-  /// Sets the rows with these numbers in the vector of a column that comes from the value.
+  /// Decodes one value column of the rows listed in `numbers`.
   public void readValues(int column, byte[][] values, int[] numbers, int count, Vector target) {
     for (int i = 0; i < valuePlaces.length; i++) {
       if (valuePlaces[i] == column) {

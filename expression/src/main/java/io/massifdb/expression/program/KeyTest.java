@@ -6,9 +6,9 @@ import io.massifdb.expression.vector.LongVector;
 import io.massifdb.expression.vector.Vector;
 import java.util.BitSet;
 
-/// Drops rows of a scan that can have no partner in a join. One run of it, by one thread.
+/// Drops scanned rows that cannot have a join partner. Each instance serves one scan on one thread.
 final class KeyTest {
-  /// So many rows are tested before it is judged.
+  /// The number of rows tested before [#isWorthwhile] judges the pass rate.
   private static final int TRIAL = 4 * Batch.CAPACITY;
 
   private final ScanProgram.JoinKey key;
@@ -21,7 +21,6 @@ final class KeyTest {
     columns.set(key.column());
   }
 
-  /// Those that it needs.
   BitSet columns() {
     return columns;
   }
@@ -31,9 +30,7 @@ final class KeyTest {
     return tested < TRIAL || passed * 4 < tested * 3;
   }
 
-  /// Keeps those of the living rows that may have a partner.
-  ///
-  /// @return how many they are
+  /// Keeps the selected rows that may have a join partner, and returns their count.
   int filter(Vector[] batch, int[] alive, int count) {
     LongVector numbers = (LongVector) batch[key.column()];
     KeyFilter partners = key.partners();

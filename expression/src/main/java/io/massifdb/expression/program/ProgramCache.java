@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What was made of the latest programs. A program's bytes say all about it, types and layout
-/// included, so no entry goes stale. Safe for all threads if the values are.
+/// Caches the decoded form of recent programs. A program's bytes include its types and layout, so
+/// no entry goes stale. Thread-safe if the values are.
 final class ProgramCache<T> {
   static final int SLOTS = 256;
   static final int PROGRAM_BYTES_MAX = 1024;
@@ -14,7 +14,7 @@ final class ProgramCache<T> {
   @SuppressWarnings("ArrayRecordComponent")
   private record Entry<T>(byte[] program, T value) {}
 
-  /// Each program has one place. A miss must be cheap, since programs hold their parameters.
+  /// Direct-mapped. Programs embed their parameters, so a miss must be cheap.
   private final AtomicReferenceArray<@Nullable Entry<T>> slots = new AtomicReferenceArray<>(SLOTS);
 
   private final Function<byte[], T> decode;

@@ -54,7 +54,7 @@ public record RowKeyProgram(
     return new RowKeyProgram(types, tableId, indexId, keyColumns, places);
   }
 
-  /// A row with a NULL in a key column has none.
+  /// Skips rows with a NULL in a key column.
   List<Key> keys(byte[] output) {
     List<Key> keys = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>(places.size());

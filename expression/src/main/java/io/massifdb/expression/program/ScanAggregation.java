@@ -11,12 +11,11 @@ import io.massifdb.expression.vector.Accumulator;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a scan sends in place of its rows: their groups, each with the states of aggregates over
-/// the rows of this part of the scan. The gateway merges the states of all parts, in the order of
-/// the scan ([Accumulator#merge]).
+/// A partial aggregation: a scan returns groups with their aggregate states instead of rows. The
+/// gateway merges the states of all parts in scan order ([Accumulator#merge]).
 ///
-/// @param groups places of the columns that make a group, in the rows that would be sent; none =
-///   all rows are one group, which is there when there is a row
+/// @param groups indexes of the grouping columns in the projected rows; if empty, all rows form one
+///   group, which exists only if there is a row
 public record ScanAggregation(List<Integer> groups, List<Call> calls) {
   /// One aggregate; its function is [Function#isMergeable].
   ///
@@ -43,7 +42,7 @@ public record ScanAggregation(List<Integer> groups, List<Call> calls) {
     calls = List.copyOf(calls);
   }
 
-  /// What is sent of rows of these types: the columns of the group, then a state for each call.
+  /// Returns the output types: the grouping columns, then one state per call.
   public List<SqlType> outputTypes(List<SqlType> rowTypes) {
     List<SqlType> types = new ArrayList<>();
     groups.forEach(column -> types.add(rowTypes.get(column)));

@@ -4,8 +4,8 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CancellationException;
 
-/// What a program sees beside the data: no session, and as its cancellation the interrupt of the
-/// request's thread.
+/// The context of a program at a range. It has no session, and interrupting the request's thread
+/// cancels it.
 
 enum ScanContext implements EvaluationContext {
   INSTANCE;

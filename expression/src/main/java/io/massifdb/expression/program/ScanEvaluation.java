@@ -67,7 +67,6 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     };
   }
 
-  /// Tests one row alone.
   private static final class RowTest {
     private final EntryReader reader;
     private final CompiledExpression condition;
@@ -176,7 +175,8 @@ final class ScanEvaluation implements ScanEvaluator.Evaluation {
     if (groups != null) {
       return groups.bytes();
     }
-    // Nobody knows how many rows of a batch will pass that is still to be tested.
+    // A batch that is not filtered yet does not count, because it is unknown how many rows will
+    // pass.
     boolean tested = !filters || rowByRow;
     return frameBytes + (tested ? batchBytes : 0);
   }

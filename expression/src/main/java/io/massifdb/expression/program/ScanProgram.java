@@ -44,7 +44,6 @@ public record ScanProgram(
   /// @param column place in [#columns], of a type whose values are whole numbers
   public record JoinKey(int column, KeyFilter partners) {}
 
-  /// Where a wanted column comes from.
   public sealed interface Source {
     /// Place in [#keyColumns].
     record KeyPart(int index) implements Source {}
@@ -63,7 +62,6 @@ public record ScanProgram(
     }
   }
 
-  /// A program that sends rows.
   public ScanProgram(
       List<KeyColumn> keyColumns,
       RowLayout layout,
@@ -74,13 +72,11 @@ public record ScanProgram(
     this(keyColumns, layout, columns, filter, projections, limit, null, List.of());
   }
 
-  /// The same program, which sends groups.
   public ScanProgram aggregating(ScanAggregation newAggregation) {
     return new ScanProgram(
         keyColumns, layout, columns, filter, projections, limit, newAggregation, joinKeys);
   }
 
-  /// The same program, which may leave out rows without a partner.
   public ScanProgram joining(List<JoinKey> newJoinKeys) {
     return new ScanProgram(
         keyColumns, layout, columns, filter, projections, limit, aggregation, newJoinKeys);
@@ -95,7 +91,6 @@ public record ScanProgram(
   /// First byte of join keys; behind them stands a program of one of the other kinds.
   private static final int JOIN_KEYS = 3;
 
-  /// The bytes that a scan request carries.
   public byte[] encode() {
     ByteWriter out = new ByteWriter(256);
     if (!joinKeys.isEmpty()) {
@@ -114,7 +109,7 @@ public record ScanProgram(
     return out.toBytes();
   }
 
-  /// All but the aggregation.
+  /// Writes everything but the aggregation.
   void writeTo(ByteWriter out) {
     out.writeList(keyColumns, column -> writeKeyColumn(out, column));
     out.writeVarint(layout.size());
@@ -213,7 +208,6 @@ public record ScanProgram(
         && (!type.isArray() || isSessionFree(type.elementType()));
   }
 
-  /// Types of the wanted columns.
   public List<SqlType> columnTypes() {
     SqlType[] types = new SqlType[columns.size()];
     for (int i = 0; i < types.length; i++) {
@@ -226,7 +220,6 @@ public record ScanProgram(
     return List.of(types);
   }
 
-  /// Types of the columns of the batches that come out.
   public List<SqlType> outputTypes() {
     return aggregation == null ? rowTypes() : aggregation.outputTypes(rowTypes());
   }

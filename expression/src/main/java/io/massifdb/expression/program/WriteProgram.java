@@ -49,7 +49,6 @@ public record WriteProgram(
     returning = returning == null ? null : List.copyOf(returning);
   }
 
-  /// The bytes that a request carries.
   public byte[] encode() {
     ByteWriter out = new ByteWriter(256);
     out.writeByte(VERSION);

@@ -49,7 +49,7 @@ public final class LikeMatcher {
     return out.toString();
   }
 
-  /// Greedy with one point of return: the last `%` seen.
+  /// Matches greedily, and backtracks only to the last `%`.
   private boolean run() {
     int t = 0;
     int p = 0;

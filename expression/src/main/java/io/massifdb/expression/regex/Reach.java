@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 /// Finds the positions of a text to which a part of an expression can lead. It follows all ways at
 /// once, so it never backtracks. A set of positions is an ascending array.
 final class Reach {
-  /// Bounds the sets at some 50 MB, which no account of memory sees.
+  /// Limits the sets to about 50 MB, because no memory account tracks them.
   private static final int POSITIONS_MAX = 1 << 22;
 
   private final CharSequence text;

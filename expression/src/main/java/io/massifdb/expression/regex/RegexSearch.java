@@ -41,13 +41,13 @@ public final class RegexSearch {
     this.preferred = structure == null ? null : new PreferredMatch(structure, matcher, this.text);
   }
 
-  /// @param start where to look for the first match; -1 for behind the end
+  /// @param start where to look for the first match; -1 means past the end
   public RegexSearch from(int start) {
     from = start < 0 ? Integer.MAX_VALUE : start;
     return this;
   }
 
-  /// Whether there is one, for who does not ask how long it is.
+  /// Whether there is a match. Cheaper than [#next], which also finds its extent.
   public boolean exists() {
     return refersBack ? next() != null : findStart();
   }
@@ -56,7 +56,7 @@ public final class RegexSearch {
     return from <= text.length() && matcher.find(from);
   }
 
-  /// Null after the last.
+  /// Returns null after the last match.
   public @Nullable MatchResult next() {
     while (findStart()) {
       int start = matcher.start();

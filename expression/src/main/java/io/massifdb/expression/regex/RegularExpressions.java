@@ -21,7 +21,7 @@ public final class RegularExpressions {
       @Nullable RegexNode structure,
       boolean refersBack) {}
 
-  /// By hash, the last one wins: most expressions are asked for with every row.
+  /// A direct-mapped cache, because most expressions are requested again for every row.
   private static final AtomicReferenceArray<Compiled> RECENT = new AtomicReferenceArray<>(256);
 
   private static final int RECENT_LENGTH_MAX = 4096;
@@ -217,7 +217,7 @@ public final class RegularExpressions {
     }
   }
 
-  /// What means the same within brackets and outside.
+  /// Translates an escape that means the same inside and outside brackets.
   private static String escaped(char c) {
     return switch (c) {
       case 'b' -> "\\x08";

@@ -45,7 +45,6 @@ final class DerivedFunctions {
     return name.equals(RangeConstructors.OF_USER) || name.endsWith(ROWS) || name.endsWith(VARIADIC);
   }
 
-  /// The functions that follow from these.
   static List<Function> of(List<Function> functions) {
     List<Function> derived = new ArrayList<>();
     for (Function function : functions) {

@@ -171,7 +171,6 @@ public final class FunctionLibrary {
     return ALL;
   }
 
-  /// The entries of a name; empty when there are none.
   public static List<Function> functions(String name) {
     return BY_NAME.getOrDefault(name.equals("!=") ? "<>" : name, List.of());
   }
@@ -197,7 +196,7 @@ public final class FunctionLibrary {
     return resolved;
   }
 
-  /// The 42883 of a call that no entry fits.
+  /// Returns the error 42883 for a call that matches no entry.
   public static SqlException undefined(String name, List<SqlType> arguments) {
     List<String> types = arguments.stream().map(FunctionLibrary::argumentName).toList();
     char first = name.charAt(0);
@@ -228,7 +227,6 @@ public final class FunctionLibrary {
     return type.kind() == TypeKind.CHAR ? "character" : type.displayName();
   }
 
-  /// The entry with this [Function#signature].
   public static Function bySignature(String signature) {
     Function function = BY_SIGNATURE.get(signature);
     if (function == null) {

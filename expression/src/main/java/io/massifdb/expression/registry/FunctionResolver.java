@@ -128,7 +128,7 @@ public final class FunctionResolver {
     return count;
   }
 
-  /// Lays the actual types on the declared ones; null when an implicit conversion is missing.
+  /// Matches the actual types to the declared ones. Returns null if an implicit cast is missing.
   private static @Nullable ResolvedFunction bind(Candidate candidate, List<SqlType> actual) {
     Polymorphism polymorphism = Polymorphism.of(candidate.types(), actual);
     if (polymorphism == null) {

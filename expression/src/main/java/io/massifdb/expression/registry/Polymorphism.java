@@ -99,7 +99,7 @@ public record Polymorphism(
     return kind == TypeKind.ANYMULTIRANGE || kind == TypeKind.ANYCOMPATIBLEMULTIRANGE;
   }
 
-  /// The declared type itself, to which nothing converts, when no range type is known.
+  /// If no range type is known, returns the declared type, to which nothing converts.
   private static SqlType rangeOf(@Nullable SqlType range, SqlType declared) {
     return range == null ? declared : RangeType.ofPair(range, isMultirange(declared.kind()));
   }
@@ -145,7 +145,7 @@ public record Polymorphism(
     };
   }
 
-  /// What a type of a routine's signature is in a call with these types for its inputs.
+  /// Resolves a possibly polymorphic type of a routine's signature for the actual argument types.
   public static SqlType instantiated(SqlType type, List<SqlType> declared, List<SqlType> actual) {
     if (type.user() instanceof RowType row && !row.isNamed()) {
       return SqlType.row(

@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 /// statement is resolved by the binder and by the planner. Thread-safe.
 
 final class Resolutions {
-  /// Lengths of strings and of lists of arguments make ever new calls.
+  /// The cache needs a bound, because string lengths and argument counts allow unlimited distinct
+  /// calls.
   private static final int SIZE_MAX = 4_096;
 
   private static final int ARGUMENTS_MAX = 4;
   private static final Map<Call, ResolvedFunction> KNOWN = new ConcurrentHashMap<>();
 
-  /// What cannot be computed without knowing the collation.
+  /// Functions whose result depends on the collation.
   private static final Set<String> DEPENDENT =
       Set.copyOf(
           Texts.words(
@@ -36,7 +37,7 @@ final class Resolutions {
               = <> < <= > >= lower upper initcap greatest least nullif ~~* !~~*
               """));
 
-  /// What looks for parts of a string, which a nondeterministic collation does not define.
+  /// Functions that search for substrings, which is undefined under a nondeterministic collation.
   private static final Pattern SEARCHING =
       Pattern.compile(
           "!?~~?\\*?|\\^@|like|similar_to|regexp_.*|strpos|position|replace|split_part|starts_with|string_to_(array|table)");
@@ -63,8 +64,8 @@ final class Resolutions {
     return resolved;
   }
 
-  /// An extension's functions compete only for arguments of its types, and else come second, so
-  /// that a call means the same whichever extensions a database has.
+  /// An extension's functions compete equally only if an argument has an extension type. Otherwise
+  /// core functions win, so a call means the same whichever extensions are installed.
   private static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
     List<Function> all = FunctionLibrary.functions(name);
     if (Each.any(arguments, it -> Extension.of(it) != null)) {
@@ -82,7 +83,8 @@ final class Resolutions {
     }
   }
 
-  /// The types and casts of users differ from one database, and one moment, to the next.
+  /// Whether the resolution can be cached. User-defined types and casts vary between databases and
+  /// over time.
   private static boolean isAlwaysTheSame(List<SqlType> arguments) {
     for (SqlType type : arguments) {
       if (type.user() != null || type.isArray()) {

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// A text search configuration: the dictionaries that are asked for each kind of token.
 public record Configuration(long oid, String name, Map<TokenKind, List<Dictionary>> mapping) {
 
-  /// What became of a token.
+  /// The result of analyzing a token.
   ///
-  /// @param lexeme empty for a stop word, which takes a position too
+  /// @param lexeme empty for a stop word, which still takes a position
   public record Analysis(Dictionary dictionary, String lexeme) {}
 
   public List<Dictionary> dictionaries(TokenKind kind) {
@@ -29,7 +29,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
     return mapping.values().stream().flatMap(List::stream).anyMatch(test);
   }
 
-  /// With a dictionary's new state wherever it has that dictionary.
+  /// Returns a copy that uses the changed dictionary in place of its old version.
   public Configuration with(Dictionary changed) {
     Map<TokenKind, List<Dictionary>> next = new EnumMap<>(TokenKind.class);
     mapping.forEach((kind, all) ->
@@ -67,7 +67,7 @@ public record Configuration(long oid, String name, Map<TokenKind, List<Dictionar
         });
   }
 
-  /// Of texts with a position between them, so that no phrase spans two.
+  /// Builds one vector from the texts, with a gap between them so that no phrase spans two.
   public TsVector vector(List<String> texts) {
     TsVector.Builder vector = new TsVector.Builder();
     int[] place = {0};

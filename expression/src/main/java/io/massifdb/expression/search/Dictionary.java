@@ -14,10 +14,10 @@ public sealed interface Dictionary {
   /// The lexeme; empty for a stop word, null for a token that the dictionary does not know.
   @Nullable String lexize(String token);
 
-  /// Takes a token in small letters.
+  /// Lowercases a token.
   ///
-  /// @param stopWords the language whose list it has; empty for none
-  /// @param accepts false if it leaves all other words to the next dictionary
+  /// @param stopWords the language of its stop word list; empty for none @param accepts false if it
+  ///   leaves all other words to the next dictionary
   record Simple(long oid, String name, String stopWords, boolean accepts) implements Dictionary {
     @Override
     public @Nullable String lexize(String token) {
@@ -39,7 +39,7 @@ public sealed interface Dictionary {
   ///
   /// @param stopWords the language whose list it has; empty for none
   record Snowball(long oid, String name, String language, String stopWords) implements Dictionary {
-    /// Longer ones are no words.
+    /// Longer tokens are not stemmed.
     private static final int STEMMED_BYTES_MAX = 1000;
 
     public boolean hasStopWords() {

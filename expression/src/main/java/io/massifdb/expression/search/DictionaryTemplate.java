@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Makes a dictionary of the options of CREATE TEXT SEARCH DICTIONARY.
+/// Builds a dictionary from the options of CREATE TEXT SEARCH DICTIONARY.
 public enum DictionaryTemplate {
   SIMPLE(3727, "stopwords", "accept"),
   SNOWBALL(13_150, "stopwords", "language"),

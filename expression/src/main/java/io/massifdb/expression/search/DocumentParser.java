@@ -49,7 +49,7 @@ public final class DocumentParser {
     return all;
   }
 
-  /// False, and no token, for the end -1.
+  /// Emits a token that ends at `end`. Emits nothing and returns false if `end` is -1.
   private boolean emit(TokenKind kind, int end) {
     if (end >= 0) {
       tokens.accept(new Token(kind, text.between(start, end)));
@@ -167,7 +167,7 @@ public final class DocumentParser {
     return text.isAlphanumeric(from) && text.continuesWord(text.skipDigits(from));
   }
 
-  /// The whole, then its parts.
+  /// Emits a hyphenated word as a whole, then its parts.
   private boolean hyphenated(int firstEnd) {
     int end = firstEnd;
     while (text.is(end, "-") && isPart(end + 1)) {

@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 final class Markup {
   private Markup() {}
 
-  /// From the ampersand on.
+  /// `start` is at the ampersand.
   static int entity(Characters text, int start) {
     int from = start + 1;
     int end;
@@ -27,7 +27,7 @@ final class Markup {
         : from;
   }
 
-  /// From the angle bracket on.
+  /// `start` is at the angle bracket.
   static int tag(Characters text, int start) {
     if (text.startsWith(start, "<!--")) {
       int end = text.skip(start + 4, i -> !text.startsWith(i, "-->"));

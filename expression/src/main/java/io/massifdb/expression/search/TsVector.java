@@ -90,7 +90,7 @@ public record TsVector(List<Lexeme> lexemes) {
     return lexemes.subList(from, to);
   }
 
-  /// With the other's positions behind the own.
+  /// Concatenates two vectors, shifting the other's positions after this one's.
   public TsVector concat(TsVector other) {
     Builder both = new Builder();
     lexemes.forEach(it -> both.add(it.word(), it.positions()));

@@ -4,12 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
 
-/// A text that counts how often it is looked at. A matcher that backtracks can take for ever, and
-/// there is no other way into it.
+/// A text that counts character reads. A backtracking matcher can run indefinitely, and this is the
+/// only hook for stopping it.
 public final class SearchedText implements CharSequence {
   private static final int LOOKS_BETWEEN_CHECKS = 1 << 16;
 
-  /// Some seconds: a search that takes longer is unlikely to end.
+  /// This many reads take a few seconds. A longer search is unlikely to finish.
   private static final long LOOKS_MAX = 1L << 30;
 
   private static final int SHORT_LENGTH = 256;

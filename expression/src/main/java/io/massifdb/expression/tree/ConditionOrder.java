@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Puts conditions that must all be true into the order in which they cost least: a comparison of
-/// dates spares the rows that it drops the decoding and comparing of texts.
+/// Orders the operands of an AND cheapest first, so that a row rejected by a date comparison never
+/// has its texts decoded and compared.
 ///
-/// Only conditions that cannot raise an error move, to the front; the others may rely on what is
-/// written before them.
+/// Only conditions that cannot raise an error move to the front. The others may rely on the
+/// conditions written before them.
 public final class ConditionOrder {
   private static final int LAST = Integer.MAX_VALUE;
 
@@ -21,8 +21,8 @@ public final class ConditionOrder {
     return ordered;
   }
 
-  /// Moves only what it must: a condition that may fail stands behind all that cannot, as it does
-  /// in PostgreSQL, where it costs more.
+  /// Only moves conditions that may fail behind those that cannot. PostgreSQL ends up with the same
+  /// order, because they cost more there.
   public static List<Expression> harmlessFirst(List<Expression> conditions) {
     if (conditions.size() < 2) {
       return conditions;
@@ -53,7 +53,7 @@ public final class ConditionOrder {
         };
   }
 
-  /// A pattern may end in an escape without a character, which is an error.
+  /// Excludes patterns with a backslash: a trailing escape character is an error.
   private static boolean isLike(Expression.Call call) {
     return call.function().isOperator()
         && (call.function().name().equals("~~") || call.function().name().equals("!~~"))

@@ -61,19 +61,19 @@ public final class RoutineFunctions {
     return site.context().routines();
   }
 
-  /// 0 for a built-in function.
+  /// Returns the routine's id, or 0 for a built-in function.
   public static long idOf(Function function) {
     return function.origin() instanceof Function.Origin.Routine routine ? routine.id() : 0;
   }
 
-  /// The name that SQL has for any function.
+  /// Returns the function's name as SQL shows it.
   public static String shownName(Function function) {
     return function.origin() instanceof Function.Origin.Routine routine
         ? routine.name()
         : function.name();
   }
 
-  /// The function of a stored call, as a domain's condition has it; null for a built-in one.
+  /// Resolves a routine call stored in a domain constraint. Returns null for a built-in function.
   public static @Nullable Function bySignature(String signature) {
     Matcher name = STORED_NAME.matcher(signature.substring(0, signature.lastIndexOf('(')));
     return name.matches() ? scalar(Long.parseLong(name.group(2)), name.group(1)) : null;

@@ -6,8 +6,8 @@ import io.massifdb.expression.collation.Collation;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which collation an operation on several strings has: one that COLLATE says, else the one that
-/// its operands have.
+/// Derives the collation of an operation on several strings: an explicit COLLATE wins, else the
+/// collation that the operands share.
 public final class Derivation {
 
   private Derivation() {}
@@ -21,7 +21,8 @@ public final class Derivation {
     return false;
   }
 
-  /// Null for the database's; when the operands' differ too, unless one is required.
+  /// Returns null for the database's default. Conflicting implicit collations also give null, or an
+  /// error if `required`.
   public static @Nullable Collation of(List<SqlType> types, boolean required) {
     Collation said = null;
     Collation implied = null;

@@ -9,14 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// A domain: another type with conditions that its values meet. A [SqlType] of a domain has the
-/// kind and the modifiers of the type below, so that everything that knows that type knows the
-/// domain too; only a conversion to it looks at the conditions.
+/// A domain: a base type with constraints. A [SqlType] of a domain has the kind and modifiers of
+/// the base type, so code that handles the base type handles the domain too. Only a cast to the
+/// domain checks the constraints.
 ///
-/// @param oid of the domain
-/// @param base the type below, never a domain
-/// @param notNull NULL is no value of it
-/// @param defaultSql what a column of it holds when nothing else is said
+/// @param base never a domain @param defaultSql the default of columns of this domain
 public record DomainType(
     int oid,
     int arrayOid,

@@ -7,25 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An enumerated type as values need to know it. A value is the *place* of its label, a number that
-/// gives the order, so that values are stored, compared and indexed as bigints are. A new label
-/// between two others gets the place in the middle, and no stored value changes; renaming a label
-/// changes the text alone.
+/// An enum type. A value is the *place* of its label, a number that gives the order, so values are
+/// stored, compared and indexed like bigints. A label added between two others gets the midpoint,
+/// so no stored value changes. Renaming a label changes only its text.
 ///
-/// A type is a value of its own: whoever holds an older one (a plan of an earlier catalog) knows
-/// fewer labels.
+/// Instances are immutable, so a plan from an older catalog may know fewer labels.
 ///
-/// @param oid of the type
-/// @param arrayOid of the type of its arrays
-/// @param name as `format_type` shows it, quoted and qualified where needed
-/// @param labels in their order
+/// @param name as `format_type` shows it, quoted and qualified where needed @param labels in sort
+///   order
 public record EnumType(int oid, int arrayOid, String name, List<Label> labels) implements UserType {
   /// Room for 32 labels, one after the other, between two neighbours.
   private static final long DISTANCE = 1L << 32;
 
   private static final int LABEL_BYTES_MAX = 63;
 
-  /// One label with its place.
   public record Label(String name, long place) {
     /// `pg_enum.enumsortorder`: 1, 2, 3 ... as long as nothing was put between.
     public double sortOrder() {
@@ -53,7 +48,7 @@ public record EnumType(int oid, int arrayOid, String name, List<Label> labels) i
     return type;
   }
 
-  /// With a further label before the one of this index; the number of labels means at the end.
+  /// Returns a copy with a label inserted at `index`, which may equal the number of labels.
   public EnumType with(String label, int index) {
     if (label.getBytes(java.nio.charset.StandardCharsets.UTF_8).length > LABEL_BYTES_MAX) {
       throw new SqlException(
@@ -122,7 +117,8 @@ public record EnumType(int oid, int arrayOid, String name, List<Label> labels) i
     return Optional.empty();
   }
 
-  /// The label of a place. One that is not known was added after the catalog that this type is of.
+  /// Returns the label at a place. An unknown place was added after this definition was read, so
+  /// [NewerLabels] looks it up.
   String label(long place) {
     Optional<String> label = findLabel(place);
     if (label.isEmpty() && NewerLabels.CURRENT.isBound()) {

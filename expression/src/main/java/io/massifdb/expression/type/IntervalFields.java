@@ -2,8 +2,8 @@ package io.massifdb.expression.type;
 
 import java.util.List;
 
-/// The fields behind INTERVAL (`DAY TO SECOND`), as a set of bits; the bits are those of
-/// PostgreSQL's type modifier. They say which unit a bare number has, and what finer is cut off.
+/// The field qualifier of an INTERVAL type (`DAY TO SECOND`), as the bits of PostgreSQL's type
+/// modifier. It gives a bare number its unit and says which finer fields are truncated.
 public final class IntervalFields {
   /// No fields were given: everything is kept.
   public static final int ALL = -1;

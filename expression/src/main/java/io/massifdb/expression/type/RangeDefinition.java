@@ -23,7 +23,6 @@ public record RangeDefinition(
     return new SqlType(isMultirange ? TypeKind.MULTIRANGE : TypeKind.RANGE, -1, -1, null, this);
   }
 
-  /// The other half.
   public RangeDefinition twin() {
     return new RangeDefinition(subtype, range, multirange, !isMultirange);
   }

@@ -29,7 +29,7 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
     return new RowType(oid, oid | TABLE_ARRAY, name, fields);
   }
 
-  /// The table whose row type, or array of it, has this oid if any has.
+  /// Returns the table oid within the oid of a table's row type or of its array type.
   public static int tableOf(int typeOid) {
     return typeOid & ~TABLE_ARRAY;
   }

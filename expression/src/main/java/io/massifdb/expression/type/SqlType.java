@@ -204,7 +204,8 @@ public record SqlType(
         : user instanceof RowType row ? row : null;
   }
 
-  /// Of a user's range or multirange type, or of a domain over one; else null.
+  /// Returns the definition of a user-defined range or multirange type, or of a domain over one;
+  /// else null.
   public @Nullable RangeDefinition range() {
     return user instanceof DomainType domain
         ? domain.base().range()
@@ -215,8 +216,8 @@ public record SqlType(
     return user instanceof DomainType domain ? domain : null;
   }
 
-  /// With a row of the same fields in place of each table's row type. Only the columns of tables
-  /// follow changes of a table; other descriptors keep types so.
+  /// Replaces each table row type by an anonymous row with the same fields. Descriptors store types
+  /// this way, except for table columns, which alone follow changes of the table.
   public SqlType withoutTableNames() {
     if (element != null && element.user instanceof RowType) {
       SqlType plain = element.withoutTableNames();
@@ -245,7 +246,7 @@ public record SqlType(
     return ids;
   }
 
-  /// The type below a domain; any other type itself.
+  /// Returns the base type of a domain, or else this type.
   public SqlType base() {
     return user instanceof DomainType domain ? domain.base() : this;
   }
@@ -318,8 +319,8 @@ public record SqlType(
     return precision < 0 && scale < 0 ? this : new SqlType(kind, -1, -1, element, user, stated);
   }
 
-  /// The type as which a text for a value of this type is read before the modifiers apply: without
-  /// them, but the fields of an interval say what a bare number means.
+  /// Returns the type used to parse text before modifiers are applied. An interval keeps its
+  /// fields, because they give a bare number its unit.
   public SqlType asRead() {
     return kind == TypeKind.INTERVAL ? this : withoutModifiers();
   }
@@ -425,13 +426,14 @@ public record SqlType(
         : kind == TypeKind.TEXT || kind == TypeKind.VARCHAR || kind == TypeKind.CHAR;
   }
 
-  /// Of a string, or of the elements of an array; null for the order of code points.
+  /// Returns the collation of a string or of an array's elements; null for code point order.
   public @Nullable Collation collation() {
     Collation said = statedCollation();
     return said == null || said.isByCodePoints() ? null : said.withExplicit(false);
   }
 
-  /// As [#collation], with what only the parser and the binder care for: "C", and COLLATE itself.
+  /// Like [#collation], but keeps what only the parser and binder need: "C", and whether COLLATE
+  /// was explicit.
   public @Nullable Collation statedCollation() {
     return element != null ? element.stated : stated;
   }
@@ -445,7 +447,7 @@ public record SqlType(
         : new SqlType(kind, precision, scale, null, user, other);
   }
 
-  /// With no more of a [#statedCollation] than its [#collation].
+  /// Reduces the [#statedCollation] to the [#collation].
   public SqlType plain() {
     return withCollation(collation());
   }
@@ -470,7 +472,6 @@ public record SqlType(
         && (range() == null || oid() == other.oid());
   }
 
-  /// The text of an enum's value.
   public String label(long place) {
     return labelled().label(place);
   }

@@ -70,7 +70,7 @@ public enum TypeKind {
   DATEMULTIRANGE(4535, 6155, "datemultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
   TSMULTIRANGE(4533, 6152, "tsmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
   TSTZMULTIRANGE(4534, 6153, "tstzmultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
-  /// A user's: which one, [SqlType#range] says.
+  /// A user-defined range type, described by [SqlType#range].
   RANGE(0, 0, "anyrange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
   MULTIRANGE(0, 0, "anymultirange", 'R', -1, Datum.BYTES, APPLICATION_TYPES),
   POINT(600, 1017, "point", 'G', 16, Datum.BYTES, APPLICATION_TYPES),
@@ -89,7 +89,7 @@ public enum TypeKind {
   LQUERY(8014, 8015, "lquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
   LTXTQUERY(8016, 8017, "ltxtquery", 'U', -1, Datum.TEXT, APPLICATION_TYPES),
   ARRAY(0, 0, "anyarray", 'A', -1, Datum.ARRAY, BASE),
-  /// A type of a user's: which one, [SqlType#labels] says.
+  /// A user-defined enum, described by [SqlType#labels].
   ENUM(0, 0, "anyenum", 'E', 4, Datum.LONG, BASE),
   /// A name that is not looked up yet.
   NAMED(0, 0, "unknown", 'X', -2, Datum.TEXT, BASE),

@@ -2,11 +2,10 @@ package io.massifdb.expression.type;
 
 import java.util.List;
 
-/// What a [SqlType] has beyond its kind when it is not one of the system's.
+/// The definition that a user-defined [SqlType] carries in addition to its kind.
 public sealed interface UserType
     permits EnumType, RangeDefinition, DomainType, RowType, UserType.Name, UserType.DomainArray {
-  /// An array whose elements meet the conditions of a domain. To all but a conversion it is an
-  /// array of the type below.
+  /// An array of a domain. Only casts distinguish it from an array of the base type.
   record DomainArray(DomainType element) implements UserType {
     @Override
     public String name() {
@@ -14,7 +13,7 @@ public sealed interface UserType
     }
   }
 
-  /// A name that the parser read and nobody looked up yet; of the kind NAMED.
+  /// A type name that is parsed but not yet resolved. Its kind is NAMED.
   record Name(List<String> parts) implements UserType {
     public Name {
       parts = List.copyOf(parts);

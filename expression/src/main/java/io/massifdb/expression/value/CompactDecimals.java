@@ -58,7 +58,7 @@ public final class CompactDecimals {
     return value * POWERS_OF_TEN[digits];
   }
 
-  /// Whether there is room for so many more digits at the end.
+  /// Whether `value * 10^digits` fits into a long.
   public static boolean canShift(long value, int digits) {
     if (digits >= POWERS_OF_TEN.length) {
       return false;

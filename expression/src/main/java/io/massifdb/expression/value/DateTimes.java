@@ -86,7 +86,7 @@ public final class DateTimes {
     return zone.offsetAt(Math.floorDiv(micros, MICROS_PER_SECOND));
   }
 
-  /// Local time in the zone of a point in time.
+  /// Converts an instant to local time in the zone.
   public static long toLocal(long micros, Zone zone) {
     return isInfinite(micros) ? micros : shift(micros, offset(micros, zone));
   }
@@ -178,7 +178,7 @@ public final class DateTimes {
       return micros;
     }
     long sum = micros;
-    // Two steps, because the months alone may lead into a gap.
+    // Two steps, because adding the months alone may land in a DST gap.
     if (interval.months() != 0) {
       sum = fromLocal(add(toLocal(sum, zone), new Interval(interval.months(), 0, 0)), zone);
     }

@@ -19,7 +19,8 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
 
   private final int size;
 
-  /// 0 until somebody asks; from then on changed copies know theirs too. A race computes it twice.
+  /// 0 until first requested; after that, modified copies keep theirs up to date. A race only
+  /// computes it twice.
   private long footprint;
 
   private ElementList(@Nullable Object[][] chunks, int size) {
@@ -46,7 +47,6 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
     return size;
   }
 
-  /// Of the elements, as [Footprint] counts.
   public long footprint() {
     if (footprint == 0) {
       footprint = Footprint.ofEach(this);
@@ -54,7 +54,6 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
     return footprint;
   }
 
-  /// A copy with another value at the index.
   public ElementList with(int index, @Nullable Object value) {
     @Nullable Object[][] changed = chunks.clone();
     @Nullable Object[] chunk = chunks[index / CHUNK].clone();
@@ -66,7 +65,6 @@ public final class ElementList extends AbstractList<@Nullable Object> implements
     return copy;
   }
 
-  /// A copy with more values at its end.
   public ElementList plus(List<? extends @Nullable Object> more) {
     Headroom.requireObjects(more.size());
     Headroom.requireNext(size);

@@ -73,7 +73,7 @@ public final class NetworkAddresses {
         && Arrays.equals(masked(address(outer), bits(outer)), masked(address(inner), bits(outer)));
   }
 
-  /// @param length whether the length of the network is told where it is that of one host
+  /// @param length whether to print the prefix length even for a single host
   public static String format(byte[] datum, boolean length) {
     String address = formatAddress(address(datum));
     return length || bits(datum) < maximumBits(datum) ? address + "/" + bits(datum) : address;

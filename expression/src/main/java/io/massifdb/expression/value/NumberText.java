@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The text forms of `numeric` and of floating-point numbers.
 public final class NumberText {
-  /// So many digits fit into a long.
+  /// This many digits always fit into a long.
   private static final int SHORT_NUMERIC_LENGTH = 18;
 
   private static final Pattern DECIMAL =

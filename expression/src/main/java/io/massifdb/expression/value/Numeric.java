@@ -24,10 +24,10 @@ public final class Numeric implements Comparable<Numeric> {
   public static final Numeric ZERO = new Numeric(Kind.FINITE, BigDecimal.ZERO);
   public static final Numeric ONE = new Numeric(Kind.FINITE, BigDecimal.ONE);
 
-  /// In place of a scale: only [#value] has the number.
+  /// The scale that marks a number held only in [#value].
   private static final int LARGE = -1;
 
-  /// A number of so many digits fits into a long.
+  /// A number of this many digits fits into a long.
   private static final int COMPACT_DIGITS = 18;
 
   /// What a [BigDecimal] takes beside its digits.
@@ -39,7 +39,7 @@ public final class Numeric implements Comparable<Numeric> {
   private final int scale;
   private final long unscaled;
 
-  /// Made when it is first asked for, if the number is compact; whoever makes it makes the same.
+  /// Created lazily for a compact number. Racing threads create equal values.
   private @Nullable BigDecimal value;
 
   private Numeric(Kind kind, BigDecimal value) {

@@ -17,7 +17,7 @@ public final class NumericArithmetic {
   /// PostgreSQL's limit, e to the 6000. Longer results would take hours that nobody can cancel.
   private static final double SERIES_DIGITS_MAX = 6000 * LOG10_E;
 
-  /// PostgreSQL rounds a product to so many digits behind the point.
+  /// PostgreSQL rounds a product to this many decimal places.
   private static final int SCALE_MAX = 16_383;
 
   private NumericArithmetic() {}
@@ -179,7 +179,7 @@ public final class NumericArithmetic {
     return squareRoot(a.value(), scale);
   }
 
-  /// Of a number that is not negative, rounded once.
+  /// Returns the root of a non-negative number, rounded only once.
   public static Numeric squareRoot(BigDecimal value, int scale) {
     BigInteger scaled = value.movePointRight(2 * scale + 2).toBigInteger();
     return Numeric.of(

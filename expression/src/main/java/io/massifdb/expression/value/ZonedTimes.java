@@ -23,8 +23,7 @@ public final class ZonedTimes {
 
   private ZonedTimes() {}
 
-  /// @param time µs of the day where the clock stands
-  /// @param offset seconds east of Greenwich
+  /// @param time the local time of day in µs @param offset seconds east of Greenwich
   public static long of(long time, int offset) {
     if (offset <= -OFFSET_BIAS || offset > OFFSET_BIAS) {
       throw new SqlException(
@@ -47,7 +46,7 @@ public final class ZonedTimes {
     return datum >> OFFSET_BITS;
   }
 
-  /// µs of the day where the clock stands: from 00:00:00 to 24:00:00.
+  /// Returns the local time of day in µs, from 00:00:00 to 24:00:00.
   public static long time(long datum) {
     return utc(datum) + offset(datum) * DateTimes.MICROS_PER_SECOND;
   }
@@ -81,7 +80,7 @@ public final class ZonedTimes {
     return of(DateTimes.round(time(datum), digits), offset(datum));
   }
 
-  /// The instant at which the clock shows it on this day.
+  /// Returns the instant of this time on the given day.
   public static long onDate(long days, long datum) {
     return DateTimes.addTime(days, utc(datum));
   }

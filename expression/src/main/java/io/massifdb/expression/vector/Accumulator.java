@@ -11,13 +11,12 @@ public interface Accumulator {
   /// Makes room for groups 0 to count - 1.
   void ensureGroups(int count);
 
-  /// Adds the living rows of the batch.
+  /// Adds the selected rows of the batch.
   ///
-  /// @param arguments one vector for each argument, aligned with the batch's physical rows
-  /// @param groups group of the i-th living row
+  /// @param arguments one vector for each argument, aligned with the batch's physical rows @param
+  ///   groups the group of the i-th selected row
   void add(Batch batch, Vector[] arguments, int[] groups);
 
-  /// Adds one row.
   void addRow(int group, @Nullable Object[] arguments);
 
   /// The type that carries a partial state.
@@ -29,7 +28,6 @@ public interface Accumulator {
   /// Adds a partial state of the same aggregate.
   void merge(int group, @Nullable Object state);
 
-  /// The final value.
   @Nullable Object result(int group);
 
   /// Memory held, for accounting; an estimate.

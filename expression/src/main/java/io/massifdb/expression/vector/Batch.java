@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Up to [#CAPACITY] rows in columns. A selection, where there is one, lists the physical rows that
-/// are alive, in ascending order; the columns keep all physical rows. [#size] counts the living.
+/// Up to [#CAPACITY] rows in columns. The columns keep all physical rows; an optional selection
+/// lists the selected ones in ascending order. [#size] counts the selected rows.
 public final class Batch {
   public static final int CAPACITY = 1024;
 
@@ -15,14 +15,12 @@ public final class Batch {
   private final int @Nullable [] selection;
   private final int size;
 
-  /// All rows alive.
+  /// Creates a batch with all rows selected.
   public Batch(int rowCount, Vector... columns) {
     this(rowCount, columns, null, rowCount);
   }
 
-  /// Some rows alive.
-  ///
-  /// @param selection living physical rows; the first `size` entries count; null = all
+  /// @param selection the selected physical rows, in its first `size` entries; null for all
   public Batch(int rowCount, Vector[] columns, int @Nullable [] selection, int size) {
     this.columns = columns;
     this.rowCount = rowCount;
@@ -30,7 +28,6 @@ public final class Batch {
     this.size = size;
   }
 
-  /// An empty batch to append to is made from fresh vectors of these types.
   public static Vector[] vectors(List<SqlType> types, int capacity) {
     Vector[] vectors = new Vector[types.size()];
     for (int i = 0; i < vectors.length; i++) {
@@ -39,7 +36,7 @@ public final class Batch {
     return vectors;
   }
 
-  /// Number of living rows.
+  /// The number of selected rows.
   public int size() {
     return size;
   }
@@ -65,12 +62,12 @@ public final class Batch {
     return selection;
   }
 
-  /// The physical row of the i-th living row.
+  /// Returns the physical row of the i-th selected row.
   public int row(int i) {
     return selection == null ? i : selection[i];
   }
 
-  /// The value of the i-th living row.
+  /// Returns a value of the i-th selected row.
   public @Nullable Object get(int i, int column) {
     return columns[column].get(row(i));
   }
@@ -89,17 +86,15 @@ public final class Batch {
     return values;
   }
 
-  /// The same columns with other living rows.
   public Batch select(int[] rows, int count) {
     return new Batch(rowCount, columns, rows, count);
   }
 
-  /// As many living rows, of which nobody reads anything.
   public Batch withoutColumns() {
     return new Batch(rowCount, new Vector[0], selection, size);
   }
 
-  /// A batch without selection: copies the living rows when there is one.
+  /// Returns a batch without a selection, copying the selected rows if necessary.
   public Batch compact() {
     int[] rows = selection;
     if (rows == null) {
@@ -114,7 +109,7 @@ public final class Batch {
     return new Batch(size, copies);
   }
 
-  /// The living rows from one up to before another.
+  /// Returns the selected rows from `from` to `end`, exclusive.
   public Batch part(int from, int end) {
     if (end - from == size()) {
       return this;

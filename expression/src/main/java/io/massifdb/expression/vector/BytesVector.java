@@ -75,13 +75,11 @@ public final class BytesVector extends Vector {
     return Arrays.copyOfRange(data, starts[row], ends[row]);
   }
 
-  /// The value of a text type.
   public String getText(int row) {
     Headroom.require(length(row));
     return new String(data, starts[row], ends[row] - starts[row], StandardCharsets.UTF_8);
   }
 
-  /// Makes room for values of so many more bytes.
   private void reserveBytes(int length) {
     if (data.length - used < length) {
       int capacity = Math.max(Math.addExact(used, length), data.length * 2);
@@ -91,8 +89,8 @@ public final class BytesVector extends Vector {
     }
   }
 
-  /// A hint that values of so many bytes follow, so that the buffer grows once for all of them.
-  /// Beyond a limit it grows as they come.
+  /// Hints that `length` more bytes will follow, so that the buffer grows only once. The hint is
+  /// capped.
   public void expectBytes(long length) {
     reserveBytes(Math.clamp(length, 0, EXPECTED_BYTES_MAX));
   }

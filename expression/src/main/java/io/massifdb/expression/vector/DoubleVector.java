@@ -20,7 +20,7 @@ public final class DoubleVector extends Vector {
     values[row] = value;
   }
 
-  /// The values themselves, for kernels; longer than [#size] perhaps.
+  /// The backing array, for kernels. It may be longer than [#size].
   public double[] values() {
     return values;
   }

@@ -38,7 +38,7 @@ public final class LongVector extends Vector {
     values[row] = value;
   }
 
-  /// The values themselves, for kernels; longer than [#size] perhaps.
+  /// The backing array, for kernels. It may be longer than [#size].
   public long[] values() {
     return values;
   }

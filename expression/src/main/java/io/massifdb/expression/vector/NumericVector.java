@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Decimal numbers. Most have digits that fit into a long, with a small scale, and need no object;
 /// the others stand beside them.
 public final class NumericVector extends Vector {
-  /// In place of a scale: the number is an object.
+  /// The scale that marks a number held as an object.
   private static final byte LARGE = -1;
 
   private long[] digits;

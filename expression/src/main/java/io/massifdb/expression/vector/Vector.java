@@ -31,7 +31,6 @@ public abstract sealed class Vector
     this.nulls = new long[(capacity + 63) >> 6];
   }
 
-  /// An empty vector for values of this type.
   public static Vector create(SqlType type, int capacity) {
     return switch (type.kind().representation()) {
       case LONG -> new LongVector(type, capacity);
@@ -67,7 +66,6 @@ public abstract sealed class Vector
     hasNulls = true;
   }
 
-  /// The row has a value again.
   public final void clearNull(int row) {
     nulls[row >> 6] &= ~(1L << row);
   }

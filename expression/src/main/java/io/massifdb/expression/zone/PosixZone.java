@@ -104,7 +104,7 @@ public final class PosixZone implements Zone {
         : new Rule(year -> LocalDate.ofYearDay(1970, day).withYear(year), time);
   }
 
-  /// The side that the latest transition has led to.
+  /// Returns standard or daylight time, whichever applies at the instant.
   private FixedZone sideAt(long instant) {
     int thisYear = LocalDate.ofEpochDay(Math.floorDiv(instant, DAY)).getYear();
     long lastStart = Long.MIN_VALUE;

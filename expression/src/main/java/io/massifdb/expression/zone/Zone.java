@@ -20,6 +20,5 @@ public sealed interface Zone permits FixedZone, RegionZone, PosixZone, MoscowSta
 
   String abbreviationAt(long instant);
 
-  /// Whether the offset never changes.
   boolean isFixed();
 }

@@ -38,7 +38,7 @@ final class BootDefaults {
     if (get("spring.datasource.url").startsWith("jdbc:massif:embedded:mem:")
         && get("spring.datasource.hikari.jdbc-url").isEmpty()
         && get("spring.datasource.jndi-name").isEmpty()) {
-      // What Boot does for H2 in memory.
+      // These match Boot's defaults for an in-memory H2.
       defaults.put("spring.test.database.replace", "none");
       defaults.put("spring.sql.init.mode", "always");
       if (!managesSchema()) {

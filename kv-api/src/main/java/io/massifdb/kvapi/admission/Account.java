@@ -17,7 +17,7 @@ public final class Account {
     return usedNanos.get();
   }
 
-  /** From now on the statement is not refused, however full the queue is. */
+  /// Exempts the statement from being refused, however full the queue gets.
   public void accept() {
     accepted = true;
   }

@@ -5,26 +5,23 @@ import io.massifdb.kvapi.seam.Scheduler;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Shares one node's processors among statements, requests and background jobs. Virtual threads are
- * not preempted, so the sharing is cooperative:
- *
- * <ul>
- *   <li>Work starts at once on the calling thread, with one time slice of credit. A short statement
- *       ends within it and never takes a lock here.
- *   <li>Work that has used its credit is long. At its next {@link Work#checkpoint} it queues for a
- *       slot, computes for one more slice, and queues again. {@link Level} orders the queue.
- *   <li>Each slot comes with a carrier thread of its own ({@link Scheduler#addCarriers}). So what
- *       is never admitted (Raft, leases, the oracle, heartbeats, cancel requests, health checks)
- *       finds a carrier however much long work there is.
- *   <li>A statement that leaves the level of short ones while the queue is full is refused. One
- *       that has passed that point is never refused.
- * </ul>
- *
- * Thread-safe.
- */
+/// Shares one node's processors among statements, requests and background jobs. Virtual threads are
+/// not preempted, so the sharing is cooperative:
+///
+/// - Work starts at once on the calling thread, with one time slice of credit. A short statement
+///   ends within it and never takes a lock here.
+/// - Work that has used its credit is long. At its next [Work#checkpoint] it queues for a slot,
+///   computes for one more slice, and queues again. [Level] orders the queue.
+/// - Each slot adds a carrier thread ([Scheduler#addCarriers]). So work that bypasses admission
+///   (Raft, leases, the oracle, heartbeats, cancel requests, health checks) finds a carrier however
+///   much long work there is.
+/// - A statement is refused if the queue is full when it leaves the SHORT level. After that point
+///   it is never refused.
+///
+/// Thread-safe.
 public final class Admission implements AutoCloseable {
-  /** A part of long work starts with this fraction of a slice: enough for a lookup by key. */
+  /// A subtask of long work starts with this fraction of a slice, which is enough for a lookup by
+  /// key.
   private static final int LONG_WORK_CREDIT_DIVISOR = 4;
 
   private final Clock clock;
@@ -47,15 +44,14 @@ public final class Admission implements AutoCloseable {
     this.probeStartNanos = clock.monotonicNanos();
   }
 
-  /** The calling thread works for the account until it closes the result. Never blocks. */
+  /// Charges the calling thread's time to the account until the result is closed. Never blocks.
   public Work begin(Account account, StopSignal stop) {
     return new Work(this, account, stop);
   }
 
-  /**
-   * Also starts a thread to measure the stall, which the next call reports. Call it regularly, from
-   * a platform thread or a timer: a virtual thread would be stalled itself.
-   */
+  /// Returns the load, and starts a probe thread whose start delay the next call reports as the
+  /// stall. Call it regularly from a platform thread or a timer, because a virtual thread would be
+  /// stalled itself.
   public Load load() {
     long now = clock.monotonicNanos();
     if (!probing.compareAndSet(false, true)) {

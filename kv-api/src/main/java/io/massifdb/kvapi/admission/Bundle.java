@@ -6,12 +6,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Short tasks that run side by side and hand on their results together: the calls for one node, or
- * the proposals for one turn of Raft. A task leaves the bundle when it has added something, is
- * about to wait, or ends, and the last to leave delivers everything. So what was added waits only
- * while others compute. Thread-safe; the static methods find the bundle through the calling thread.
- */
+/// Batches the results of short concurrent tasks, such as the calls to one node or the proposals
+/// for one iteration of the Raft loop. A task leaves the bundle when it has added an item, is about
+/// to wait, or ends. The last task to leave delivers all items, so an item is delayed only while
+/// other tasks compute. Thread-safe; the static methods find the bundle through the calling thread.
 public final class Bundle {
   private static final ThreadLocal<@Nullable Bundle> CURRENT = new ThreadLocal<>();
 
@@ -30,12 +28,12 @@ public final class Bundle {
   private final List<Share<?>> shares = new ArrayList<>();
   private final AtomicInteger outstanding;
 
-  /** Exactly so many tasks must {@link #enter}, and none may wait for another before it does. */
+  /// Exactly `tasks` tasks must call [#enter], and none may wait for another before it does.
   public Bundle(int tasks) {
     outstanding = new AtomicInteger(tasks);
   }
 
-  /** The calling thread is one of the tasks, at most until the scope is closed. */
+  /// Makes the calling thread one of the tasks, until it leaves or the scope is closed.
   public Work.Scope enter() {
     leave();
     CURRENT.set(this);

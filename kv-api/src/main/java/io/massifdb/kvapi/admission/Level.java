@@ -1,6 +1,6 @@
 package io.massifdb.kvapi.admission;
 
-/** The levels of the queue, most urgent first. A statement sinks as it uses processor time. */
+/// The levels of the queue, most urgent first. A statement is demoted as it uses processor time.
 enum Level {
   SHORT(0),
   MEDIUM(4),
@@ -10,7 +10,7 @@ enum Level {
   private static final int SHORT_SLICES = 4;
   private static final int MEDIUM_SLICES = 40;
 
-  /** The level gets a turn after more urgent ones were served this many times in a row. */
+  /// The level is served once after more urgent ones were served this many times in a row.
   final int patience;
 
   Level(int patience) {

@@ -9,10 +9,8 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Predicate;
 
-/**
- * A multilevel queue: first in, first out within a {@link Level}, and urgent levels first unless
- * another has run out of patience. Not thread-safe.
- */
+/// A multilevel queue that is first in, first out within a [Level]. Urgent levels come first,
+/// unless another level has been passed over too often. Not thread-safe.
 final class LevelQueue<T> {
   private final Map<Level, Line<T>> lines = new EnumMap<>(Level.class);
 
@@ -44,7 +42,7 @@ final class LevelQueue<T> {
     Objects.requireNonNull(lines.get(level)).entries.add(entry);
   }
 
-  /** Takes the entry whose turn it is. The queue must not be empty. */
+  /// Removes and returns the next entry. The queue must not be empty.
   T next() {
     Line<T> chosen = null;
     for (Line<T> line : lines.values()) {
@@ -58,7 +56,6 @@ final class LevelQueue<T> {
     return chosen.entries.remove();
   }
 
-  /** Removes the entries that match, and returns them. */
   List<T> removeAll(Predicate<T> matches) {
     List<T> removed = new ArrayList<>();
     for (Line<T> line : lines.values()) {

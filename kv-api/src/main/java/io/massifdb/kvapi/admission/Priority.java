@@ -1,17 +1,14 @@
 package io.massifdb.kvapi.admission;
 
-/**
- * Where a task stands in the queue for processors. Requests carry it to other nodes.
- *
- * @param usedNanos processor time that its statement has used so far
- */
+/// A task's priority in the queue for processors. Requests carry it to other nodes.
+///
+/// @param usedNanos the processor time that its statement has used so far
 public record Priority(boolean background, long usedNanos) {
   /** A statement that has just begun. */
   public static final Priority FRESH = new Priority(false, 0);
 
   public static final Priority BACKGROUND = new Priority(true, 0);
 
-  /** As one number, for messages. */
   public long encode() {
     return background ? -1 : usedNanos;
   }

@@ -20,7 +20,7 @@ final class SlotQueue {
   /** A task that reaches no checkpoint for this many slices no longer holds up the queue. */
   private static final int OVERRUN_SLICES = 20;
 
-  /** The timer stops, and the extra carriers go, after this many slices without long work. */
+  /// The timer stops and the extra carriers are removed after this many slices without long work.
   private static final int IDLE_TICKS = 20;
 
   private final AdmissionSettings settings;
@@ -37,7 +37,7 @@ final class SlotQueue {
   private long waits;
   private long refusals;
 
-  /** One thread's place. The queue's lock guards what is not volatile. */
+  /// One thread's entry in the queue. The queue's lock guards the fields that are not volatile.
   static final class Ticket {
     private final Thread thread = Thread.currentThread();
     private volatile boolean holdsSlot;
@@ -48,7 +48,7 @@ final class SlotQueue {
     /** Granted a slot, but not yet running again. */
     private volatile boolean waking;
 
-    /** The thread sleeps, but stands for one that computes. */
+    /// The thread sleeps to simulate computing, so it does not count as blocked.
     volatile boolean simulatingCost;
 
     boolean holdsSlot() {
@@ -91,7 +91,7 @@ final class SlotQueue {
         return;
       }
       long now = clock.monotonicNanos();
-      // A task that nobody waits behind gets its own slot back.
+      // A task keeps its slot if no other task is waiting.
       boolean keepsSlot = ticket.holdsSlot && waiting.size() == 0;
       RuntimeException refusal =
           mayRefuse && !keepsSlot && isFull(now) ? stop.refusal(waiting.size()) : null;
@@ -236,7 +236,7 @@ final class SlotQueue {
     }
   }
 
-  /** Lets all waiting tasks go, and queues none from now on. */
+  /// Wakes all waiting tasks. No task is queued afterwards.
   void close() {
     boolean hadCarriers;
     lock.lock();

@@ -4,23 +4,21 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * A statement waits for the other users of tables.
- *
- * @param version of {@link Kind#PUBLISH}: who uses the tables under an older catalog is in the way
- * @param sinceMillis by the wall clock
- */
+/// Describes a statement's wait for other users of some tables.
+///
+/// @param version for [Kind#PUBLISH]: the statement waits for users of older catalog versions
+/// @param sinceMillis the wall-clock time at which the wait began
 public record TableWait(Kind kind, Set<Long> tables, long version, long sinceMillis) {
   public TableWait {
     tables = Collections.unmodifiableSet(new TreeSet<>(tables));
   }
 
   public enum Kind {
-    /** To use a table that another has fenced. */
+    /// Waits to use a table that another transaction has fenced.
     USE,
-    /** To have the tables to itself. */
+    /// Waits for exclusive use of the tables.
     FENCE,
-    /** To have a committed change of them in force everywhere. */
+    /// Waits until a committed change of the tables is in effect on all nodes.
     PUBLISH
   }
 }

@@ -16,22 +16,20 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a session waits for now, how long it has waited in all, and who was in its way. The threads
- * of its statements find it through {@link Work#waits}.
- *
- * <p>The totals only grow. Of waits that overlap the longest counts, so between two readings the
- * totals together grow by no more than the time that has passed. Thread-safe.
- */
+/// Tracks what a session is waiting for, its total wait times, and the transactions that blocked
+/// it. The threads of its statements find it through [Work#waits].
+///
+/// The totals only grow. Among overlapping waits only the longest counts, so the sum of the totals
+/// never grows faster than real time. Thread-safe.
 public final class WaitAccount {
   private static final List<WaitEvent> EVENTS = List.of(WaitEvent.values());
   private static final int KEYS_MAX = 8;
   private static final Comparator<Contention> BY_TIME = Comparator.comparingLong(Contention::nanos);
 
-  /** A later holder of a key gets the blame for the whole wait once it has held for so long. */
+  /// A later holder of a key is blamed for the whole wait once it has blocked for this long.
   private static final long TAKES_OVER_NANOS = 1_000_000_000;
 
-  /** Of work that belongs to no session; it keeps nothing. */
+  /// The account of work that belongs to no session. It records nothing.
   static final WaitAccount NOBODY = new WaitAccount(false);
 
   private final boolean keeps;
@@ -46,23 +44,19 @@ public final class WaitAccount {
   private volatile @Nullable Function<TableWait, Work.Scope> tableWatcher;
   private volatile @Nullable LongWait longWait;
 
-  /** Null until the statement meets somebody. */
+  /// Null until the statement conflicts with another transaction.
   private volatile @Nullable Met met;
 
-  /**
-   * A wait for a lock that has outlasted a request, and goes on in the next one.
-   *
-   * @param sinceMillis by the wall clock
-   */
+  /// A lock wait that outlasted one request and continues in the next.
+  ///
+  /// @param sinceMillis the wall-clock time at which the wait began
   public record LongWait(Contention contention, long sinceMillis) {}
 
-  /**
-   * Who was in the way.
-   *
-   * @param waits one for each key, of the longest few
-   * @param refused the last wait that ended without the lock
-   * @param changed the last row that was found changed
-   */
+  /// The conflicts that a statement has had.
+  ///
+  /// @param waits the longest few waits, one per key
+  /// @param refused the last wait that ended without the lock
+  /// @param changed the last row that was found changed
   public record Met(
       List<Contention> waits, @Nullable Contention refused, @Nullable Contention changed) {
     private static final Met NOBODY = new Met(List.of(), null, null);
@@ -107,7 +101,7 @@ public final class WaitAccount {
 
   // ---- time
 
-  /** For locks on rows and tables, and advisory ones. */
+  /// Returns the time spent waiting for row, table and advisory locks.
   public long lockNanos() {
     return lockNanos;
   }
@@ -129,7 +123,7 @@ public final class WaitAccount {
     return totalNanos;
   }
 
-  /** The wait is over, and so much of it was spent on each cause. */
+  /// Ends a wait. `spent` divides its duration among the causes.
   @SuppressWarnings("NonAtomicVolatileUpdate") // under the lock
   public void end(WaitEvent event, long begun, Waits spent) {
     if (!keeps) {
@@ -160,13 +154,13 @@ public final class WaitAccount {
     return event.ordinal();
   }
 
-  /** A wait that is shown until the scope is closed, and not counted. */
+  /// Shows the event until the scope is closed, without adding to the totals.
   public Work.Scope during(WaitEvent event) {
     long begun = begin(event);
     return () -> end(event, begun, Waits.NONE);
   }
 
-  /** A wait for tables, until the scope is closed. */
+  /// Records a wait for tables that lasts until the scope is closed.
   public Work.Scope forTables(TableWait.Kind kind, Set<Long> wanted, long version, Clock clock) {
     if (!keeps || wanted.isEmpty()) {
       return during(WaitEvent.SCHEMA_CHANGE);
@@ -187,12 +181,12 @@ public final class WaitAccount {
     };
   }
 
-  /** The watcher is told of each wait for tables; what it returns is closed at the wait's end. */
+  /// Calls the watcher for each wait for tables, and closes its result when the wait ends.
   public void watchTables(Function<TableWait, Work.Scope> watcher) {
     tableWatcher = watcher;
   }
 
-  // ---- the present
+  // ---- current waits
 
   /** Null while no thread waits. */
   public @Nullable WaitEvent event() {
@@ -212,7 +206,7 @@ public final class WaitAccount {
     return longWait;
   }
 
-  /** A range has kept a request waiting for as long as it does, and the request goes again. */
+  /// Records that a request has waited at a range for the maximum time and is being resent.
   public void waitsOn(Contention contention, long nowMillis) {
     LongWait before = longWait;
     if (keeps) {
@@ -229,7 +223,7 @@ public final class WaitAccount {
     longWait = null;
   }
 
-  // ---- who was in the way
+  // ---- blocking transactions
 
   public void met(Contention contention) {
     if (!keeps) {
@@ -243,13 +237,13 @@ public final class WaitAccount {
     }
   }
 
-  /** Whether a row lock was waited for since the last {@link #takeMet}. */
+  /// Whether the session has waited for a row lock since the last [#takeConflicts].
   public boolean hasWaitedForRow() {
     Met known = met;
     return known != null && !known.waits().isEmpty();
   }
 
-  /** Since the last call; null if nobody was in the way. */
+  /// Returns and clears the conflicts since the last call, or null if there were none.
   public @Nullable Met takeMet() {
     if (met == null) {
       return null;

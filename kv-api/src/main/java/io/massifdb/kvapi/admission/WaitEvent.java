@@ -1,6 +1,7 @@
 package io.massifdb.kvapi.admission;
 
-/** What a statement waits for, as far as its own node can tell. Of several the first is shown. */
+/// What a statement waits for, as far as its own node can tell. If several apply, the first is
+/// shown.
 public enum WaitEvent {
   ADMISSION("IPC", "Admission"),
   ORACLE("IPC", "TimestampOracle"),
@@ -18,7 +19,7 @@ public enum WaitEvent {
     this.event = event;
   }
 
-  /** As {@code pg_stat_activity.wait_event_type} has it. */
+  /// Returns the value for `pg_stat_activity.wait_event_type`.
   public String type() {
     return type;
   }

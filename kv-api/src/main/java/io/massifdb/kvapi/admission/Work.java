@@ -31,7 +31,7 @@ public final class Work implements AutoCloseable {
   private int skips;
   private int skipsLeft;
 
-  /** Ends what a static method began. */
+  /// Ends the effect of the static method that returned it.
   public interface Scope extends AutoCloseable {
     @Override
     void close();
@@ -83,10 +83,8 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /**
-   * Waits for a slot now, unless the work has one: it is about to compute for long where it cannot
-   * give way. Never throws.
-   */
+  /// Waits for a slot unless the work has one. Call it before a long computation that has no
+  /// checkpoints. Never throws.
   public static void takeSlot() {
     Work work = CURRENT.get();
     if (work != null && work.critical == 0 && !work.ticket.holdsSlot()) {
@@ -119,10 +117,9 @@ public final class Work implements AutoCloseable {
     return () -> work.stop = before;
   }
 
-  /**
-   * Until the scope is closed the thread blocks: others may have its slot, and the time is not
-   * charged. The work keeps the rest of its slice, so that frequent waits cost it no turns.
-   */
+  /// Declares that the thread blocks until the scope is closed. Its slot is released and the time
+  /// is not charged. The work keeps the rest of its slice, so frequent waits do not make it queue
+  /// more often.
   public static Scope waiting() {
     Bundle.leave();
     Work work = CURRENT.get();
@@ -155,7 +152,7 @@ public final class Work implements AutoCloseable {
     };
   }
 
-  /** Of the current work; null outside of admitted work, which never queues. */
+  /// Returns the current work's priority, or null outside of admitted work, which never queues.
   public static @Nullable Priority priority() {
     Work work = CURRENT.get();
     return work == null ? null : work.account.priority();
@@ -166,13 +163,14 @@ public final class Work implements AutoCloseable {
     return priority != null && priority.background();
   }
 
-  /** Of the session that the thread works for; if there is none, one that keeps nothing. */
+  /// Returns the account of the thread's session, or one that records nothing if there is no
+  /// session.
   public static WaitAccount waits() {
     Work work = CURRENT.get();
     return work == null ? WaitAccount.NOBODY : work.waits;
   }
 
-  /** From now on the waits of the current work are this session's; null: nobody's. */
+  /// Attributes the current work's waits to this session from now on, or to none if it is null.
   public static void waitsFor(@Nullable WaitAccount session) {
     Work work = CURRENT.get();
     if (work != null) {
@@ -188,12 +186,12 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /** The thread goes on with another statement, within the same time slice. */
+  /// Charges another statement's account from now on, within the same time slice.
   public void switchTo(Account next) {
     account = next;
   }
 
-  /** From any thread: whether the work is waiting for a slot. */
+  /// Whether the work is waiting for a slot. Any thread may call it.
   public boolean isQueued() {
     return ticket.isQueued();
   }

@@ -7,7 +7,6 @@ package io.massifdb.kvapi.archive;
 public final class ArchiveException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** What the caller can do about it. */
   public enum Kind {
     /** A URI or a name is malformed. */
     INVALID,
@@ -17,13 +16,12 @@ public final class ArchiveException extends RuntimeException {
     MISSING,
     /** The storage failed or did not answer; another attempt may succeed. */
     UNAVAILABLE,
-    /** The storage has no space left. */
     FULL,
     /** A file is not what was written. */
     DAMAGED,
     /** The file is sound, but the passphrase is wrong, missing or needless. */
     WRONG_PASSPHRASE,
-    /** This build or this node does not have what it takes. */
+    /// This build or this node lacks a required capability.
     UNSUPPORTED
   }
 

@@ -27,13 +27,13 @@ public interface Destination {
    */
   boolean putIfAbsent(String name, byte[] content);
 
-  /** Empty if there is no such file. One of more than {@code bytesMax} counts as damaged. */
+  /// Returns empty if there is no such file. A file larger than `bytesMax` counts as damaged.
   Optional<byte[]> get(String name, int bytesMax);
 
   /** All files at any depth below the folder, sorted by name. The empty name is the top folder. */
   List<StoredFile> list(String folder);
 
-  /** The last parts of the names of the folders right below this one, sorted. Some may be empty. */
+  /// Returns the sorted simple names of the direct subfolders. A listed folder may hold no files.
   List<String> folders(String folder);
 
   /** Does nothing if there is no such file. */

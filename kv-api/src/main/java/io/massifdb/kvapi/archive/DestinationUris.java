@@ -4,7 +4,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/** Makes the URI of a destination fit for display. */
+/// Redacts the secrets in a destination's URI for display.
 public final class DestinationUris {
   private static final String REDACTED = "redacted";
   private static final Set<String> PUBLIC =
@@ -12,7 +12,7 @@ public final class DestinationUris {
   private static final Set<String> SECRET =
       Set.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN");
 
-  /** Nothing in which a password or another parameter could hide. */
+  /// Matches only values that cannot hide a password or another parameter.
   private static final Pattern PLAIN_VALUE =
       Pattern.compile("(?i)(https?(://|%3A%2F%2F))?[\\w.\\[\\]:-]*(%3A\\d+)?/?");
 
@@ -21,10 +21,8 @@ public final class DestinationUris {
 
   private DestinationUris() {}
 
-  /**
-   * Keeps the scheme, the bucket, the path and the parameters that are known to be public. It takes
-   * any text: of a malformed URI it rather hides too much.
-   */
+  /// Keeps the scheme, the bucket, the path and the parameters that are known to be public. It
+  /// accepts any text, and errs towards hiding too much of a malformed URI.
   public static String redact(String uri) {
     var start = PARAMETERS.matcher(uri);
     if (!start.find()) {

@@ -2,12 +2,10 @@ package io.massifdb.kvapi.archive;
 
 import java.util.regex.Pattern;
 
-/**
- * The names that a destination accepts. They are relative and have no part that begins with a dot,
- * so a name out of a manifest cannot lead out of its collection.
- */
+/// Validates the names that a destination accepts. They are relative and no part begins with a dot,
+/// so a name from a manifest cannot escape its collection.
 public final class FileNames {
-  /** Marks the files that are a backup's. */
+  /// The suffix of all backup files.
   public static final String SUFFIX = ".mbk";
 
   public static final int LENGTH_MAX = 400;
@@ -22,7 +20,7 @@ public final class FileNames {
     return name.endsWith(SUFFIX) && isPath(name);
   }
 
-  /** Whether this may stand between two slashes. */
+  /// Whether this is a valid path segment.
   public static boolean isPart(String part) {
     return PART.matcher(part).matches();
   }
@@ -40,7 +38,6 @@ public final class FileNames {
     return check(isPath(name), "folder", name);
   }
 
-  /** What the names of all files below the folder begin with. */
   public static String prefix(String folder) {
     return checkFolder(folder).isEmpty() ? "" : folder + "/";
   }

@@ -1,8 +1,6 @@
 package io.massifdb.kvapi.archive;
 
-/**
- * A file in a listing.
- *
- * @param name from the top of the destination
- */
+/// A file in a listing.
+///
+/// @param name the path relative to the destination's root
 public record StoredFile(String name, long bytes) {}

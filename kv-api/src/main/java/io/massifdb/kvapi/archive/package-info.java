@@ -1,7 +1,5 @@
-/**
- * The seam to the places where backups lie. Read {@link io.massifdb.kvapi.archive.Destination}
- * first. Its production twins are a directory and S3; {@code testkit} has the simulated one.
- */
+/// The seam to backup storage. Read [Destination] first. It is implemented for a directory and for
+/// S3, and `testkit` has the simulated implementation.
 @NullMarked
 package io.massifdb.kvapi.archive;
 

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.proto.KvProto;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Answer} and {@link RecordState}. */
+/// Encodes and decodes [Answer] and [RecordState].
 final class AnswerCodec {
   private AnswerCodec() {}
 

@@ -13,7 +13,7 @@ import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The requests that read and keep history, and a page of changes. */
+/// Encodes and decodes the requests that read and keep history, and pages of changes.
 final class ChangesCodec {
   private ChangesCodec() {}
 

@@ -13,7 +13,7 @@ import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Descriptors as they lie in the directory and the node registry. */
+/// Encodes and decodes the descriptors stored in the directory and the node registry.
 public final class DescriptorCodec {
   private DescriptorCodec() {}
 

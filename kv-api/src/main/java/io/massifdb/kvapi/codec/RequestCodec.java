@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@link Request} and {@link CommitForm}. */
+/// Encodes and decodes [Request] and [CommitForm].
 final class RequestCodec {
   private RequestCodec() {}
 

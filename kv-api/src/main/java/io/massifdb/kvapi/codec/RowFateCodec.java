@@ -7,7 +7,7 @@ import io.massifdb.kvapi.RowFate;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.proto.KvProto;
 
-/** The fates of rows, in writes and in answers. */
+/// Encodes and decodes [RowOutcome] in writes and in answers.
 final class RowFateCodec {
   private RowFateCodec() {}
 

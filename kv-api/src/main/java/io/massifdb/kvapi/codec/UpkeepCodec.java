@@ -10,7 +10,7 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.List;
 
-/** {@link Request.Upkeep}. */
+/// Encodes and decodes [Request.Upkeep].
 final class UpkeepCodec {
   private UpkeepCodec() {}
 

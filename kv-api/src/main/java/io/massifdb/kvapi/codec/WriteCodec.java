@@ -6,7 +6,7 @@ import io.massifdb.kvapi.proto.KvProto;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The writes of rows that were read before. */
+/// Encodes and decodes Put, Delete and Lock requests.
 final class WriteCodec {
   private WriteCodec() {}
 

@@ -1,8 +1,5 @@
-/**
- * Bytes of the contract: requests, answers and descriptors as Protocol Buffers ({@code
- * massif.kvapi.v1}). Read {@link io.massifdb.kvapi.codec.BatchCodec} first. Nobody outside this
- * package touches the generated types.
- */
+/// Encodes requests, answers and descriptors as Protocol Buffers (`massif.kvapi.v1`). Read
+/// [BatchCodec] first. No code outside this package uses the generated types.
 @NullMarked
 package io.massifdb.kvapi.codec;
 

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One immutable state of all families. A change shares what it leaves alone. */
+/// One immutable state of all column families. Successive states share their unchanged parts.
 public final class MemoryImage implements Engine.Snapshot {
   public static final MemoryImage EMPTY = new MemoryImage(new SortedTree[Family.values().length]);
 
@@ -17,7 +17,6 @@ public final class MemoryImage implements Engine.Snapshot {
     this.trees = trees;
   }
 
-  /** The state after a batch. */
   public MemoryImage apply(WriteBatch batch) {
     @Nullable SortedTree[] changed = trees.clone();
     batch.forEach(

@@ -86,7 +86,7 @@ record SortedTree(byte[] key, byte[] value, @Nullable SortedTree left, @Nullable
         : tree.with(tree.left, remove(tree.right, key));
   }
 
-  /** Without the entries of [from, to). */
+  /// Returns the tree without the entries in [from, to).
   static @Nullable SortedTree removeRange(@Nullable SortedTree tree, byte[] from, byte[] to) {
     if (tree == null || Arrays.compareUnsigned(from, to) >= 0) {
       return tree;
@@ -100,7 +100,7 @@ record SortedTree(byte[] key, byte[] value, @Nullable SortedTree left, @Nullable
     return join(removeRange(tree.left, from, to), removeRange(tree.right, from, to));
   }
 
-  /** All of left is below all of right. */
+  /// Every key of `left` must be below every key of `right`.
   private static @Nullable SortedTree join(@Nullable SortedTree left, @Nullable SortedTree right) {
     if (left == null) {
       return right;

@@ -3,9 +3,8 @@ package io.massifdb.kvapi.placement;
 import io.massifdb.kvapi.Locality;
 import java.util.Locale;
 
-/** {@code +region=eu} or {@code -zone=a}: a node must, or must not, stand there. */
+/// Requires (`+region=eu`) or forbids (`-zone=a`) a region or zone for a node.
 public record Constraint(boolean required, Tier tier, String name) {
-  /** A part of a {@link Locality}. */
   public enum Tier {
     REGION,
     ZONE;

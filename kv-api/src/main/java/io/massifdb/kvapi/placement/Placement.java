@@ -7,14 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What holds for a range, after all inheritance.
- *
- * @param replicas voters, where there are that many nodes
- * @param constraints one for all replicas, or some with numbers; a replica counts for one of them
- * @param leasePreferences the first that a voter meets says where the lease belongs
- * @param gcTtl how long old versions stay readable; null for the cluster's setting
- */
+/// The effective zone configuration of a range, with inheritance resolved.
+///
+/// @param replicas the number of voters, if there are enough nodes
+/// @param constraints either one requirement for all replicas, or several with replica counts; a
+///   replica counts towards only one
+/// @param leasePreferences the lease goes to a voter that meets the earliest possible preference
+/// @param gcTtl how long old versions stay readable; null for the cluster's setting
 public record Placement(
     int replicas,
     List<Requirement> constraints,
@@ -27,7 +26,8 @@ public record Placement(
     leasePreferences = List.copyOf(leasePreferences);
   }
 
-  /** The place of the first lease preference that a node meets; behind the last if none. */
+  /// Returns the index of the first lease preference that the locality meets, or the list's size if
+  /// none.
   public int leaseRank(Locality locality) {
     int rank = 0;
     while (rank < leasePreferences.size() && !leasePreferences.get(rank).allows(locality)) {
@@ -36,7 +36,8 @@ public record Placement(
     return rank;
   }
 
-  /** Whether a replica may lie there at all: it can count for a constraint, or needs none. */
+  /// Whether a replica may be placed there: it meets a constraint, or some replicas are
+  /// unconstrained.
   public boolean admits(Locality locality) {
     int constrained = 0;
     for (Requirement each : constraints) {
@@ -48,7 +49,8 @@ public record Placement(
     return constrained < replicas;
   }
 
-  /** How many of the constrained replicas cannot be had on these nodes, one on each. */
+  /// Returns how many constrained replicas cannot be placed on these nodes, with one replica per
+  /// node.
   public int unmet(List<Locality> nodes) {
     if (constraints.isEmpty()) {
       return 0;

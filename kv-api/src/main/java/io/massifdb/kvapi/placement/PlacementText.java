@@ -7,17 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Constraints and lease preferences as CONFIGURE ZONE writes them:
- *
- * <pre>
- * [+region=eu, -zone=a]                      all replicas
- * {"+region=eu,+zone=a": 2, +region=us: 1}   so many replicas at least
- * [[+zone=a], [+region=eu]]                  lease preferences, the best first
- * </pre>
- *
- * The readers throw IllegalArgumentException with a message for the user.
- */
+/// Parses and prints constraints and lease preferences in the syntax of CONFIGURE ZONE:
+///
+/// - `[+region=eu, -zone=a]` constrains all replicas.
+/// - `{"+region=eu,+zone=a": 2, +region=us: 1}` gives minimum numbers of replicas.
+/// - `[[+zone=a], [+region=eu]]` lists lease preferences, the best first.
+///
+/// The parsers throw IllegalArgumentException with a message for the user.
 public final class PlacementText {
   private static final int LENGTH_MAX = 2_000;
   private static final Pattern CONSTRAINT = Pattern.compile("([+-])([^=]*)=([A-Za-z0-9_.-]{1,63})");

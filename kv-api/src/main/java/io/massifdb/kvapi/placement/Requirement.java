@@ -4,12 +4,10 @@ import io.massifdb.kvapi.Locality;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * Constraints that one node meets all together.
- *
- * @param replicas so many replicas must lie on such nodes at least; {@link #ALL} for all of them,
- *     and in a lease preference
- */
+/// Constraints that one node must all meet.
+///
+/// @param replicas the minimum number of replicas on such nodes; [#ALL] for all replicas, and in a
+///   lease preference
 public record Requirement(List<Constraint> constraints, int replicas) {
   public static final int ALL = 0;
 
@@ -26,7 +24,6 @@ public record Requirement(List<Constraint> constraints, int replicas) {
     return true;
   }
 
-  /** The constraints, separated by commas. */
   public String text() {
     return constraints.stream().map(Constraint::toString).collect(Collectors.joining(","));
   }

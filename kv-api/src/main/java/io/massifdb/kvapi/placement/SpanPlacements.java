@@ -10,10 +10,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@link Placement} of every key. A border is a key whose placement differs from that of the
- * keys before it. Immutable.
- */
+/// The [Placement] of every key. A boundary is a key at which the placement changes. Immutable.
 public final class SpanPlacements {
   public static final SpanPlacements DEFAULT = of(Placement.DEFAULT, Map.of());
 
@@ -45,12 +42,12 @@ public final class SpanPlacements {
     return !key.equals(Key.MIN) && byStart.containsKey(key);
   }
 
-  /** The borders that cut the span, in order. */
+  /// Returns the boundaries strictly inside the span, in order.
   public List<Key> bordersIn(KeySpan span) {
     return List.copyOf(byStart.subMap(span.start(), false, span.end(), false).keySet());
   }
 
-  /** The longest retention of any key of the span; {@code usual} holds where none is set. */
+  /// Returns the longest retention of any key in the span. `usual` applies where none is set.
   public Duration gcTtl(KeySpan span, Duration usual) {
     Duration longest = Objects.requireNonNullElse(at(span.start()).gcTtl(), usual);
     for (Key border : bordersIn(span)) {

@@ -1,7 +1,4 @@
-/**
- * What SQL asks of the placement of ranges, in the terms of keys and localities. Read {@link
- * io.massifdb.kvapi.placement.Placement} first.
- */
+/// Placement rules for ranges, expressed in keys and localities. Read [Placement] first.
 @NullMarked
 package io.massifdb.kvapi.placement;
 

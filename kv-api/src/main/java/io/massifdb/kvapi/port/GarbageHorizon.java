@@ -4,15 +4,11 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What live gateways may still read, for the garbage collection of stores. Implemented in
- * txn-layer, beside the oracle.
- */
+/// Tells garbage collection the oldest timestamp that live gateways may still read. Implemented in
+/// `txn-layer`, beside the oracle.
 public interface GarbageHorizon {
-  /**
-   * At or below the oldest begin and snapshot of every gateway that registered within its lease;
-   * {@link Timestamp#MAX} when none of them has a transaction. Null when that is not known now:
-   * then nothing may become garbage. Blocks.
-   */
+  /// Returns a timestamp at or below every begin timestamp and snapshot of the gateways whose
+  /// registration has not expired, or [Timestamp#MAX] if none has a transaction. Returns null if
+  /// that is not known now, and then nothing may be collected. Blocks.
   @Nullable Timestamp oldestNeeded(Duration budget);
 }

@@ -6,19 +6,17 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Which history must stay, by retention and by holds. The catalog stays as long as anything else
- * does, because rows mean nothing without it. Immutable.
- *
- * @param knownAt drawn before the holds were read: a hold that is missing was written later
- */
+/// The history that retention and holds require. The catalog is kept as long as any other history,
+/// because rows cannot be decoded without it. Immutable.
+///
+/// @param knownAt allocated before the holds were read, so a missing hold was written later
 public record KeptHistory(Timestamp knownAt, Retention retention, List<Held> holds) {
   public static final KeySpan CATALOG = new KeySpan(Keys.CATALOG_START, Keys.TABLES_START);
 
   /** Reads of the spans at {@code at} or later must stay possible. */
   public record Held(List<KeySpan> spans, Timestamp at) {}
 
-  /** Without any retention, for a disk that is full. */
+  /// Returns a copy that ignores retention, for use when a disk is full.
   public KeptHistory onlyHolds() {
     return new KeptHistory(knownAt, (_, _) -> Duration.ZERO, holds);
   }

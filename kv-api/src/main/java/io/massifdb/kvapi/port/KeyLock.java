@@ -5,12 +5,11 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 
-/**
- * A lock that a transaction holds or waits for at a leaseholder, as it is shown to people.
- *
- * @param blockers empty if the lock is held; else the holders in the way, then waiters ahead
- * @param sinceMillis when the wait began, by the wall clock; 0 if the lock is held
- */
+/// A lock that a transaction holds or waits for at a leaseholder, for display.
+///
+/// @param blockers empty if the lock is held; otherwise the conflicting holders, then the waiters
+///   ahead
+/// @param sinceMillis the wall-clock time at which the wait began; 0 if the lock is held
 public record KeyLock(
     TransactionId transaction,
     Key key,

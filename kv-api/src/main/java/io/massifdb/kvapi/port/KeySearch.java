@@ -2,16 +2,14 @@ package io.massifdb.kvapi.port;
 
 import java.util.Arrays;
 
-/**
- * Searches sorted keys with few misses of the processor's cache. Each key is an array somewhere in
- * the heap, so the search compares abbreviated keys instead, which lie together: the eight bytes
- * behind the prefix that all keys share. It starts where interpolation expects the key.
- */
+/// Searches sorted keys with few processor cache misses. The keys are scattered over the heap, so
+/// the search compares abbreviations stored in one array: the eight bytes after the common prefix.
+/// It starts at a position found by interpolation.
 final class KeySearch {
   private final byte[][] keys;
   private final byte[] prefix;
 
-  /** Unsigned. Keys with different abbreviations have the order of those. */
+  /// Compared as unsigned. Keys with different abbreviations sort as their abbreviations do.
   private final long[] abbreviations;
 
   private final long first;
@@ -42,12 +40,11 @@ final class KeySearch {
     return bytes;
   }
 
-  /** From the first key, in units of two so that the difference fits a signed number. */
+  /// Returns the distance from the first key, halved so that it fits a signed long.
   private double distance(long abbreviation) {
     return (double) ((abbreviation >>> 1) - (first >>> 1));
   }
 
-  /** As {@link RowBlock#ceiling}. */
   int ceiling(byte[] key, int from) {
     int order =
         Arrays.compareUnsigned(
@@ -57,7 +54,7 @@ final class KeySearch {
     }
     long wanted = abbreviation(key);
     int guess = Math.clamp((long) (distance(wanted) * rowsPerUnit), from, keys.length - 1);
-    // Steps that double find two bounds, so that a bad guess at most doubles the comparisons.
+    // An exponential search finds two bounds, so a bad guess at most doubles the comparisons.
     int low = from;
     int high = keys.length;
     if (isBelow(guess, key, wanted)) {

@@ -7,19 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends one request to the leaseholder of the range that holds its key: finds the range, follows
- * splits and lease moves, retries what was definitely not executed. A request that spans ranges is
- * cut at their borders by the caller. Blocks the calling (virtual) thread. Implemented in
- * txn-layer; used by gateways and by leaseholders that push, recover and resolve foreign
- * transactions.
- */
+/// Sends requests to the leaseholder of their range. It finds the range, follows splits and lease
+/// transfers, and retries what was definitely not executed. The caller must divide requests at
+/// range boundaries. Blocks the calling thread. Implemented in `txn-layer`; used by gateways, and
+/// by leaseholders that push, recover and resolve other transactions.
 public interface KvSender {
-  /**
-   * Returns the answers of one batch whose requests all lie in one range; {@link Answer.Unknown}
-   * for each when the outcome could not be learnt within {@code budget}, {@link Answer.Refused}
-   * DEADLINE when nothing was done.
-   */
+  /// Sends a batch for one range and returns its answers. If `budget` runs out, each answer is
+  /// [Answer.Unknown], or [Answer.Refused] with DEADLINE if nothing was executed.
   List<Answer> send(
       @Nullable TransactionHeader transaction, List<Request> requests, Duration budget);
 

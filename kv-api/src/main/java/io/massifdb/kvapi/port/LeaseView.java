@@ -12,11 +12,9 @@ public interface LeaseView {
   /** The Raft term of the valid lease that this node holds on the range now, or empty. */
   OptionalLong leaseTerm(RangeId range);
 
-  /**
-   * Whether what was read under the lease of a term may be answered. Where leases are trusted, at
-   * once; else when a quorum has confirmed the term after this call. Whatever depends on the future
-   * must not block.
-   */
+  /// Confirms that a read made under the lease of `term` may be answered. Completes at once if
+  /// leases are trusted, and otherwise when a quorum has confirmed the term after this call.
+  /// Actions that depend on the future must not block.
   default CompletableFuture<Boolean> confirmLeadership(RangeId range, long term) {
     return CompletableFuture.completedFuture(true);
   }

@@ -7,9 +7,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * Reaches the {@link RangeService} of any node, the own one by a plain call. Implemented in server.
- */
+/// Calls the [RangeService] of any node, and the local one directly. Implemented in `server`.
 public interface RangeClient {
   /**
    * A lost connection or timeout is {@link BatchResult.Ambiguous}; refused connections are
@@ -17,17 +15,17 @@ public interface RangeClient {
    */
   BatchResult send(NodeId node, BatchRequest request, Duration timeout);
 
-  /** Starts the tries of one batch. */
+  /// Returns a sender for one batch and its retries.
   default Tries tries() {
     return this::send;
   }
 
-  /** Sends one batch again and again; a node never runs two of the tries at once. */
+  /// Sends one batch and its retries. A node never executes two of them at once.
   interface Tries {
     /** As {@link RangeClient#send}; may outlast the timeout while the batch makes progress. */
     BatchResult send(NodeId node, BatchRequest request, Duration timeout);
 
-    /** The same for a batch that another replica can take over if the node has lost the lease. */
+    /// Sends a batch that another replica of `range` can take over if the node has lost the lease.
     default BatchResult send(
         NodeId node, BatchRequest request, Duration timeout, RangeDescriptor range) {
       return send(node, request, timeout);

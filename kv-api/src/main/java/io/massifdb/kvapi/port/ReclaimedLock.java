@@ -6,6 +6,6 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 
-/** A row lock that a gateway says its transaction holds; {@code since} is the S of its request. */
+/// A row lock that a gateway reports for its transaction. `since` is the S of the locking request.
 public record ReclaimedLock(
     TransactionId transaction, NodeId gateway, Key key, LockStrength strength, Timestamp since) {}

@@ -2,10 +2,8 @@ package io.massifdb.kvapi.port;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Neighbouring rows of an index as they are stored, in key order, and what a {@link ScanEvaluator}
- * made of them before. The rows never change; scans of all threads share them.
- */
+/// Adjacent stored rows of an index in key order, with the decoded form that a [ScanEvaluator]
+/// cached for them. The rows never change, and scans on all threads share them.
 public final class RowBlock {
   private final byte[][] keys;
   private final byte[][] values;
@@ -13,13 +11,13 @@ public final class RowBlock {
   private final Memory memory;
   private volatile @Nullable Object decoded;
 
-  /** Where the memory of decoded forms comes from. */
+  /// Accounts for the memory of decoded forms.
   public interface Memory {
-    /** False: there is none left for the block. A negative number gives back. */
+    /// Reserves memory, or releases it if `bytes` is negative. Returns false if none is left.
     boolean take(RowBlock block, long bytes);
   }
 
-  /** Takes the arrays over. */
+  /// Takes ownership of the arrays.
   public RowBlock(byte[][] keys, byte[][] values, Memory memory) {
     if (keys.length != values.length) {
       throw new IllegalArgumentException(keys.length + " keys of " + values.length + " values");
@@ -34,7 +32,7 @@ public final class RowBlock {
     return keys.length;
   }
 
-  /** To be read only, as {@link #values}. */
+  /// The caller must not modify the result, nor that of [#values].
   public byte[][] keys() {
     return keys;
   }
@@ -52,7 +50,7 @@ public final class RowBlock {
     return search.ceiling(key, from);
   }
 
-  /** What {@link #keep} was given last. */
+  /// Returns the form last passed to [#keep].
   public @Nullable Object decoded() {
     return decoded;
   }
@@ -62,7 +60,7 @@ public final class RowBlock {
     decoded = form;
   }
 
-  /** Whether a decoded form may grow by so many bytes. */
+  /// Reserves memory for a decoded form. Returns false if none is left.
   public boolean takeMemory(long bytes) {
     return memory.take(this, bytes);
   }

@@ -15,13 +15,11 @@ public interface ScanEvaluator {
    */
   Evaluation begin(byte[] program, long rowLimit, boolean rowByRow);
 
-  /**
-   * Runs a write program over one row. The same program over the same row gives the same change, on
-   * every node.
-   *
-   * @param value null when there is no row
-   * @throws ProgramFailure when the program cannot do it, and the sender must
-   */
+  /// Runs a write program over one row. The result is deterministic on every node.
+  ///
+  /// @param value null when there is no row
+  /// @throws ProgramFailure if the program cannot compute the change, which the gateway must then
+  ///   do
   RowChange change(byte[] program, byte[] key, byte @Nullable [] value);
 
   /** The keys of the rows that the output of an index scan refers to; none if it cannot tell. */
@@ -29,13 +27,11 @@ public interface ScanEvaluator {
     return List.of();
   }
 
-  /**
-   * What a write program makes of a row.
-   *
-   * @param writes false: the row is not there or does not pass the filter
-   * @param value the new value; null deletes
-   * @param output what the sender is told of the row
-   */
+  /// The result of a write program.
+  ///
+  /// @param writes false if the row is absent or does not pass the filter
+  /// @param value the new value; null deletes the row
+  /// @param output the result for the sender
   record RowChange(boolean writes, byte @Nullable [] value, byte[] output) {
     public static final RowChange NONE = new RowChange(false, null, new byte[0]);
   }
@@ -63,16 +59,13 @@ public interface ScanEvaluator {
       }
     }
 
-    /** Rows that passed so far, as far as they are tested; after {@link #finish} all. */
+    /// Returns how many rows have passed. Before [#finish], rows not yet tested are not counted.
     long rows();
 
     /** About how many bytes {@link #finish} would return now. */
     long outputBytes();
 
-    /**
-     * The encoded output: of the rows, or of what the program made of them. Outputs can be put one
-     * behind the other.
-     */
+    /// Returns the encoded rows or the program's result. Outputs can be concatenated.
     byte[] finish();
   }
 

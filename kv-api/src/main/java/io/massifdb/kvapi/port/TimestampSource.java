@@ -5,11 +5,8 @@ import java.time.Duration;
 
 /** The oracle as its clients see it (R1, R2). */
 public interface TimestampSource {
-  /**
-   * A fresh timestamp: requested from the oracle after this call began and given to this caller
-   * alone. Blocks.
-   *
-   * @throws TimestampUnavailableException when none could be had within {@code budget}
-   */
+  /// Returns a unique timestamp that was requested from the oracle after this call began. Blocks.
+  ///
+  /// @throws TimestampUnavailableException if the oracle did not answer within `budget`
   Timestamp draw(Duration budget);
 }

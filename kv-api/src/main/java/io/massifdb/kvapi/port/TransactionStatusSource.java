@@ -8,40 +8,36 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 
-/** Asks a gateway about a transaction of its own. Blocks shortly. */
+/// Asks a gateway about its transactions. Calls block briefly.
 @FunctionalInterface
 public interface TransactionStatusSource {
-  /** In doubt a transaction is alive. */
+  /// Returns the transaction's status. When in doubt, it counts as alive.
   CoordinatorStanding standing(NodeId gateway, TransactionId transaction);
 
-  /** Whether the gateway is known to answer nothing any more. Does not block. */
+  /// Whether the gateway is known to be unresponsive. Does not block.
   default boolean isLost(NodeId gateway) {
     return false;
   }
 
-  /**
-   * Those of the keys that the transaction has locked without changing their rows; in doubt none.
-   */
+  /// Returns the keys that the transaction has locked without changing their rows, or none if in
+  /// doubt.
   default List<Key> onlyLocked(NodeId gateway, TransactionId transaction, List<Key> keys) {
     return List.of();
   }
 
-  /**
-   * The row locks in the span, of all gateways that answer soon, latest first. The others are noted
-   * as by {@link #noteLoss}, up to {@code now}.
-   */
+  /// Returns the row locks in the span, latest first, from all gateways that answer promptly. For
+  /// the other gateways, a loss up to `now` is recorded as by [#noteLoss].
   default List<ReclaimedLock> locksIn(KeySpan span, Timestamp now) {
     return List.of();
   }
 
-  /**
-   * Records for good that a transaction which may be alive is about to lose row locks.
-   *
-   * @throws TimestampUnavailableException if the system range does not answer
-   */
+  /// Durably records that a transaction which may be alive is about to lose row locks.
+  ///
+  /// @throws TimestampUnavailableException if the system range does not answer
   default void noteLoss(NodeId gateway, TransactionId transaction) {}
 
-  /** This node takes over keys whose losses another may have recorded. Does not block. */
+  /// Signals that this node takes over keys for which another node may have recorded lock losses.
+  /// Does not block.
   default void inheritLosses() {}
 
   /** Throws as {@link #noteLoss} does. */

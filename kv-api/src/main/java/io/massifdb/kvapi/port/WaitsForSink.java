@@ -4,15 +4,12 @@ import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The deadlock detector as lock tables see it: soft state beside the oracle; loss costs only delay.
- */
+/// The deadlock detector as lock tables see it. Its state is kept in memory beside the oracle, and
+/// losing it only delays detection.
 public interface WaitsForSink {
   /** {@code waiter} waits for {@code holder}. Reported again while the wait lasts. */
   record Edge(TransactionId waiter, TransactionId holder) {}
 
-  /**
-   * Reports edges; answers the waiters among them that are victims of a deadlock. Blocks shortly.
-   */
+  /// Reports edges and returns their waiters that were chosen as deadlock victims. Blocks briefly.
   Set<TransactionId> report(List<Edge> edges);
 }

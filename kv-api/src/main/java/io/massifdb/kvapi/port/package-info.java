@@ -1,7 +1,5 @@
-/**
- * The ports at which modules that do not know each other meet: txn-layer, range-store, expression
- * and server. Wired by the composition root in server.
- */
+/// Interfaces between modules that may not import each other: `txn-layer`, `range-store`,
+/// `expression` and `server`. The `server` module wires them.
 @NullMarked
 package io.massifdb.kvapi.port;
 

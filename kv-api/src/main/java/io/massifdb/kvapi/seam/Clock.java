@@ -3,12 +3,10 @@ package io.massifdb.kvapi.seam;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Time and timers. The production twin reads the system's clocks; the simulated one is virtual.
- * Nothing in the product reads time elsewhere.
- */
+/// Time and timers: the system's clocks in production, virtual time in simulation. No other product
+/// code reads the time.
 public interface Clock {
-  /** Monotonic nanoseconds from an arbitrary origin; time spent suspended counts (F18). */
+  /// Monotonic nanoseconds from an arbitrary origin, including time spent suspended (scenario F18).
   long monotonicNanos();
 
   /**
@@ -16,7 +14,6 @@ public interface Clock {
    */
   long wallMillis();
 
-  /** Blocks the calling thread. */
   void sleep(Duration duration) throws InterruptedException;
 
   /** Runs {@code action} once after {@code delay}, on a thread of the clock: it must not block. */
@@ -28,7 +25,6 @@ public interface Clock {
    */
   boolean await(CompletableFuture<?> future, Duration timeout) throws InterruptedException;
 
-  /** A scheduled action. */
   interface Timer {
     /** Has no effect when the action already started. */
     void cancel();

@@ -41,12 +41,12 @@ public interface Disk {
 
   void createDirectories(String directory) throws IOException;
 
-  /** Of the file system; empty if there is none. */
+  /// Returns the size of the file system, or empty if there is no real one.
   default Optional<Space> space() throws IOException {
     return Optional.empty();
   }
 
-  /** What all files below the directory take. It may have to look at each of them. */
+  /// Returns the total size of all files below the directory. It may have to visit each of them.
   default OptionalLong usedBytes() throws IOException {
     return OptionalLong.empty();
   }
@@ -65,7 +65,7 @@ public interface Disk {
 
     byte[] read(long position, int length) throws IOException;
 
-    /** Makes data durable (fdatasync). A failure is final for the store: never retried. */
+    /// Makes data durable (fdatasync). A failure is fatal for the store and is never retried.
     void sync() throws IOException;
 
     void truncate(long size) throws IOException;

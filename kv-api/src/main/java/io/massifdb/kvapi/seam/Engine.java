@@ -3,12 +3,10 @@ package io.massifdb.kvapi.seam;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/**
- * The ordered store under the replicas: RocksDB with its write-ahead log off in production, a model
- * in memory with an explicit durable image in simulation. Durability comes from the Raft log: what
- * was written since the last {@link #flush} may be lost by a crash, always as a suffix of the
- * batches, atomically over the families.
- */
+/// The ordered store under the replicas. In production it is RocksDB without its write-ahead log;
+/// in simulation it is an in-memory model with an explicit durable image. Durability comes from the
+/// Raft log. A crash may lose batches written since the last [#flush], but only the newest ones,
+/// and atomically across the families.
 public interface Engine extends EngineReader, AutoCloseable {
   /** Applies all operations atomically and in order. */
   void write(WriteBatch batch);
@@ -22,7 +20,6 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   void ingest(byte[] file);
 
-  /** The entries of a file. */
   interface FileContent {
     /** Gives keys and values in strictly ascending key order. */
     void writeTo(BiConsumer<byte[], byte[]> sink);
@@ -40,13 +37,11 @@ public interface Engine extends EngineReader, AutoCloseable {
    */
   default void startFlush() {}
 
-  /** About how many bytes [lower, upper) takes in {@code DATA}. */
+  /// Returns the approximate size of [lower, upper) in `DATA`.
   long approximateBytes(byte[] lower, byte[] upper);
 
-  /**
-   * Gives the space of files back that lie wholly within [lower, upper) of {@code DATA}, all of
-   * whose content was deleted before. Deleted versions may become visible to nobody by it.
-   */
+  /// Deletes the files that are entirely within [lower, upper) of `DATA`, whose content must
+  /// already be deleted. This must not make deleted versions visible again.
   default void dropFiles(byte[] lower, byte[] upper) {}
 
   /** Rewrites the files of versions in [lower, upper) without what was deleted. Blocks. */
@@ -60,7 +55,6 @@ public interface Engine extends EngineReader, AutoCloseable {
   @Override
   void close();
 
-  /** A consistent view of the engine. */
   interface Snapshot extends EngineReader, AutoCloseable {
     @Override
     void close();

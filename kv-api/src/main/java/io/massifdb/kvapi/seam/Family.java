@@ -23,7 +23,6 @@ public enum Family {
     return id;
   }
 
-  /** The inverse of {@link #id}. */
   public static Family ofId(int id) {
     if (id < 1 || id > BY_ID.length) {
       throw new IllegalArgumentException("no column family " + id);

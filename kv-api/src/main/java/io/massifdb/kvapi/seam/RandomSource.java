@@ -1,9 +1,7 @@
 package io.massifdb.kvapi.seam;
 
-/**
- * Randomness; each component owns a split of it, so that one component's draws do not move
- * another's.
- */
+/// A source of randomness. Each component owns a split, so its use does not affect the values that
+/// others get.
 public interface RandomSource {
   long nextLong();
 

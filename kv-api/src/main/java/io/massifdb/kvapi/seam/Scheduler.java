@@ -16,7 +16,8 @@ public interface Scheduler {
     return spawn(name, body);
   }
 
-  /** As {@link #spawnLoop}, for a loop whose turns are mostly as brief as {@link #spawnShort}'s. */
+  /// Like [#spawnLoop], for a loop whose iterations are mostly as brief as the work of
+  /// [#spawnShort].
   default Task spawnShortLoop(String name, Runnable body) {
     return spawnLoop(name, body);
   }
@@ -43,11 +44,9 @@ public interface Scheduler {
     return body;
   }
 
-  /** A started thread. */
   interface Task {
     void interrupt();
 
-    /** Waits for its end. */
     void join() throws InterruptedException;
   }
 }

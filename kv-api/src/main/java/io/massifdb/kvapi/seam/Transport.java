@@ -38,7 +38,6 @@ public interface Transport extends AutoCloseable {
   @Override
   void close();
 
-  /** What a message is for. */
   enum Channel {
     RAFT(Lane.RAFT),
     SNAPSHOT(Lane.BULK),
@@ -54,7 +53,7 @@ public interface Transport extends AutoCloseable {
     NOTIFICATIONS(Lane.KV),
     BACKENDS(Lane.KV),
     WALL_CLOCK(Lane.RAFT),
-    /** Polls and cancels calls of KV; on their lane, so that it never overtakes them. */
+    /// Polls and cancels KV calls. It shares their lane, so that it never overtakes them.
     KV_CONTROL(Lane.KV),
     /** Checksums of replicas, and notices of full disks. */
     REPAIR(Lane.KV);

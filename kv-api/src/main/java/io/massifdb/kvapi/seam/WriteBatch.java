@@ -24,7 +24,7 @@ public final class WriteBatch {
   private int count;
 
   public WriteBatch() {
-    buffer = new byte[HEADER_BYTES]; // that of a read stays empty
+    buffer = new byte[HEADER_BYTES]; // a read's batch stays empty
     size = HEADER_BYTES;
   }
 
@@ -41,7 +41,7 @@ public final class WriteBatch {
             | (encoded[11] & 0xFF) << 24;
   }
 
-  /** Takes over what {@link #encode} made. */
+  /// Takes ownership of the result of [#encode].
   public static WriteBatch decode(byte[] encoded) {
     return new WriteBatch(encoded);
   }
@@ -57,14 +57,13 @@ public final class WriteBatch {
     append(key);
   }
 
-  /** Deletes [from, to). Only for whole ranges: range tombstones are dear to readers. */
+  /// Deletes [from, to). Use it only for whole ranges, because range tombstones slow readers down.
   public void deleteRange(Family family, byte[] from, byte[] to) {
     record(DELETE_RANGE, family);
     append(from);
     append(to);
   }
 
-  /** Appends all operations of another batch. */
   public void append(WriteBatch other) {
     int length = other.size - HEADER_BYTES;
     ensure(length);
@@ -73,10 +72,8 @@ public final class WriteBatch {
     count += other.count;
   }
 
-  /**
-   * The same effect with fewer operations: of those on one intent or unversioned key, only the
-   * last. Versions are left alone, since each has a key of its own.
-   */
+  /// Returns an equivalent batch with only the last operation on each intent or unversioned key.
+  /// All versions are kept, since each has its own key.
   public WriteBatch withoutOverwritten() {
     int[] starts = new int[count + 1];
     BitSet overwritten = new BitSet();
@@ -131,7 +128,6 @@ public final class WriteBatch {
     return encoded;
   }
 
-  /** Calls the visitor for each operation in order. */
   public void forEach(Visitor visitor) {
     int[] position = {HEADER_BYTES};
     while (position[0] < size) {
@@ -196,15 +192,11 @@ public final class WriteBatch {
     void entry(Family family, ByteBuffer key, @Nullable ByteBuffer value);
   }
 
-  /** Receives keys. */
   public interface SpanVisitor {
-    /**
-     * @param end null: only {@code key}; else all of [key, end)
-     */
+    /// @param end null for the single `key`; otherwise the operation covers [key, end)
     void touched(byte[] key, byte @Nullable [] end);
   }
 
-  /** Receives operations. */
   public interface Visitor {
     void put(Family family, byte[] key, byte[] value);
 

@@ -1,8 +1,6 @@
-/**
- * The only ways to touch the world: time, randomness, threads, network, disk and the storage
- * engine. Each has a production twin and a simulated one, so that a whole cluster runs from one
- * seed.
- */
+/// The only access to time, randomness, threads, network, disk and the storage engine. Each
+/// interface has a production and a simulated implementation, so a whole cluster can run from one
+/// seed.
 @NullMarked
 package io.massifdb.kvapi.seam;
 

@@ -112,12 +112,10 @@ public final class ClusterSetting<T extends Comparable<T>> {
     return checked(type.reader().apply(text.strip()));
   }
 
-  /** The text that is stored and shown. */
   public String format(T value) {
     return type.writer().apply(value);
   }
 
-  /** As {@link #format} of {@link #parse}. */
   public String normalise(String text) {
     return format(parse(text));
   }

@@ -19,7 +19,6 @@ import java.util.function.IntSupplier;
  * Thread-safe; a read takes no lock.
  */
 public final class ClusterSettings {
-  /** Where a value comes from. */
   public enum Source {
     DEFAULT,
     FLAG,
@@ -43,7 +42,8 @@ public final class ClusterSettings {
     }
   }
 
-  /** For a part that runs without a cluster: nothing is set, and every version is active. */
+  /// Returns settings for a component that runs without a cluster: nothing is set, and every
+  /// version is active.
   public static ClusterSettings standalone() {
     ClusterSettings settings = new ClusterSettings(List.of());
     settings.followVersion(() -> Integer.MAX_VALUE);
@@ -51,7 +51,7 @@ public final class ClusterSettings {
     return settings;
   }
 
-  @SuppressWarnings("unchecked") // Both maps take a value only from its own key.
+  @SuppressWarnings("unchecked") // Both maps hold only values of their key's type.
   public <T extends Comparable<T>> T get(ClusterSetting<T> setting) {
     Object value = stored.get(setting);
     return (T) (value != null ? value : own.getOrDefault(setting, setting.defaultValue()));
@@ -93,7 +93,7 @@ public final class ClusterSettings {
     return loaded;
   }
 
-  /** By name. */
+  /// Returns all settings, sorted by name.
   public List<ClusterSetting<?>> all() {
     return List.copyOf(known.values());
   }
@@ -102,11 +102,9 @@ public final class ClusterSettings {
     return Optional.ofNullable(known.get(name));
   }
 
-  /**
-   * Takes all stored values, by name.
-   *
-   * @return the names that this build does not know, or whose value it cannot read
-   */
+  /// Replaces the stored values with `texts`, which is keyed by name.
+  ///
+  /// @return the names that this build does not know, or whose value it cannot parse
   public List<String> load(Map<String, String> texts) {
     Map<ClusterSetting<?>, Object> values = new ConcurrentHashMap<>();
     SortedMap<String, String> skipped = new TreeMap<>(texts);

@@ -18,7 +18,7 @@ public final class SettingText {
   private static final Pattern SIZE =
       Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\h?([kmgt])(?:i?b)?|([0-9]+)\\h?b?");
 
-  /** Nanoseconds in a long, which the clocks count in, end at 292 years. */
+  /// Clocks count nanoseconds in a long, which overflows at 292 years.
   public static final Duration DURATION_MAX = Duration.ofDays(100 * 366);
 
   private SettingText() {}

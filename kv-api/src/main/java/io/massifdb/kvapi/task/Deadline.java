@@ -20,7 +20,7 @@ public final class Deadline {
     return new Deadline(clock, nanos);
   }
 
-  /** A part of the call has succeeded, so the rest gets the whole budget again. */
+  /// Restarts the whole budget, after a part of the call has succeeded.
   public void renew() {
     endNanos = clock.monotonicNanos() + budgetNanos;
   }
@@ -34,7 +34,6 @@ public final class Deadline {
     return endNanos - clock.monotonicNanos() <= 0;
   }
 
-  /** The shorter of what remains and {@code limit}. */
   public Duration remainingUpTo(Duration limit) {
     Duration remaining = remaining();
     return remaining.compareTo(limit) < 0 ? remaining : limit;

@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class Span implements AutoCloseable {
   public static final Span NONE = new Span(null, new AtomicInteger(), Role.DETACHED);
 
-  /** Below one span from {@link #begin}: a bulk load must not flood the collector. */
+  /// Limits the spans under one from [#begin], so that a bulk load does not flood the collector.
   static final int CHILDREN_MAX = 1000;
 
   private static final ThreadLocal<@Nullable Span> CURRENT = new ThreadLocal<>();
 
-  /** Saves a process that never traces the look at the thread. */
+  /// Lets a process that never traces skip the thread-local lookup.
   private static volatile boolean used;
 
   private enum Role {
@@ -51,7 +51,7 @@ public final class Span implements AutoCloseable {
     return new Span(begun, new AtomicInteger(), Role.FIRST);
   }
 
-  /** As {@link #begin}, for work that is traced only if its asker is. */
+  /// Like [#begin], but traces the work only if its requester is traced.
   public static Span continuing(Tracer tracer, String name, @Nullable TraceParent parent) {
     return parent == null ? NONE : begin(tracer, name, parent);
   }
@@ -71,7 +71,7 @@ public final class Span implements AutoCloseable {
     return current().below(name, true, Role.NESTED);
   }
 
-  /** A step within this span that is no thread's current one; any thread may close it. */
+  /// Starts a child span that does not become current. Any thread may close it.
   public Span detached(String name) {
     return below(name, false, Role.DETACHED);
   }

@@ -21,15 +21,13 @@ public interface Tracer extends AutoCloseable {
     return true;
   }
 
-  /**
-   * Begins the span of work that a client or another node has asked for.
-   *
-   * @param parent the asker's span; null begins a new trace
-   * @return null if this work is not traced
-   */
+  /// Begins the span of work that a client or another node requested.
+  ///
+  /// @param parent the requester's span; null begins a new trace
+  /// @return null if this work is not traced
   @Nullable Recording begin(String name, @Nullable TraceParent parent);
 
-  /** Sends what is left. */
+  /// Sends the spans that are still buffered.
   @Override
   default void close() {}
 

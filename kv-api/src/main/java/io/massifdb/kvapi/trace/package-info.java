@@ -1,8 +1,6 @@
-/**
- * Traces of statements. {@link io.massifdb.kvapi.trace.Tracer} is the seam to whatever records
- * them; code on a statement's way opens {@link io.massifdb.kvapi.trace.Span}s, which do nothing
- * unless that statement is traced. Names and attributes of spans hold no keys or values.
- */
+/// Statement tracing. [Tracer] is the seam to the recorder. Code that runs a statement opens
+/// [Span]s, which do nothing unless the statement is traced. Span names and attributes hold no keys
+/// or values.
 @NullMarked
 package io.massifdb.kvapi.trace;
 

@@ -1,6 +1,6 @@
 package io.massifdb.pgwire.auth;
 
-/** Why a connection let its user in. The session derives its rights from this alone. */
+/// How a connection's user was authenticated. The session derives its rights from this alone.
 public sealed interface Authentication {
   /** The server trusts every user, also one for whom there is no role. */
   record Trust() implements Authentication {}

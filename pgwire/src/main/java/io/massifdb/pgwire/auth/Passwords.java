@@ -37,7 +37,7 @@ public final class Passwords {
         || ((isMd5(text) || ScramVerifier.parse(text).isPresent()) && matches(text, user, ""));
   }
 
-  /** Checks a clear password. It takes as long for a user without a stored one. */
+  /// Checks a cleartext password. Takes equally long for a user without a stored password.
   public static boolean matches(@Nullable String stored, String user, String password) {
     ScramVerifier verifier = stored == null ? null : ScramVerifier.parse(stored).orElse(null);
     boolean usable = verifier != null && verifier.iterations() <= ITERATIONS_MAX;

@@ -46,7 +46,7 @@ public final class ScramExchange {
     this.channelBinding = channelBinding;
   }
 
-  /** Those that the server offers, best first. */
+  /// The mechanisms that the server offers, best first.
   public List<String> mechanisms() {
     return channelBinding == null ? List.of(MECHANISM) : List.of(BOUND_MECHANISM, MECHANISM);
   }
@@ -82,7 +82,7 @@ public final class ScramExchange {
       return channelBinding;
     }
     if (flag.equals("y") && channelBinding != null) {
-      // The client saw no offer of channel binding: somebody on the way removed it.
+      // The client did not see our offer of channel binding, so an intermediary removed it.
       throw new SqlException(
           SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "SCRAM channel binding negotiation error");
     }

@@ -34,21 +34,21 @@ import org.jspecify.annotations.Nullable;
 public final class AccessPaths {
   private static final double SPAN_COST = 2;
 
-  /// A row compared with the last of those that are the first so far.
+  /// The cost of comparing a row with the last of the current top rows.
   private static final double SORT_COST = 1;
 
   /// For a larger share of the rows a full sort is as good, and it can run at the ranges.
   private static final double INCREMENTAL_SHARE_MAX = 0.5;
 
-  /// A scan of a whole table conflicts with every writer of the table, however small it is. So it
-  /// competes as if it read at least so many rows, and an index that leads to a few rows wins.
+  /// A full scan conflicts with every writer of the table, however small it is. So it is costed as
+  /// at least this many rows, and an index that finds a few rows wins.
   private static final double WHOLE_SCAN_ROWS_MIN = 1000;
 
   private static final int UNION_INPUTS_MAX = 8;
 
-  /// A way through one index.
+  /// An access path through one index.
   ///
-  /// @param seeks cost of getting to the entries
+  /// @param seeks the cost of reaching the entries
   private record Path(IndexLayout index, SpanBuilder.Spans spans, double seeks, double entries) {
     double cost(TableRead read, double share) {
       double each = !isDirect(read, index) ? 1 + JoinCosts.SEEK : index.primary() ? 1 : 0.9;
@@ -113,7 +113,8 @@ public final class AccessPaths {
     return best;
   }
 
-  /// The first rows, of which no others are locked; the output begins with the wanted columns.
+  /// Plans a read of only the first rows, which locks no others. The output begins with the wanted
+  /// columns.
   ///
   /// @param first over the ordinals
   public PhysicalPlan first(TableRead read, FirstRows first) {
@@ -143,17 +144,16 @@ public final class AccessPaths {
     return ofOutput.of(nearest == null ? whole.plan() : nearest, 0);
   }
 
-  /// A path that has a wanted order, or its leading keys.
   private record Ordered(Path path, IndexOrder order) {
     PhysicalPlan read(TableRead read) {
       return TableReads.by(read, path.index(), path.spans(), order.backward());
     }
   }
 
-  /// The path that gives the first rows at the least cost; null when each costs more than
+  /// Returns the path that gives the first rows at the least cost, or null if all cost more than
   /// `costMax`.
   ///
-  /// @param rows of which the first are wanted, were everything read
+  /// @param rows the number of rows that the read would deliver without a limit
   private @Nullable Ordered inOrder(TableRead read, FirstRows first, double rows, double costMax) {
     Ordered best = null;
     double bestCost = costMax;
@@ -197,7 +197,8 @@ public final class AccessPaths {
         read.conjuncts().stream()
             .filter(conjunct -> !path.spans().used().contains(conjunct))
             .map(ExpressionTree::columns)
-            // The condition of a keyset page drops only ties of the index's own bound.
+            // With keyset pagination, a condition on the leading key drops only ties at the index
+            // bound.
             .filter(columns -> !columns.contains(path.index().keyOrdinals().getFirst()))
             .flatMap(Set::stream)
             .mapToDouble(ordinal -> estimator.correlation(read.table(), ordinal))
@@ -273,7 +274,8 @@ public final class AccessPaths {
     return combinedOr(best, read, SetOperation.Kind.INTERSECT, two, all * share);
   }
 
-  /// Primary keys from several indexes, then their rows; unless the best so far is cheaper.
+  /// Returns a plan that combines primary keys from several indexes and then fetches their rows, or
+  /// `best` if that is cheaper.
   private static Planned combinedOr(
       Planned best, TableRead read, SetOperation.Kind kind, List<Path> parts, double rows) {
     double cost = rows * JoinCosts.SEEK;
@@ -296,13 +298,12 @@ public final class AccessPaths {
     List<Expression> conjuncts = new ArrayList<>(read.conjuncts());
     conjuncts.add(shards.condition(read.conjuncts()));
     SpanBuilder.Spans spans = new SpanBuilder(conjuncts).spans(index.keyOrdinals());
-    // All shards and nothing else is the whole index.
+    // Spans that bound nothing but the shard cover the whole index.
     return Each.all(spans.template().branches(), branch -> branch.size() > 1)
         ? spans
         : builder.spans(index.keyOrdinals());
   }
 
-  /// A partial index is of use when the query's conditions imply its predicate.
   public static boolean applies(TableRead read, IndexLayout index) {
     if (index.condition() < 0) {
       return true;
@@ -321,12 +322,12 @@ public final class AccessPaths {
     return new Path(index, spans, seeks, estimator.spanRows(index, spans.template()));
   }
 
-  /// Whether the index's entries are enough. Locks are on the table's rows.
+  /// Whether the read needs only the index's entries. A locking read needs the table's rows.
   static boolean isDirect(TableRead read, IndexLayout index) {
     return index.primary() || (!read.locking().locks() && isCovering(read, index));
   }
 
-  /// A partial index has entries for some of the rows only.
+  /// Returns the share of rows that have an entry, which is below 1 for a partial index.
   private double shareOf(TableRead read, IndexLayout index) {
     Expression condition = index.condition() < 0 ? null : read.generated().get(index.condition());
     return condition == null ? 1 : estimator.share(read.table(), condition);

@@ -21,12 +21,12 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What one conjunct says about the values of one column.
+/// The restriction that one conjunct puts on the values of one column.
 ///
-/// @param exact the span says all that the conjunct says, so that it need not be tested again
+/// @param exact whether the span is equivalent to the conjunct, which then need not be tested again
 record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunct) {
 
-  /// Null when it says nothing that an index can use.
+  /// Returns null if no index could use the conjunct.
   static @Nullable ColumnFact of(Expression conjunct) {
     return switch (conjunct) {
       case Call call when call.arguments().size() == 2 -> comparison(call);
@@ -146,9 +146,8 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
         : new ColumnFact(column.index(), span, false, call);
   }
 
-  // ---- types
 
-  /// The column behind an operand, when the other side can be a bound of an index on it.
+  /// Returns the column inside `operand` if `bound` can bound an index on it, else null.
   private static @Nullable Column column(Expression operand, Expression bound) {
     if (ExpressionTree.hasColumns(bound) || ExpressionTree.isVolatile(bound)) {
       return null;

@@ -17,15 +17,15 @@ import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The first key column of a hash-sharded index, which no query names: its value follows from those
-/// of the columns behind it, or all its values are looked at.
+/// The hidden first key column of a hash-sharded index. No query names it, so its value is either
+/// derived from the following columns or all shards are read.
 ///
-/// @param column ordinal of the hidden column
-/// @param shard the expression that it holds, over the ordinals
+/// @param column ordinal of the hidden column @param shard the expression that it holds, over the
+///   ordinals
 public record HashShards(int column, Call shard) {
-  /// Null when the index is not sharded.
+  /// Returns null if the index is not sharded.
   ///
-  /// @param generated what the hidden columns of indexes hold, by ordinal
+  /// @param generated the expressions of the indexes' hidden columns, by ordinal
   public static @Nullable HashShards of(IndexLayout index, Map<Integer, Expression> generated) {
     int first = index.keyOrdinals().getFirst();
     return generated.get(first) instanceof Call call
@@ -54,7 +54,7 @@ public record HashShards(int column, Call shard) {
         .allMatch(argument -> argument instanceof Column column && given.test(column.index()));
   }
 
-  /// What is known of the hidden column when these conditions hold.
+  /// Returns the condition on the hidden column that these conjuncts imply.
   Expression condition(List<Expression> conjuncts) {
     Column hidden = new Column(column, SqlType.INT4);
     Expression one = of(ordinal -> equal(conjuncts, ordinal));

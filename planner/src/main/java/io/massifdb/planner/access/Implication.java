@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Proves that the conditions of a query imply a part of a partial index's predicate. What it
-/// cannot prove counts as not implied, which only leaves the index unused. A step that depends on a
-/// parameter becomes a fact in the guard of the plan.
+/// Proves that the conditions of a query imply a part of a partial index's predicate. Anything
+/// unproven counts as not implied, which only leaves the index unused. A step that depends on a
+/// parameter's value is recorded in the plan's guard.
 final class Implication {
   private Implication() {}
 

@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The way to a table's rows through its inverted indexes, all of them at once.
+/// Plans a read through a table's inverted indexes, combining all that apply.
 public final class InvertedPaths {
-  /// The share of the rows that a search for terms is taken to find at most: statistics know
-  /// values, not terms.
+  /// The largest share of rows that a term search is assumed to find. Statistics cover values, not
+  /// terms.
   private static final double TERM_SHARE = 0.005;
 
   /// A comparison of scalars that keeps more rows is tested on the rows alone.
@@ -45,17 +45,17 @@ public final class InvertedPaths {
     this.indexes = indexes;
   }
 
-  /// @param share of the table's rows that are found
+  /// @param share the share of the table's rows that the condition finds
   private record Found(TermCondition condition, double share) {}
 
-  /// Null when no such index knows a condition.
+  /// Returns null if no inverted index supports any of the conditions.
   static @Nullable Planned plan(TableRead read, CardinalityEstimator estimator) {
     InvertedPaths paths = of(read, estimator);
     return paths == null ? null : paths.plan(read.conjuncts());
   }
 
-  /// A read that indexes narrow by further conditions; null when they know none of these. The plan
-  /// does not test them.
+  /// Plans a read that inverted indexes narrow by further conditions, which the plan does not test.
+  /// Returns null if the indexes support none of them.
   ///
   /// @param conditions over the table's ordinals
   public static @Nullable Planned narrowed(
@@ -218,7 +218,7 @@ public final class InvertedPaths {
       if (found.condition().matches().allMatch(it -> it.part().isScalar())) {
         scalars += found.share();
       } else {
-        // Guesses that were added up would soon speak against the index.
+        // Cap the sum, or a few guessed shares would rule out the index.
         terms = Math.min(terms + found.share(), 2 * TERM_SHARE);
       }
     }

@@ -17,14 +17,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// Finds what conditions say of a partition key.
+/// Derives restrictions on a partition key from conditions.
 public final class KeyFacts {
   /// Columns from here on stand for the parts of the key.
   private static final int FIRST_KEY = 1 << 20;
 
   private KeyFacts() {}
 
-  /// @param keys over the same row as the conditions
   public static Pruning of(List<Expression> conjuncts, List<Expression> keys) {
     List<Expression> overKeys = conjuncts;
     // Expressions go first, since the columns in them may be keys too.
@@ -142,12 +141,11 @@ public final class KeyFacts {
         || (isPlainText(value) && isPlainText(key) && haveSameEquality(value, key));
   }
 
-  /// Not char(n), which is compared without its padding.
   public static boolean isPlainText(SqlType type) {
     return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
   }
 
-  /// Under all deterministic collations the same strings are equal.
+  /// Whether two text types agree on equality, as all deterministic collations do.
   public static boolean haveSameEquality(SqlType one, SqlType other) {
     return Objects.equals(one.collation(), other.collation())
         || (KeyCodec.isExact(one) && KeyCodec.isExact(other));

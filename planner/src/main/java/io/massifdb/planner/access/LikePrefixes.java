@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// The part of an index that holds all texts which match a LIKE pattern. For a parameter the
 /// gateway computes the bounds in each run, so one plan serves all patterns that have a prefix.
 final class LikePrefixes {
-  /// The library does not have these two: they occur only in spans, which never leave the gateway.
+  /// These two are not in the function library, because they occur only in spans, which never leave
+  /// the gateway.
   private static final Function START = function("like_prefix", LikePrefixes::literalPrefix);
 
   private static final Function END =

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Builds lookups in an index: the entries' columns stand behind those of the input.
+/// Builds lookups in an index. The entries' columns follow those of the input.
 public final class LookupBuilder {
   private final PhysicalPlan input;
   private final JoinKind kind;
@@ -51,7 +51,7 @@ public final class LookupBuilder {
     this.entries = TableReads.scan(some, index, SpanTemplate.ALL);
   }
 
-  /// Where a column of the table stands in the pairs of input and entry.
+  /// Returns the index of a table column in the joined rows.
   public int place(int ordinal) {
     int place = delivered.indexOf(ordinal);
     if (place < 0) {
@@ -75,7 +75,7 @@ public final class LookupBuilder {
         columns, input, kind, entries, keys, found, ExpressionTree.and(conditions), partners);
   }
 
-  /// The keys of the table's rows, from where they stand in the pairs of this lookup.
+  /// Returns the primary key columns within the joined rows of this lookup.
   public List<Expression> rowKeys() {
     TableLayout table = read.table();
     List<Expression> found = new ArrayList<>();

@@ -19,20 +19,21 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The way to the first rows of `ORDER BY column <-> operand` through an inverted index.
+/// Plans the first rows of `ORDER BY column <-> operand` through an inverted index.
 final class NearestPaths {
   /// The rounds of a search, and the entries that it reads beyond those of its rows.
   private static final double SEARCH_COST = 50 * JoinCosts.REQUEST;
 
-  /// The last radius holds about so many times the rows that are needed.
+  /// The last radius contains about this many times the needed rows.
   private static final double EXCESS = 10;
 
   private NearestPaths() {}
 
-  /// Rows in no order, among which are the first ones; null when no index finds them for that cost.
+  /// Returns a plan for an unordered superset of the first rows, or null if no index finds one
+  /// below `costMax`.
   ///
-  /// @param read whose output has the columns of the order
-  /// @param rows that pass its conditions
+  /// @param read its output includes the columns of the order @param rows the number of rows that
+  ///   pass its conditions
   static @Nullable PhysicalPlan plan(
       TableRead read,
       FirstRows first,
@@ -46,7 +47,7 @@ final class NearestPaths {
     if (match == null || count == null) {
       return null;
     }
-    // The search counts rows, so it must know every condition and may ask each several times.
+    // The search counts rows, so it must test every condition itself, possibly several times.
     if (read.locking().locks()
         || ExpressionTree.isVolatile(count)
         || Each.any(

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the part of an index that a conjunction leaves: equalities on the first key columns, then
-/// at most one range. An OR whose operands each leave less than that gives a branch for each, as `a
-/// < 1 OR a > 9`, `(a, b) > (1, 2)` and `(a, b) IN ((1, 2), (3, 4))` do.
+/// Derives index spans from a conjunction: equalities on the first key columns, then at most one
+/// range. If every operand of an OR narrows the spans further, each gets its own branch, as in `a <
+/// 1 OR a > 9`, `(a, b) > (1, 2)` and `(a, b) IN ((1, 2), (3, 4))`.
 final class SpanBuilder {
   private static final int COMBINATIONS_MAX = 5000;
 
@@ -25,7 +25,6 @@ final class SpanBuilder {
 
   private final List<ColumnFact> facts = new ArrayList<>();
 
-  /// For each OR its operands.
   private final List<List<SpanBuilder>> disjunctions = new ArrayList<>();
 
   SpanBuilder(List<Expression> conjuncts) {
@@ -39,7 +38,7 @@ final class SpanBuilder {
     }
   }
 
-  /// @param keyColumns columns, as the conjuncts count them, of the index key
+  /// @param keyColumns the index's key columns, numbered as in the conjuncts
   Spans spans(List<Integer> keyColumns) {
     List<Branch> branches = branches(keyColumns, List.of());
     if (branches.size() == 1 && branches.getFirst().columns().isEmpty()) {
@@ -50,14 +49,15 @@ final class SpanBuilder {
     return new Spans(new SpanTemplate(branches.stream().map(Branch::columns).toList()), used);
   }
 
-  /// Spans below each value of the first key column; null when nothing is known of the second.
+  /// Returns the spans of a skip scan over the first key column, or null if the second is
+  /// unrestricted.
   @Nullable Spans skipping(List<Integer> keyColumns) {
     List<ColumnSpan> columns = new ArrayList<>(List.of(new ColumnSpan.Each()));
     columns.addAll(branch(keyColumns.subList(1, keyColumns.size()), facts).columns());
     return columns.size() == 1 ? null : new Spans(SpanTemplate.of(columns), Set.of());
   }
 
-  /// @param around what the conjunctions say within which this one stands
+  /// @param around the facts of the enclosing conjunctions
   private List<Branch> branches(List<Integer> keyColumns, List<ColumnFact> around) {
     List<ColumnFact> known = new ArrayList<>(around);
     known.addAll(facts);
@@ -71,8 +71,8 @@ final class SpanBuilder {
     return List.of(whole);
   }
 
-  /// The branches of an OR's operands; null when one leaves as much as the whole, or they are too
-  /// many.
+  /// Returns the branches of an OR's operands, or null if one is no narrower than `whole` or there
+  /// are too many.
   private static @Nullable List<Branch> narrower(
       Branch whole, List<SpanBuilder> operands, List<Integer> keyColumns, List<ColumnFact> known) {
     List<Branch> parts = new ArrayList<>();

@@ -25,11 +25,10 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Builds the read of a table by the way that [AccessPaths] chose.
+/// Builds the plan for the access path that [AccessPaths] chose.
 public final class TableReads {
   private TableReads() {}
 
-  /// The rows come in the order of the index, or against it.
   static PhysicalPlan by(
       TableRead read, IndexLayout index, SpanBuilder.Spans spans, boolean reverse) {
     List<Expression> rest = new ArrayList<>(read.openOn(index));
@@ -47,7 +46,7 @@ public final class TableReads {
         : lookupRead(read, index, spans.template(), rest, reverse);
   }
 
-  /// Reads the table by what stands in for a scan of all of it. Rows are locked afterwards.
+  /// Plans a full scan of the table and replaces it with `substitute`. Rows are locked afterwards.
   static PhysicalPlan through(TableRead read, Function<IndexScan, PhysicalPlan> substitute) {
     boolean locks = read.locking().locks();
     TableRead found = locks ? read.keysWhere(read.conjuncts()) : read;
@@ -156,7 +155,7 @@ public final class TableReads {
     return new Compute(outputs(table, read.output()), lookup.build(null, 1), null, projections);
   }
 
-  /// A row may have changed between its entry and its lock: everything is tested again.
+  /// Tests all conditions again, because a row may change between reading its entry and locking it.
   private static PhysicalPlan lockedRows(TableRead read, PhysicalPlan input) {
     TableLayout table = read.table();
     List<Integer> keys = table.primary().keyOrdinals();
@@ -193,7 +192,7 @@ public final class TableReads {
     return new Compute(outputs(table, read.output()), lookup, null, projections);
   }
 
-  /// Reads an index, with conditions that can all be tested beside the data.
+  /// Reads an index with conditions that can all be tested at the ranges.
   public static IndexScan scan(TableRead read, IndexLayout index, SpanTemplate spans) {
     Set<Integer> fetched = new LinkedHashSet<>(read.output());
     read.conjuncts().forEach(conjunct -> fetched.addAll(ExpressionTree.columns(conjunct)));
@@ -225,7 +224,7 @@ public final class TableReads {
         delivered.equals(read.output()) ? null : columns(read.table(), read.output(), delivered));
   }
 
-  /// The conjunction over columns that stand in this order.
+  /// Returns the conjunction, with its columns renumbered by their position in `order`.
   private static @Nullable Expression over(List<Expression> conjuncts, List<Integer> order) {
     return ExpressionTree.and(
         Each.map(conjuncts, conjunct -> ExpressionTree.mapColumns(conjunct, order::indexOf)));

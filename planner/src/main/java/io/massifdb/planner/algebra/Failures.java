@@ -24,8 +24,9 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/// Whether evaluating something can raise an error that depends on the data. What is not known to
-/// be harmless counts as failing: that costs speed, where the other mistake costs an answer.
+/// Decides whether evaluating something can raise an error that depends on the data. Anything not
+/// known to be safe counts as failing: that mistake only costs speed, while the opposite one would
+/// change results.
 public final class Failures {
   private static final Set<String> TOTAL_FUNCTIONS =
       Set.of("lower", "upper", "length", "char_length", "btrim", "now", "greatest", "least");
@@ -35,7 +36,7 @@ public final class Failures {
 
   private Failures() {}
 
-  /// A second row of a scalar sub-query counts.
+  /// Includes the error of a scalar subquery that returns a second row.
   public static boolean mayFail(RexSubQuery query) {
     return mayFail(query.rel) || mayHaveSecondRow(query);
   }

@@ -9,8 +9,9 @@ import io.massifdb.planner.plan.ExpressionTree;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/// Whether evaluating a condition may tell something about a row that is dropped afterwards: by an
-/// error, a notice or any other effect. Only what is known not to may pass a [SecurityBarrier].
+/// Decides whether evaluating a condition could reveal something about a row that is dropped
+/// afterwards, by an error, a notice or any other effect. Only conditions known not to leak may be
+/// pushed below a [SecurityBarrier].
 public final class Leaks {
   private static final Set<String> HARMLESS =
       Set.of("=", "<>", "!=", "<", "<=", ">", ">=", "starts_with");

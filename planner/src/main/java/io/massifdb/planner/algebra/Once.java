@@ -39,7 +39,7 @@ public final class Once extends AbstractRelNode {
     return new Once(number, rows);
   }
 
-  /// Calcite takes nodes with equal terms for one.
+  /// Includes the number, because Calcite treats nodes with equal terms as the same node.
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer).item("query", number);

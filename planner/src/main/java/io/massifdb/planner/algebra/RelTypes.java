@@ -15,7 +15,7 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexNode;
 
-/// From Calcite's types to ours.
+/// Converts Calcite's types to ours.
 public final class RelTypes {
   private RelTypes() {}
 

@@ -55,7 +55,7 @@ public final class Trees {
     return unrenamed(node.getInput(0));
   }
 
-  /// The node itself, or what it shows under other names.
+  /// Skips projections that only rename.
   public static RelNode unrenamed(RelNode node) {
     RelNode rows = node.stripped();
     while (rows instanceof Project project
@@ -100,13 +100,12 @@ public final class Trees {
     return false;
   }
 
-  /// Whether the tree has at most so many nodes; it looks at no more than that.
+  /// Whether the tree has at most `nodesMax` nodes. It stops counting there.
   public static boolean isSmall(RelNode root, int nodesMax) {
     int[] nodes = {0};
     return !anyNode(root, _ -> ++nodes[0] > nodesMax);
   }
 
-  /// The expressions of the node itself.
   public static List<RexNode> expressions(RelNode node) {
     return switch (node) {
       case Project project -> project.getProjects();
@@ -141,7 +140,6 @@ public final class Trees {
         };
   }
 
-  /// Whether the node itself has a sub-query that passes the test.
   public static boolean hasSubQuery(RelNode node, Predicate<RexSubQuery> test) {
     return anyPart(expressions(node), it -> it instanceof RexSubQuery query && test.test(query));
   }
@@ -170,7 +168,6 @@ public final class Trees {
     return found;
   }
 
-  /// The outer rows that a tree reads.
   public static Set<CorrelationId> variables(RelNode root) {
     Work.checkpoint();
     RelNode node = root.stripped();
@@ -217,7 +214,7 @@ public final class Trees {
     return project(input, columns, names, variables);
   }
 
-  /// Calcite's factory would ask for the order of the rows, which nobody reads.
+  /// Avoids Calcite's factory, which would derive a collation that is never used.
   public static RelNode project(
       RelNode input,
       List<? extends RexNode> columns,
@@ -246,7 +243,8 @@ public final class Trees {
     return value.getType().equals(type) ? value : builder.makeAbstractCast(type, value, false);
   }
 
-  /// The input itself for no conditions. Equal conditions are all kept: they may be volatile.
+  /// Returns the input itself if there are no conditions. Duplicate conditions are kept, because
+  /// they may be volatile.
   public static RelNode filter(
       RelNode input, List<RexNode> conditions, Set<CorrelationId> variables) {
     return conditions.isEmpty()
@@ -264,7 +262,7 @@ public final class Trees {
         : builder.makeCall(SqlStdOperatorTable.AND, conditions);
   }
 
-  /// The first row, if there is one.
+  /// Limits the rows to one.
   public static RelNode firstRow(RelNode rows) {
     RexNode one = rows.getCluster().getRexBuilder().makeBigintLiteral(BigDecimal.ONE);
     return LogicalSort.create(rows, RelCollations.EMPTY, null, one);

@@ -13,11 +13,12 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 
-/// Whether something calls a volatile function, in its sub-queries too. Such a call has an effect
-/// or another result each time, so no rule may drop it, copy it, or move it across a sort, a limit
-/// or a guard.
+/// Decides whether something calls a volatile function, including in its subqueries. Such a call
+/// has an effect or a different result each time, so no rule may drop it, copy it, or move it
+/// across a sort, a limit or a guard.
 public final class Volatility {
-  /// Numbers the rows of a plan. It must not be copied, but nobody sees whether it was called.
+  /// Numbers the rows of a plan. It must not be copied, but it has no visible effect and so does
+  /// not count as volatile.
   public static final SqlFunction ROW_NUMBER =
       new SqlFunction(
           "massif_row_number",

@@ -42,15 +42,14 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Guesses how many rows a plan delivers, from the statistics of the tables below it.
+/// Estimates how many rows a plan delivers, from the statistics of its tables.
 public final class CardinalityEstimator {
-  /// Rows that a range looks at for one answer.
+  /// The rows that a range examines for one response.
   private static final double PART_ROWS = 50_000;
 
   /// The share of outer rows for which a correlated sub-query is taken to find a row.
   private static final double UNKNOWN_SHARE = 0.5;
 
-  /// The guess for a limit or an offset whose value is not known.
   private static final double UNKNOWN_LIMIT = 100;
 
   private final Statistics statistics;
@@ -125,7 +124,6 @@ public final class CardinalityEstimator {
     };
   }
 
-  // ---- conditions
 
   double rowsWithoutLimit(IndexScan scan) {
     double entries = spanRows(scan.index(), scan.spans());
@@ -187,9 +185,8 @@ public final class CardinalityEstimator {
             : origins.column(join.right(), column - width);
   }
 
-  // ---- reads
 
-  /// Entries of an index between the spans.
+  /// Returns the number of index entries in the spans.
   public double spanRows(IndexLayout index, SpanTemplate spans) {
     double tableRows = statistics.rowCount(index.tableId());
     if (spans.isAll()) {
@@ -213,7 +210,7 @@ public final class CardinalityEstimator {
     return leading == null ? 1 : leading.distinct() + 1;
   }
 
-  /// The entries that have some given values in so many first key columns.
+  /// Returns the number of entries per combination of values in the first `keys` key columns.
   public double entriesPerKey(IndexLayout index, int keys) {
     List<ColumnSpan> unknownValues =
         Each.map(
@@ -238,11 +235,12 @@ public final class CardinalityEstimator {
     return passedOver(ofFilter * correlation(keyColumn(scan.index(), 0)), share(filter, columns));
   }
 
-  /// A condition on a column that grows with the index, as times do with serial numbers, keeps rows
-  /// that lie together: on average behind half of the others.
+  /// Returns the share of entries read before the first match. If a column grows with the index, as
+  /// times do with serial numbers, the matching rows are clustered and come on average after half
+  /// of the others.
   ///
-  /// @param correlation between the column and the index
-  /// @param passing the share of the entries that pass
+  /// @param correlation between the column and the index @param passing the share of the entries
+  ///   that pass
   public static double passedOver(double correlation, double passing) {
     return correlation * correlation * Math.max(0, 1 - passing) / 2;
   }
@@ -251,12 +249,10 @@ public final class CardinalityEstimator {
     return column == null ? 0 : Math.abs(column.correlation());
   }
 
-  /// What is known of the key column at a place.
   public @Nullable ColumnStatistics keyColumn(IndexLayout index, int place) {
     return origins.source(index, new Source.KeyPart(place));
   }
 
-  /// Share of a table's rows for which a condition over its columns is true.
   public double share(TableLayout table, Expression condition) {
     return share(
         condition,
@@ -292,7 +288,6 @@ public final class CardinalityEstimator {
     return Math.min(rows, Peeking.count(limit, UNKNOWN_LIMIT));
   }
 
-  // ---- groups
 
   private double groups(Aggregate aggregate) {
     if (aggregate.input() instanceof PartialAggregate partial) {
@@ -311,7 +306,8 @@ public final class CardinalityEstimator {
     return groups(partial.input(), partial.aggregation().groups(), rows(partial.input()));
   }
 
-  /// Each part of the scan sends the groups that occur in it; they are taken to be spread evenly.
+  /// Each part of the scan sends the groups that occur in it. Groups are assumed to be spread
+  /// evenly.
   private double partialGroups(PartialAggregate partial) {
     if (!(partial.input() instanceof IndexScan scan)) {
       return groups(partial);
@@ -323,7 +319,7 @@ public final class CardinalityEstimator {
     return Math.clamp(parts * inPart, Math.min(groups, rows), rows);
   }
 
-  /// How many combinations of values so many rows of the input have in these columns.
+  /// Returns the number of distinct combinations of these columns among `rows` rows of the input.
   public double groups(PhysicalPlan input, List<Integer> columns, double rows) {
     if (columns.isEmpty()) {
       return 1;
@@ -335,7 +331,6 @@ public final class CardinalityEstimator {
     return Math.clamp(groups, 1, Math.max(1, rows));
   }
 
-  // ---- joins
 
   private double joinRows(HashJoin join) {
     return joinRows(join, join.kind(), join.leftKeys(), join.rightKeys(), join.condition());
@@ -409,8 +404,8 @@ public final class CardinalityEstimator {
         lookup.kind(), left, partners(lookup.kind(), lookup.entries(), keys, right), share);
   }
 
-  /// Different values of an expression among the rows of a plan; without statistics all are taken
-  /// for different.
+  /// Returns the number of distinct values of an expression. Without statistics, all rows are
+  /// assumed to differ.
   public double distinct(PhysicalPlan plan, Expression expression, double rows) {
     if (!(expression instanceof Column column)) {
       return ExpressionTree.hasColumns(expression) ? rows : 1;
@@ -418,8 +413,8 @@ public final class CardinalityEstimator {
     return Math.max(1, Math.min(rows, origins.distinct(plan, column.index()).orElse(rows)));
   }
 
-  /// The rows of a join's right side that count: for a semi or an anti join, those with equal keys
-  /// are one.
+  /// Returns the effective rows of a join's right side. For a semi or anti join, rows with equal
+  /// keys count once.
   public double partners(JoinKind kind, PhysicalPlan right, List<Expression> keys, double rows) {
     if (kind.showsRight() || keys.isEmpty()) {
       return rows;
@@ -431,18 +426,18 @@ public final class CardinalityEstimator {
     return Math.min(rows, combinations);
   }
 
-  /// Share of the pairs of rows whose values are equal: the smaller set of values is taken to lie
-  /// within the larger one.
+  /// Returns the selectivity of an equality, assuming that the smaller set of values is contained
+  /// in the larger.
   private static double equalShare(double leftDistinct, double rightDistinct) {
     return 1 / Math.max(1, Math.max(leftDistinct, rightDistinct));
   }
 
-  /// The expressions that a join compares on one of its sides, which has so many rows.
+  /// The key expressions and the row count of one side of a join.
   public record Keys(PhysicalPlan plan, List<Expression> values, double rows) {}
 
-  /// Share of the pairs of rows that are equal in all keys. Several columns of one table have no
-  /// more combinations than it has rows, and the table with more combinations is taken to refer to
-  /// the other one, as by a composite foreign key.
+  /// Returns the share of row pairs that are equal in all keys. Several columns of one table have
+  /// at most as many combinations as it has rows. The table with more combinations is assumed to
+  /// reference the other, as by a composite foreign key.
   public double equalShare(Keys left, Keys right) {
     List<Double> shares = new ArrayList<>();
     for (int i = 0; i < left.values().size(); i++) {
@@ -463,8 +458,8 @@ public final class CardinalityEstimator {
     return Math.clamp(referred, together(shares), Collections.min(shares));
   }
 
-  /// Several equalities are rarely independent: each further one counts for the root of the one
-  /// before.
+  /// Combines selectivities with exponential backoff, because conditions are rarely independent:
+  /// each further one gets half the exponent of the one before.
   public static double together(List<Double> shares) {
     double together = 1;
     double exponent = 1;
@@ -477,7 +472,7 @@ public final class CardinalityEstimator {
     return together;
   }
 
-  /// @param share of the pairs that match
+  /// @param share the share of the pairs that match
   public static double joinRows(JoinKind kind, double left, double right, double share) {
     double inner = left * right * share;
     return switch (kind) {

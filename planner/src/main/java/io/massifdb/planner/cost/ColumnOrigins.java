@@ -40,7 +40,7 @@ final class ColumnOrigins {
     this.statistics = statistics;
   }
 
-  /// A column of a table of so many rows, or a constant, which has no statistics.
+  /// A table column with the table's row count, or a constant, which has no statistics.
   private record Origin(@Nullable ColumnStatistics values, long tableId, double rows) {
     static final Origin CONSTANT = new Origin(null, 0, 1);
 
@@ -55,8 +55,8 @@ final class ColumnOrigins {
     return origins.size() == 1 ? origins.getFirst().values() : null;
   }
 
-  /// The number of different values in the tables that the column comes from. Tables are taken to
-  /// share their values, unless these are nearly unique within each.
+  /// Returns the number of distinct values in the tables that the column comes from. Tables are
+  /// assumed to share their values, unless these are nearly unique within each.
   OptionalDouble distinct(PhysicalPlan plan, int column) {
     List<Origin> origins = origins(plan, column);
     if (origins.isEmpty()) {
@@ -71,8 +71,9 @@ final class ColumnOrigins {
     return OptionalDouble.of(distinct);
   }
 
-  /// How many combinations of values the columns can have, NULL being a value. Those of one table
-  /// have no more than it has rows. Columns of which nothing is known are left out.
+  /// Returns how many combinations of values the columns can have, counting NULL as a value. The
+  /// columns of one table have at most as many as it has rows. Columns without statistics are
+  /// ignored.
   double combinations(PhysicalPlan plan, List<Integer> columns) {
     Map<Long, Double> ofTables = new TreeMap<>();
     double combinations = 1;
@@ -196,7 +197,7 @@ final class ColumnOrigins {
         : List.of(new Origin(values, index.tableId(), statistics.rowCount(index.tableId())));
   }
 
-  /// Of a column that an entry of an index holds.
+  /// Returns the statistics of a column of an index entry.
   @Nullable ColumnStatistics source(IndexLayout index, Source source) {
     int id =
         switch (source) {

@@ -1,11 +1,10 @@
 package io.massifdb.planner.cost;
 
-/// What a plan costs, in the unit of [JoinCosts].
+/// The cost of a plan, in the unit of [JoinCosts].
 ///
-/// @param startup until the first row is delivered
-/// @param total until the last one is
+/// @param startup the cost until the first row is delivered @param total the cost until the last
+///   row is delivered
 public record Cost(double startup, double total) {
-  /// The cost of a plan that does all its work before it delivers a row.
   static Cost blocking(double total) {
     return new Cost(total, total);
   }

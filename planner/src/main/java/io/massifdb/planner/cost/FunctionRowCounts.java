@@ -12,7 +12,7 @@ import java.util.List;
 final class FunctionRowCounts {
   private static final double UNKNOWN = 1000;
 
-  /// Of an array that is known only when the plan runs.
+  /// The assumed length of an array that is known only when the plan runs.
   private static final double ELEMENTS = 10;
 
   private FunctionRowCounts() {}

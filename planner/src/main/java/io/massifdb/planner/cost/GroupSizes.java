@@ -13,13 +13,12 @@ import java.util.function.IntPredicate;
 /// @param mean the rows of a group
 /// @param countsRows tells the columns that hold `count(*)`
 public record GroupSizes(double mean, IntPredicate countsRows) {
-  /// A sample cannot tell that there are no duplicates at all.
+  /// The mean is kept above 1, because a sample cannot prove that there are no duplicates.
   private static final double MEAN_MIN = 1.001;
 
-  /// Skewed data has far more large groups than the distribution.
+  /// A lower bound, because skewed data has far more large groups than the distribution predicts.
   private static final double SHARE_MIN = 0.001;
 
-  /// The share of the groups that pass the condition.
   public double share(Expression condition) {
     if (condition instanceof Call call
         && (call.function().name().equals(">") || call.function().name().equals(">="))

@@ -4,32 +4,33 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.planner.plan.SpanTemplate;
 
-/// What joins cost. The unit is one row that a scan reads and tests. Figures are ratios, rounded.
+/// The cost model of joins. The unit is one row that a scan reads and tests. The figures are
+/// rounded ratios.
 public final class JoinCosts {
-  /// A row put into a hash table.
+  /// Inserting a row into a hash table.
   public static final double BUILD = 1;
 
-  /// A row looked up in one.
+  /// Looking a row up in a hash table.
   public static final double PROBE = 0.5;
 
-  /// A row of which it is found out beside the data that it has no partner.
+  /// Discarding an unmatched row at the range, by a key filter.
   static final double TEST = 0.1;
 
-  /// A pair of rows put together.
+  /// Producing a joined row.
   public static final double OUTPUT = 0.2;
 
-  /// The way to the first index entry of a key, when many are looked up at once: five microseconds,
-  /// on one processor, where scans take as many as there are.
+  /// Finding the first index entry of a key in a batch of lookups: five microseconds on one
+  /// processor, whereas scans use all processors.
   public static final double SEEK = 60;
 
-  /// What one request costs beyond its rows.
+  /// The fixed cost of one request.
   public static final double REQUEST = 200;
 
-  /// What a scan of a table costs beyond its rows when some of them are to be locked: it conflicts
-  /// with all who change others. Lookups are better then, however small the table is.
+  /// The extra cost of scanning a table when some of its rows are to be locked, because the scan
+  /// conflicts with writers of all other rows. Lookups are then better, however small the table is.
   public static final double CONFLICT_COST = 50 * REQUEST;
 
-  /// The first so many rows of a scan of a whole table count tenfold.
+  /// In a full scan, up to this many rows count tenfold.
   private static final double CONFLICTING_ROWS = 1000;
 
   /// A scan of more rows reads several pages at once, while a join looks up on one processor.
@@ -59,19 +60,19 @@ public final class JoinCosts {
         : cost;
   }
 
-  /// A join by hash of inputs that are there, without what it delivers.
+  /// Returns the cost of a hash join, excluding its inputs and its output.
   ///
-  /// @param joined rows that it delivers
+  /// @param joined the rows that it delivers
   public static double hash(double left, double right, double joined) {
     return Math.min(probe(left, joined) + right * BUILD, left * BUILD + probe(right, joined));
   }
 
-  /// A join of inputs in the order of their keys, without what it delivers.
+  /// Returns the cost of merging sorted inputs, excluding the output.
   public static double merge(double left, double right) {
     return (left + right) * PROBE;
   }
 
-  /// Most rows without a partner never reach the join.
+  /// A key filter removes most unmatched rows before they reach the join.
   private static double probe(double rows, double joined) {
     return rows * TEST + Math.min(rows, joined) * PROBE;
   }

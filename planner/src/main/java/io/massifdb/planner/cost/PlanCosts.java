@@ -25,7 +25,7 @@ import java.util.List;
 
 /// Estimates the start-up and the total [Cost] of physical plans. For one statement.
 public final class PlanCosts {
-  /// The wanted rows may come later than their share of all rows suggests.
+  /// A safety factor, because the wanted rows may come later than their share of all rows suggests.
   public static final double CAUTION = 2;
 
   /// The cost of a read before it meets its first entry.
@@ -71,8 +71,9 @@ public final class PlanCosts {
         : Each.any(plan.children(), PlanCosts::scansWholeTable);
   }
 
-  /// Such a scan runs for many outer rows. It conflicts only once, while a plan that searches for
-  /// its first rows would lose for each outer row that has none.
+  /// Whether the scan is correlated. It then runs for many outer rows but conflicts only once,
+  /// while a plan that searches for its first rows would be slower for each outer row without a
+  /// match.
   private static boolean readsOuterRow(IndexScan scan) {
     return scan.filter() != null
         && ExpressionTree.any(scan.filter(), Expression.Correlation.class::isInstance);
@@ -127,7 +128,7 @@ public final class PlanCosts {
         : Cost.blocking(all.until(CAUTION * rows(scan) / estimator.rowsWithoutLimit(scan)));
   }
 
-  /// A read of its own for each key costs about as much as a second seek.
+  /// A separate read for each key costs about as much as a second seek.
   private static double entriesRead(LookupJoin join) {
     return join.needsOnePartner() ? Math.min(join.partners(), JoinCosts.SEEK) : join.partners();
   }
@@ -162,7 +163,6 @@ public final class PlanCosts {
         input.until(skipped / all), input.until(CAUTION * (skipped + rows(limit)) / all));
   }
 
-  /// The cost of sorting for each row.
   private double sorting(PhysicalPlan.Incremental node) {
     return COMPARISON * Math.log(2 + rows(node.input()) / groups(node)) / Math.log(2);
   }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class Selectivity {
   static final double EQUAL = 0.01;
 
-  /// Bounds that seem to leave nothing between them: statistics are not that exact.
+  /// The minimum share between two bounds, because statistics are too inexact to prove a range
+  /// empty.
   private static final double BETWEEN_MIN = 0.0001;
 
   private static final double OTHER = 0.25;
@@ -40,12 +41,12 @@ public final class Selectivity {
 
   private final IntFunction<@Nullable ColumnStatistics> columns;
 
-  /// @param columns statistics of the columns that the conditions count
+  /// @param columns returns the statistics of a column, numbered as in the conditions
   public Selectivity(IntFunction<@Nullable ColumnStatistics> columns) {
     this.columns = columns;
   }
 
-  /// Nothing is known of the columns.
+  /// Estimates without statistics.
   public static double blind(@Nullable Expression condition) {
     return new Selectivity(_ -> null).of(condition);
   }
@@ -208,11 +209,10 @@ public final class Selectivity {
     return Math.min(statistics(operand) == null ? LIST_MAX : 1, span(operand, values));
   }
 
-  // ---- spans
 
-  /// Share of an index's entries that lie between the spans of its first key column and so on.
+  /// Returns the share of an index's entries that match one span per leading key column.
   ///
-  /// @param types of the key columns
+  /// @param types the types of the key columns
   double of(List<ColumnSpan> spans, List<SqlType> types) {
     double share = 1;
     for (int i = 0; i < spans.size(); i++) {

@@ -9,13 +9,13 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.jspecify.annotations.Nullable;
 
-/// A correlated sub-query becomes a join where [Decorrelation] knows its form. Any other is run for
-/// each outer row, which is always right. So is one that is volatile or behind a [Gate], and one
-/// that locks: run for all outer rows at once, it would lock rows that none wants.
+/// Turns a correlated subquery into a join if [Decorrelation] knows its form. Any other runs once
+/// per outer row, which is always correct. That includes subqueries that are volatile, are behind a
+/// [Gate], or lock rows; run for all outer rows at once, the last kind would lock rows that no
+/// outer row needs.
 public final class DecorrelateRule extends RewriteRule<LogicalCorrelate> {
   private final ToDoubleFunction<RelNode> costs;
 
-  /// @param costs gives the total cost of the best plan for a tree
   public DecorrelateRule(ToDoubleFunction<RelNode> costs) {
     super(LogicalCorrelate.class, correlate -> mayRunOnce(correlate.getRight()));
     this.costs = costs;

@@ -38,14 +38,14 @@ import org.jspecify.annotations.Nullable;
 final class Decorrelation {
   private static final Set<String> SMALL = Set.of("count", "sum", "avg", "min", "max");
 
-  /// So many runs through an index take a few requests in batches, however the values are skewed.
-  /// It is above what a table without statistics counts as.
+  /// Up to this many runs through an index take only a few batched requests, however skewed the
+  /// values. It is above the row count assumed for a table without statistics.
   private static final double FEW_OUTER_ROWS = 2000;
 
-  /// A run that costs no more reads a few entries of an index.
+  /// A run that costs at most this reads only a few index entries.
   private static final double SHORT_RUN = 8 * PlanCosts.READ;
 
-  /// A row that is sorted and numbered.
+  /// The cost of sorting and numbering one row.
   private static final double RANKING = 10;
 
   private final LogicalCorrelate correlate;
@@ -65,7 +65,7 @@ final class Decorrelation {
         new Lifting(outer, builder, (sort, inner) -> !needsOrder(sort) && isWorthRanking(inner));
   }
 
-  /// Null for another form.
+  /// Returns null if the subquery has no supported form.
   @Nullable RelNode joined() {
     RelNode right = Trees.detached(correlate.getRight());
     Uncorrelated rows = lifting.of(right);
@@ -141,7 +141,6 @@ final class Decorrelation {
                 });
   }
 
-  /// Whether sorting all inner rows costs less than a scan for each outer row.
   private boolean isWorthRanking(RelNode inner) {
     double run = runCost();
     double ranking =
@@ -158,17 +157,17 @@ final class Decorrelation {
     return correlate.getCluster().getMetadataQuery().getRowCount(left);
   }
 
-  /// The cost of the sub-query for one outer row.
   private double runCost() {
     return costs.applyAsDouble(Trees.detached(correlate.getRight()));
   }
 
-  /// Cheap for groups that no outer row asks for; and but for the count, NULL for no rows.
+  /// Whether the aggregate is cheap to compute for groups that no outer row needs. Except for
+  /// `count`, these are NULL over no rows.
   private static boolean isSmall(AggregateCall call) {
     return SMALL.contains(call.getAggregation().getName().toLowerCase(Locale.ROOT));
   }
 
-  /// Where an outer row has found no group, they are 0.
+  /// Makes counts 0 where an outer row has found no group.
   private RelNode withCounts(RelNode pairs, Aggregate total) {
     List<RexNode> columns = new ArrayList<>(builder.identityProjects(left.getRowType()));
     for (AggregateCall call : total.getAggCallList()) {

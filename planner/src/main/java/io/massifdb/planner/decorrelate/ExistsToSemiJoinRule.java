@@ -25,15 +25,12 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 
-/// EXISTS and NOT EXISTS among the conditions of a query become semi and anti joins where the outer
-/// row is read by the sub-query's own conditions alone:
+/// Turns EXISTS and NOT EXISTS conditions into semi and anti joins if only the subquery's own
+/// conditions read the outer row. `Filter(a, EXISTS(Filter(b, b.x = a.x AND b.y > 1)))` becomes
+/// `SemiJoin(a, Filter(b, b.y > 1), b.x = a.x)`.
 ///
-/// ```
-/// Filter(a, EXISTS(Filter(b, b.x = a.x AND b.y > 1)))  ->  SemiJoin(a, Filter(b, b.y > 1), b.x = a.x)
-/// ```
-///
-/// Calcite would compute the outer rows a second time to find their partners. What has another form
-/// is left to it.
+/// Calcite's rule would compute the outer rows a second time to find their matches, so it gets only
+/// the other forms.
 public final class ExistsToSemiJoinRule extends RewriteRule<LogicalFilter> {
   public ExistsToSemiJoinRule() {
     super(
@@ -53,7 +50,7 @@ public final class ExistsToSemiJoinRule extends RewriteRule<LogicalFilter> {
       if (partner != null) {
         partners.add(partner);
       } else {
-        // What reads a row further out stays on top, where the next level finds it.
+        // Conditions that read a row further out stay on top, where the enclosing level finds them.
         RexSubQuery inner = RexUtil.SubQueryFinder.find(condition);
         boolean cheap = inner == null || inner.getKind() == SqlKind.SCALAR_QUERY;
         (cheap && Trees.variables(condition).isEmpty() && !Volatility.isVolatile(condition)
@@ -122,7 +119,7 @@ public final class ExistsToSemiJoinRule extends RewriteRule<LogicalFilter> {
         && Trees.variables(condition).equals(Set.of(row));
   }
 
-  /// A projection that gives one row for each row: no function in it may be of another mind.
+  /// Whether the projection calls no function, and so certainly gives one row per input row.
   private static boolean isPlain(LogicalProject project) {
     return project.getProjects().stream()
         .allMatch(each ->
@@ -131,7 +128,7 @@ public final class ExistsToSemiJoinRule extends RewriteRule<LogicalFilter> {
                 || each instanceof RexFieldAccess);
   }
 
-  /// From the conditions of a sub-query to those of a join.
+  /// Rewrites the conditions of a subquery as those of a join.
   private static final class OverBoth extends RexShuttle {
     private final CorrelationId row;
     private final int width;

@@ -51,7 +51,7 @@ final class GroupedCorrelations {
     this.builder = correlate.getCluster().getRexBuilder();
   }
 
-  /// The outer row and the aggregates; null where that cannot be done.
+  /// Returns the outer row followed by the aggregates, or null if the rewrite is not possible.
   ///
   /// @param inner the input of the aggregate
   @Nullable RelNode beside(Aggregate aggregate, Uncorrelated inner) {

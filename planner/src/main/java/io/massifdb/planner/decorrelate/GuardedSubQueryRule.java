@@ -38,21 +38,18 @@ import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Sub-queries whose evaluation can be observed, because they may fail or are volatile, run only
-/// where and as often as in PostgreSQL. As joins they would run for all rows, and some twice.
+/// Makes subqueries that may fail or are volatile run only where and as often as in PostgreSQL. As
+/// joins they would run for all rows, and some twice.
 ///
-/// A guard is what precedes a sub-query in CASE, COALESCE, AND or OR. It becomes a column of the
-/// input, and the sub-query another one that is computed behind a [Gate]:
+/// A guard is what precedes a subquery in CASE, COALESCE, AND or OR. It becomes a column of the
+/// input, and the subquery another column that is computed behind a [Gate]. So `Project(a,
+/// coalesce(x, (q)))` becomes `Project(Correlate(Project(a, x IS NULL AS g), Gate(outer.g, q) AS
+/// v), coalesce(x, v))`.
 ///
-/// ```
-/// Project(a, coalesce(x, (q)))
-///   ->  Project(Correlate(Project(a, x IS NULL AS g), Gate(outer.g, q) AS v), coalesce(x, v))
-/// ```
-///
-/// An uncorrelated query still runs once at most ([Once]). Harmless sub-queries are left to the
+/// An uncorrelated query still runs at most once ([Once]). Harmless subqueries are left to the
 /// rules that make joins.
 public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
-  /// A gate may read the input a second time if that has at most so many nodes.
+  /// A gate may read the input a second time if the input has at most this many nodes.
   private static final int COPIED_NODES_MAX = 16;
 
   public GuardedSubQueryRule() {
@@ -81,9 +78,9 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     return !Each.all(conjuncts, Trees::hasSubQuery);
   }
 
-  /// The conditions of WHERE without sub-queries are tested first, and guard the others. That needs
-  /// no help for a correlated sub-query, which sees only the rows that passed. It does not hold for
-  /// what can be the condition of a join.
+  /// Whether the conjunct needs an explicit guard to run after the WHERE conditions without
+  /// subqueries. A correlated subquery needs none, since it sees only the rows that passed. A
+  /// conjunct that can become a join condition gets none.
   private static boolean isTestedLast(RexNode conjunct, RelNode filter) {
     boolean joins =
         conjunct.isA(SqlKind.EQUALS)
@@ -93,9 +90,10 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
             conjunct, it -> it instanceof RexSubQuery query && !wouldRunFirst(query, filter));
   }
 
-  /// A sub-query that does not read the filter's row has one value for all rows. It may read a row
-  /// further out, as one in the ON of a left join reads the left row. The operand of IN would be
-  /// computed early too, as the key of a join.
+  /// Whether the subquery would run before the filter's other conditions. One that does not read
+  /// the filter's row has the same value for all rows, even if it reads a row further out, as one
+  /// in the ON of a left join reads the left row. The operand of IN would be computed early too, as
+  /// a join key.
   private static boolean wouldRunFirst(RexSubQuery query, RelNode filter) {
     if (Each.any(query.operands, Failures::needsGuard)) {
       return true;
@@ -179,7 +177,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     }
   }
 
-  /// Moves the parts of a node's expressions into further columns of its input.
+  /// Moves subexpressions of a node into extra columns of its input.
   private static final class Lowering {
     private final RexBuilder builder;
     private final Set<CorrelationId> variables;
@@ -247,7 +245,8 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       return lowered;
     }
 
-    /// The body of a LET over columns, since a guard cannot take its values along.
+    /// Returns the body of a LET with its values turned into columns, because a guard cannot refer
+    /// to LET values.
     private RexNode body(RexCall let, @Nullable Guard guard) {
       List<RexNode> values = new ArrayList<>(let.operands.subList(0, let.operands.size() - 1));
       values.replaceAll(value -> column(lower(value, guard), guard));
@@ -292,7 +291,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       return call.clone(call.getType(), operands);
     }
 
-    /// Whether the call goes on behind this operand.
+    /// Returns the condition under which the call evaluates the operands after this one.
     private RexNode undecided(RexCall call, RexNode operand) {
       return switch (call.getKind()) {
         case COALESCE -> builder.makeCall(SqlStdOperatorTable.IS_NULL, operand);
@@ -334,8 +333,8 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
             ? perRow(query, query.rel, it -> new Gate(new Once(it), gate))
             : perRow(query, new Once(query.rel), it -> new Gate(it, gate));
       }
-      // Where only a second row is to be feared, the guard can be a condition of a join. But a join
-      // that has no condition on these rows would run the query before the first of them.
+      // If the only possible error is a second row, the guard can be a join condition. But a join
+      // with no condition on these rows would run the query before the first of them.
       return Failures.mayFail(query.rel)
               || Volatility.isVolatile(query.rel)
               || Collections.disjoint(Trees.variables(query.rel), variables)
@@ -367,10 +366,10 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
       return Trees.project(pairs, columns.subList(1, columns.size()));
     }
 
-    /// The value of a sub-query as a further column.
+    /// Adds the value of a subquery as an extra column.
     ///
-    /// @param source in place of the query's rows
-    /// @param around is applied to the relation of the one value
+    /// @param source replaces the query's rows @param around wraps the relation that computes the
+    ///   value
     private RexNode perRow(RexSubQuery query, RelNode source, UnaryOperator<RelNode> around) {
       List<RexNode> operands = Each.map(query.operands, this::outer);
       RelNode value = around.apply(SubQueryValues.of(query, source, operands));

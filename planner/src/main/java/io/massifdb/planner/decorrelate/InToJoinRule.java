@@ -22,15 +22,12 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/// `x IN (SELECT y …)` becomes a join with the different values of y where the query reads no outer
-/// row and nothing but AND and OR stands between it and WHERE, so that NULL may count as false:
+/// Turns `x IN (SELECT y …)` into a join with the distinct values of y, if the query is
+/// uncorrelated and only AND and OR stand between it and WHERE, so that NULL may count as false.
+/// `Filter(a, p OR x IN b)` becomes `Filter(LeftJoin(a, Distinct(b), x = y), p OR y IS NOT NULL)`.
 ///
-/// ```
-/// Filter(a, p OR x IN b)  ->  Filter(LeftJoin(a, Distinct(b), x = y), p OR y IS NOT NULL)
-/// ```
-///
-/// Without an OR around it, the join is an inner one. Calcite would run the query a second time to
-/// count its NULLs.
+/// Without an enclosing OR the join is an inner one. Calcite's rule would run the query a second
+/// time to count its NULLs.
 public final class InToJoinRule extends RewriteRule<LogicalFilter> {
   public InToJoinRule() {
     super(LogicalFilter.class, filter -> applies(filter.getCondition()));

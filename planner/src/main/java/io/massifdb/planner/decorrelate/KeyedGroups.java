@@ -18,16 +18,16 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// An aggregation for all outer rows at once: where each correlated condition is `inner = outer`,
-/// an outer row selects one value of each `inner`, so these become further keys of the groups (Kim,
-/// "On optimizing an SQL-like nested query", 1982). The row that an aggregate without keys has for
-/// no rows is missing from the result.
+/// Computes an aggregation for all outer rows at once. If each correlated condition is `inner =
+/// outer`, an outer row selects one value of each `inner`, so these become extra grouping keys
+/// (Kim, "On optimizing an SQL-like nested query", 1982). The result lacks the row that an
+/// aggregate without keys returns for empty input.
 final class KeyedGroups {
   private KeyedGroups() {}
 
-  /// Null for other conditions.
+  /// Returns null if a condition has another form.
   ///
-  /// @param input of the aggregate
+  /// @param input the input of the aggregate
   static @Nullable Uncorrelated of(Aggregate aggregate, Uncorrelated input) {
     List<RexNode> keys = new ArrayList<>();
     List<RexNode> conditions = new ArrayList<>();

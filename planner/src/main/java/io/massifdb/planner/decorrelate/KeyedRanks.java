@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class KeyedRanks {
   private KeyedRanks() {}
 
-  /// Null for other conditions, and unless LIMIT and OFFSET are numbers.
+  /// Returns null if a condition has another form, or LIMIT or OFFSET is not a literal number.
   ///
-  /// @param input of the sort
+  /// @param input the input of the sort
   static @Nullable Uncorrelated of(Sort sort, Uncorrelated input) {
     long offset = sort.offset == null ? 0 : Trees.count(sort.offset);
     long limit = Trees.count(sort.fetch);

@@ -27,7 +27,6 @@ final class LiftedSubQueries extends RexShuttle {
     this.below = Trees.columns(node.getInput());
   }
 
-  /// As a shuttle it lifts every sub-query.
   @Override
   public RexNode visitSubQuery(RexSubQuery query) {
     return lifted(query);

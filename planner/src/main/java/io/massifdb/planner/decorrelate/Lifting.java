@@ -30,14 +30,14 @@ final class Lifting {
   private final RexBuilder builder;
   private final BiPredicate<Sort, RelNode> mayRank;
 
-  /// @param mayRank whether a sort may and should be done for all rows of its lifted input
+  /// @param mayRank whether a sort is allowed and worthwhile over all rows of its lifted input
   Lifting(CorrelationId outer, RexBuilder builder, BiPredicate<Sort, RelNode> mayRank) {
     this.mayRank = mayRank;
     this.outer = outer;
     this.builder = builder;
   }
 
-  /// Null where the outer row is read by anything else.
+  /// Returns null if the outer row is read by something that cannot be lifted.
   @Nullable Uncorrelated of(RelNode node) {
     if (!readsOuter(node)) {
       return new Uncorrelated(node, List.of());
@@ -51,7 +51,7 @@ final class Lifting {
         Uncorrelated input = of(groups.getInput());
         yield input == null ? null : KeyedGroups.of(groups, input);
       }
-      // Ranked, it is computed for rows that no outer row asks for.
+      // Once ranked, the sort also runs for rows that no outer row needs, so it must not fail.
       case Sort sort when !Failures.mayFail(sort) -> {
         Uncorrelated input = of(sort.getInput());
         yield input != null && mayRank.test(sort, input.node()) ? KeyedRanks.of(sort, input) : null;
@@ -85,7 +85,7 @@ final class Lifting {
         && conditions.stream().anyMatch(it -> !Trees.anyPart(it, RexInputRef.class::isInstance));
   }
 
-  /// The relation with the conditions that stay.
+  /// Moves the correlated conjuncts to `lifted`, and returns the input filtered by the others.
   private RelNode split(RelNode input, RexNode condition, List<RexNode> lifted) {
     List<RexNode> own = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {

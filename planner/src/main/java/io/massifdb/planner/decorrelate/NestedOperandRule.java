@@ -13,12 +13,12 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 
-/// Two kinds of operands of IN and SOME are computed in a projection below:
+/// Moves two kinds of operands of IN and SOME into a projection below:
 ///
-/// - sub-queries, as in `(SELECT a) IN (SELECT b)`. Calcite copies such an operand to places where
-///   nothing delivers the row that it reads,
-/// - a NULL before a correlated sub-query: written as NULL it is never false for Calcite, not even
-///   among no rows.
+/// - Subqueries, as in `(SELECT a) IN (SELECT b)`. Calcite copies such an operand to places where
+///   the outer row that it reads is not available.
+/// - A NULL literal before a correlated subquery. Calcite never evaluates that to false, even if
+///   the subquery has no rows.
 public final class NestedOperandRule extends RewriteRule<SingleRel> {
   public NestedOperandRule() {
     super(

@@ -28,14 +28,17 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// `(a, b) IN (SELECT x, y ...)` where false and NULL are told apart: in a result, below NOT.
+/// Rewrites `(a, b) IN (SELECT x, y ...)` where false and NULL must be distinguished: in a result,
+/// or below NOT.
 ///
-/// A row with a NULL still differs from one that differs in another column. Calcite's rewrite takes
-/// it for one that may be equal, and delivers a row once for each such match. So the question is
-/// asked as two: whether a row is equal, and whether for some row that is unknown.
+/// A row with a NULL is still unequal to a row that differs in another column. Calcite's rewrite
+/// treats it as possibly equal, and delivers a row once for each such match. So this rule asks two
+/// questions instead: whether some row is equal, and whether the comparison is unknown for some
+/// row.
 ///
-/// Of `(a IN (SELECT x ...)) = b` in a condition Calcite believes that NULL may stand for what
-/// makes the whole false, as below NOT. In a CASE it does not.
+/// In a condition such as `(a IN (SELECT x ...)) = b`, Calcite wrongly assumes that NULL may be
+/// replaced by whatever makes the whole false, as below NOT. Wrapping the IN in a CASE prevents
+/// that.
 public final class RowMembershipRule extends RewriteRule<SingleRel> {
   public RowMembershipRule() {
     super(SingleRel.class, node -> Trees.hasSubQuery(node, query -> !query.operands.isEmpty()));
@@ -63,7 +66,7 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
       this.variables = new LinkedHashSet<>(node.getVariablesSet());
     }
 
-    /// A condition that is a membership by itself may take NULL for false, and stays a join.
+    /// A conjunct that is just an IN may treat NULL as false, so it stays a join.
     private RelNode filter(LogicalFilter filter) {
       List<RexNode> original = RelOptUtil.conjunctions(filter.getCondition());
       List<RexNode> conjuncts = new ArrayList<>(original);
@@ -142,9 +145,9 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
           List.of(unclear, RexSubQuery.exists(LogicalFilter.create(query.rel, equal))));
     }
 
-    /// No hash table answers this, so it runs for each outer row. But a comparison is unknown only
-    /// if one side has a NULL: the inner rows that have one are found once, and only an outer row
-    /// that has one looks at all of them.
+    /// No hash table can answer this, so it runs for each outer row. But a comparison is unknown
+    /// only if one side has a NULL. So the inner rows with a NULL are found once, and only an outer
+    /// row with a NULL scans all inner rows.
     private RexNode isUnknownForSomeRow(RelNode rows, List<RexNode> outer, RexNode equal) {
       RexNode unknown = builder.makeCall(SqlStdOperatorTable.IS_NULL, equal);
       List<RexNode> inner = Trees.columns(rows);
@@ -192,7 +195,8 @@ public final class RowMembershipRule extends RewriteRule<SingleRel> {
       return outer.apply(query.operands);
     }
 
-    /// A query reads the row around it by one variable only: the one that it has, or a new one.
+    /// A query may read the enclosing row through only one variable, so this returns its existing
+    /// one or else a new one.
     private CorrelationId variable(RelNode query) {
       for (CorrelationId used : RelOptUtil.getVariablesUsed(query)) {
         if (variables.contains(used)) {

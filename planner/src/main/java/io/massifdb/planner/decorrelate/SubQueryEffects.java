@@ -25,11 +25,11 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 
-/// Which uncorrelated sub-queries with side effects must not run before a row reaches them.
+/// Decides which uncorrelated subqueries with side effects must not run before a row reaches them.
 ///
-/// PostgreSQL runs one when its value is first needed. That is before the first row if an index is
-/// searched for the value, so such a condition stays free to become a lookup. Over a join it stays
-/// free to move to its table.
+/// PostgreSQL runs one when its value is first needed. If the value is an index search key, that is
+/// before the first row, so such a condition may still become a lookup. A condition over a join may
+/// still be pushed down to its table.
 final class SubQueryEffects {
   private SubQueryEffects() {}
 
@@ -43,7 +43,8 @@ final class SubQueryEffects {
         && !searchesIndex(conjunct, rows);
   }
 
-  /// Whether it has an effect, and waiting does not compare each row with all of the query's.
+  /// Whether the subquery has an effect, and deferring it would not compare each row with all of
+  /// the subquery's rows.
   static boolean canWait(RexSubQuery query, BooleanSupplier mayReadTwice) {
     return hasEffect(query)
         && Trees.isClosed(query.rel)

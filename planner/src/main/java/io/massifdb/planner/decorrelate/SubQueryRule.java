@@ -11,12 +11,12 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.tools.RelBuilder;
 
-/// Sub-queries become joins, as Calcite does it but for two cases: where unknown may count as
-/// false, as in `(1 IN (SELECT …)) IS TRUE`, it takes a constant for found as soon as there is a
-/// NULL; and it finds what it counted for `= ALL (SELECT …)` by names that columns of a table may
-/// have, too.
+/// Turns subqueries into joins with Calcite's rule, and works around two of its bugs. Where unknown
+/// may count as false, as in `(1 IN (SELECT …)) IS TRUE`, Calcite treats a constant as found as
+/// soon as there is a NULL. And for `= ALL (SELECT …)` it looks up its counts by names that a
+/// table's columns may also have.
 public class SubQueryRule extends SubQueryRemoveRule {
-  /// What Calcite calls its counts beside the outer columns.
+  /// The names of the columns that Calcite adds next to the outer columns.
   private static final Set<String> COUNTS = Set.of("c", "d", "dd", "m", "indicator", "trueLiteral");
 
   public SubQueryRule(SubQueryRemoveRule.Config config) {
@@ -36,7 +36,7 @@ public class SubQueryRule extends SubQueryRemoveRule {
         query.getOperands().stream().allMatch(operand -> RexUtil.isLiteral(operand, true));
     Logic exact = constants && logic == Logic.UNKNOWN_AS_FALSE ? Logic.TRUE_FALSE_UNKNOWN : logic;
     if (query.getKind() == SqlKind.SOME) {
-      // Names mean nothing to the plan.
+      // Renaming is safe, because the plan does not use names.
       builder.rename(
           builder.peek().getRowType().getFieldNames().stream()
               .map(name -> COUNTS.contains(name) ? "outer." + name : name)

@@ -13,9 +13,9 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 
-/// A relation without its correlated conditions: for any outer row, the rows of `node` that meet
-/// the `conditions` are those that it had. Its own columns come first, then what the conditions
-/// need.
+/// A relation with its correlated conditions taken out. For any outer row, the rows of `node` that
+/// meet `conditions` are the original rows. The original columns come first, followed by those that
+/// the conditions need.
 record Uncorrelated(RelNode node, List<RexNode> conditions) {
   /// @param left begins with the columns of the outer row
   LogicalJoin joinedTo(RelNode left, JoinRelType type, CorrelationId outer) {
@@ -23,7 +23,8 @@ record Uncorrelated(RelNode node, List<RexNode> conditions) {
     return LogicalJoin.create(left, node, List.of(), behind(left, all, outer), Set.of(), type);
   }
 
-  /// An expression of a sub-query, over rows in which its columns follow those of `left`.
+  /// Rewrites an expression of a subquery for rows in which the subquery's columns follow those of
+  /// `left`.
   static RexNode behind(RelNode left, RexNode expression, CorrelationId outer) {
     return RexUtil.shift(expression, left.getRowType().getFieldCount())
         .accept(

@@ -18,24 +18,16 @@ import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.settings.Technique;
 import org.jspecify.annotations.Nullable;
 
-/// Moves work from the gateway to the nodes of a large scan (ADR 0038):
+/// Moves work from the gateway to the nodes of a large scan (ADR 0038). For example,
+/// `TopN(HashJoin(big, small))` becomes `TopN(Gather(TopN(HashJoin(big, Broadcast(small)))))`,
+/// where the part below the Gather runs once for each range of `big`.
 ///
-/// ```
-/// TopN                     TopN
-///   HashJoin                 Gather
-///     Scan big      =>         TopN             once for each range of big
-///     Scan small                 HashJoin
-///                                  Scan big
-///                                  Broadcast
-///                                    Scan small
-/// ```
+/// The same is done below a sort and, by [PartialAggregates], below an aggregation. All three
+/// consume their whole input before they deliver a row, so no flow waits for a client.
 ///
-/// Likewise below a sort and, by [PartialAggregates], below an aggregation. All three take their
-/// whole input before they deliver a row, so that no flow waits for a client.
-///
-/// A join of two large inputs gets a Shuffle over each in place of the Broadcast (ADR 0063).
+/// A join of two large inputs gets a Shuffle over each instead of the Broadcast (ADR 0063).
 public final class Exchanges {
-  /// Each range gets them and hashes them anew.
+  /// A limit, because every range receives the broadcast rows and hashes them again.
   private static final double BROADCAST_ROWS_MAX = 50_000;
 
   private static final double BROADCAST_SHARE_MAX = 0.1;
@@ -54,7 +46,7 @@ public final class Exchanges {
     return shuffles;
   }
 
-  /// Whether flows are wanted wherever they can be.
+  /// Whether flows must be used wherever possible, regardless of cost.
   boolean areForced() {
     return settings.flowRowsMin() == 0;
   }
@@ -91,7 +83,7 @@ public final class Exchanges {
             top.offset());
   }
 
-  /// The same rows, spread in whichever way is best; null when they stay at the gateway.
+  /// Returns the best distributed form of the plan, or null if it stays at the gateway.
   @Nullable PhysicalPlan anywhere(PhysicalPlan plan) {
     PhysicalPlan spread = spread(plan);
     if (!shuffles.mayPay() || (spread != null && !shuffles.areForced())) {
@@ -133,7 +125,7 @@ public final class Exchanges {
         : null;
   }
 
-  /// The same rows in [Distribution#SPANS]; null when that cannot be or does not pay.
+  /// Returns the plan in [Distribution#SPANS], or null if that is impossible or does not pay.
   @Nullable PhysicalPlan spread(PhysicalPlan plan) {
     if (!settings.allows(Technique.FLOWS)
         || !(Distribution.stages(plan).getLast() instanceof IndexScan scan)) {

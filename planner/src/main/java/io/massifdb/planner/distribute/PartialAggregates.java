@@ -18,17 +18,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Splits an aggregation over a scan into two phases:
-///
-/// ```
-/// Aggregate a, sum(b)               Aggregate a, merged sums
-///   Scan a, b                  =>     PartialAggregate a, sum(b)     beside the data
-///                                       Scan a, b
-/// ```
-///
-/// when the ranges then send at most half of the rows, and the answer is the same in each digit
-/// ([io.massifdb.expression.call.Function.Flag#MERGEABLE]). Many groups are shuffled, so that each
-/// node finishes a share of them.
+/// Splits an aggregation over a scan into two phases: a partial aggregation at the ranges, and a
+/// merge of its results. This is done if the ranges then send at most half of the rows and the
+/// result is exactly the same ([io.massifdb.expression.function.Function.Flag#MERGEABLE]). If there
+/// are many groups they are shuffled, so that each node finishes a share of them.
 public final class PartialAggregates {
   private static final double GAIN_MIN = 2;
 
@@ -42,7 +35,7 @@ public final class PartialAggregates {
     this.allowed = allowed;
   }
 
-  /// The plan itself when it has to stay whole.
+  /// Returns the plan unchanged if it cannot be split.
   public PhysicalPlan split(Aggregate plan) {
     Aggregate shuffled = exchanges.shuffles().mayPay() ? shuffled(plan) : null;
     if (shuffled != null) {
@@ -98,7 +91,7 @@ public final class PartialAggregates {
     return IntStream.range(0, plan.groups().size()).boxed().toList();
   }
 
-  /// With joins below it, the lower phase is more than the program of a scan can do.
+  /// Runs the first phase in flows, because a scan program cannot do the joins below it.
   private PhysicalPlan inFlows(Aggregate plan) {
     PhysicalPlan rows =
         exchanges.shuffles().mayPay() && RowOrderEffects.areHidden(plan)
@@ -119,8 +112,8 @@ public final class PartialAggregates {
             call -> call.function().isMergeable() && !call.distinct() && call.order().isEmpty());
   }
 
-  /// The scan that delivers the rows, with all that is computed of them; null when there is more
-  /// below, or something that only the gateway can compute.
+  /// Returns the input as a single scan with its projections merged in, or null if it has other
+  /// nodes or needs the gateway.
   private static @Nullable IndexScan scan(PhysicalPlan input) {
     return switch (input) {
       case IndexScan scan when scan.limit() == null && !scan.locking().locks() -> scan;

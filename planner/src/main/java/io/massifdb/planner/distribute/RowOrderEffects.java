@@ -8,7 +8,8 @@ import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import java.util.List;
 
-/// The rows of a shuffle come in no order. An aggregation may read them only if that cannot show.
+/// Decides whether an aggregation's result is independent of row order. Only then may it read a
+/// shuffle, whose rows come in no order.
 final class RowOrderEffects {
   private RowOrderEffects() {}
 
@@ -29,7 +30,8 @@ final class RowOrderEffects {
         };
   }
 
-  /// Of equal values that look different, such as 1.0 and 1.00, the order chooses the one shown.
+  /// Whether equal values always look the same. For 1.0 and 1.00, the row order would decide which
+  /// is shown.
   private static boolean hasOneForm(List<Integer> columns, List<SqlType> types) {
     return Each.all(columns, column -> hasOneForm(types.get(column)));
   }

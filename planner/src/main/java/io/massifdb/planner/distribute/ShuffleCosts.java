@@ -9,11 +9,11 @@ import io.massifdb.planner.plan.PhysicalPlan.HashJoin;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.settings.Technique;
 
-/// Whether a shuffle ends sooner than the same work at the gateway. It is always more work, which
-/// the machines of the cluster share; so it never pays among nodes that share one machine. The unit
-/// is that of [io.massifdb.planner.cost.JoinCosts].
+/// Decides whether a shuffle finishes sooner than the same work at the gateway. A shuffle is always
+/// more work in total, shared among the machines of the cluster, so it never pays if the nodes
+/// share one machine. The unit is that of [io.massifdb.planner.cost.JoinCosts].
 final class ShuffleCosts {
-  /// A row is decoded beside its range, hashed, and encoded for its partition.
+  /// The cost of decoding a row at its range, hashing it and encoding it for its partition.
   private static final double ROUTE = 0.7;
 
   private static final double RECEIVE = 0.2;
@@ -33,7 +33,7 @@ final class ShuffleCosts {
     return settings.shuffleRowsMin() == 0;
   }
 
-  /// False when nothing need be estimated.
+  /// Returns false if shuffles are ruled out without any estimate.
   boolean mayPay() {
     return settings.allows(Technique.FLOWS) && settings.machines() > (areForced() ? 0 : 1);
   }
@@ -52,8 +52,8 @@ final class ShuffleCosts {
         && shared(common + left * probe + (left + right) * ROUTE) < common + fetched * probe;
   }
 
-  /// Whether the gateway would tell the left scan its keys, so that rows without a partner stay
-  /// there.
+  /// Whether a join at the gateway would push its keys into the left scan, so that unmatched rows
+  /// are not sent.
   private static boolean filtersLeft(HashJoin join) {
     return !join.kind().keepsLeft()
         && join.kind() != JoinKind.ANTI
@@ -63,7 +63,8 @@ final class ShuffleCosts {
                     && key.type().kind().representation() == TypeKind.Representation.LONG);
   }
 
-  /// Of an aggregation that makes so many groups of so many rows.
+  /// Whether shuffling an aggregation of `rows` rows into `groups` groups costs less than running
+  /// it at the gateway.
   boolean pays(double rows, double groups) {
     double work = rows * (RECEIVE + JoinCosts.BUILD) + groups * JoinCosts.BUILD;
     return areForced()

@@ -21,7 +21,7 @@ import org.apache.calcite.rel.logical.LogicalProject;
 
 /// ON CONFLICT DO UPDATE with sub-queries: a plan that runs once for each conflict.
 final class ConflictQuery {
-  /// Of the row of the condition, which nobody reads.
+  /// The correlation id of the condition's row, which is never read.
   private static final int UNREAD = Conflict.ROW - 1;
 
   private ConflictQuery() {}
@@ -34,7 +34,8 @@ final class ConflictQuery {
     if (!update.condition()) {
       return newRow(assigned, 0, update, table);
     }
-    // The values are not computed for a row that the condition spares: they might fail.
+    // Do not compute the values for a row that fails the condition, because they might raise an
+    // error.
     RelNode row =
         values.getInput() instanceof Project queried ? queried.getInput() : values.getInput();
     PhysicalPlan condition = queries.planForOneRow(part(values, row, count, count + 1));

@@ -44,8 +44,8 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Plans INSERT, UPDATE and DELETE: the query that gives the rows, and above it the node that
-/// writes them, whose expressions count the columns of the table's layout.
+/// Plans INSERT, UPDATE and DELETE: the query that supplies the rows, and above it the node that
+/// writes them. That node's expressions number columns as the table's layout does.
 public final class DmlPlanner {
   private final QueryPlanner queries;
 
@@ -148,13 +148,13 @@ public final class DmlPlanner {
             queries.definitions()));
   }
 
-  /// ON CONFLICT shows RETURNING the row that it replaced behind the new one, for `xmax`.
+  /// Returns the position of the replaced row's key. For `xmax`, ON CONFLICT gives RETURNING the
+  /// new row followed by the replaced one.
   private static int replacedKey(TableLayout table) {
     List<Integer> key = table.primary().keyOrdinals();
     return table.columns().size() + (key.isEmpty() ? 0 : key.getFirst());
   }
 
-  // ---- old rows
 
   private PhysicalPlan oldRows(BoundQuery query, TableDescriptor descriptor, TableLayout table) {
     List<Integer> ids = descriptor.publicColumns().stream().map(ColumnDescriptor::id).toList();
@@ -225,9 +225,8 @@ public final class DmlPlanner {
         Locking.TO_WRITE);
   }
 
-  // ---- expressions over rows
 
-  /// What RETURNING gives; without the clause nothing.
+  /// The output of RETURNING; empty without the clause.
   private record Returning(List<OutputColumn> columns, @Nullable List<Expression> expressions) {}
 
   private Returning returning(@Nullable RowExpressions expressions, IntUnaryOperator columns) {
@@ -287,7 +286,6 @@ public final class DmlPlanner {
     return changed;
   }
 
-  /// @param changed see [#changed]
   List<GeneratedValue> generated(
       TableDescriptor descriptor,
       TableLayout table,
@@ -316,7 +314,6 @@ public final class DmlPlanner {
     return clause != null && clause.update() != null;
   }
 
-  // ---- ON CONFLICT
 
   private @Nullable Conflict conflict(
       @Nullable ConflictClause clause, TableDescriptor descriptor, TableLayout table) {

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the triggers and the deferrable keys that a change of a table concerns. The row triggers
-/// of a partitioned table fire as their clones in its leaves.
+/// Finds the triggers and deferrable keys that a write to a table involves. The row triggers of a
+/// partitioned table fire as their clones in its leaves.
 final class Duties {
   private Duties() {}
 

@@ -9,14 +9,14 @@ import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.plan.ExpressionTree;
 
-/// What is stored with a row must not depend on who wrote it: an index over `at::date` would hold
-/// the day of each writer's time zone, and readers in another would miss rows. Which function a
-/// name means shows only with the types, so this is asked of the planned expression.
+/// Checks that a value stored with a row does not depend on the session that wrote it. An index
+/// over `at::date` would hold the day in each writer's time zone, and readers in another zone would
+/// miss rows. The check uses the planned expression, because only the types determine which
+/// function a name means.
 final class Immutability {
   private Immutability() {}
 
-  /// @param column generated, or the hidden one of an index
-  /// @throws SqlException 42P17
+  /// @param column a generated column, or the hidden column of an index @throws SqlException 42P17
   static void require(Expression value, ColumnDescriptor column) {
     if (ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node))
         || ExpressionTree.any(value, Immutability::isMutableRoutine)) {
@@ -48,7 +48,6 @@ final class Immutability {
     };
   }
 
-  /// Dates, times and intervals.
   private static boolean isTime(SqlType type) {
     return type.kind().category() == 'D' || type.kind().category() == 'T';
   }

@@ -53,7 +53,7 @@ final class LeafWrites {
   private final List<Expression> toParent;
   private final BoundStatement.NewRow newRow;
 
-  /// Ids in the leaf.
+  /// The ids, in the leaf, of the assigned columns.
   private final List<Integer> assigned;
 
   /// @param parent the table that the statement names
@@ -198,7 +198,7 @@ final class LeafWrites {
                     it.type()));
   }
 
-  /// @param spared the oids of foreign keys for which the row does not go
+  /// @param spared the oids of foreign keys for which the row does not count as deleted
   private Delete delete(List<OutputColumn> given, int oldRow, List<Long> spared) {
     return new Delete(
         given,
@@ -217,7 +217,8 @@ final class LeafWrites {
         .only(Trigger::forEachRow);
   }
 
-  /// The leaf's form of the old row, which starts at a place of the given rows, and then those.
+  /// Prepends the old row, converted to the leaf's columns, to the given rows. It starts at column
+  /// `oldRow` of those.
   private PhysicalPlan withOldRow(List<OutputColumn> given, int oldRow) {
     return new PhysicalPlan.Compute(
         concat(row, given),
@@ -256,7 +257,8 @@ final class LeafWrites {
         });
   }
 
-  /// The query sees the parent's form of the two rows under the id of the leaf's.
+  /// Converts the existing and the excluded row to the parent's columns, and passes them to the
+  /// query under the same correlation id.
   private PhysicalPlan overPair(PhysicalPlan query, List<Expression> pair) {
     List<OutputColumn> columns = concat(parentRow, parentRow);
     List<Expression> values =

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 public final class PartitionWrites {
   private PartitionWrites() {}
 
-  /// @param whole the plan that takes the statement's table for one that stores rows
+  /// @param whole the plan made as if the statement's table were not partitioned
   public static PhysicalPlan of(
       BoundStatement.Change statement, PhysicalPlan whole, QueryPlanner queries) {
     TableDescriptor table = statement.table();

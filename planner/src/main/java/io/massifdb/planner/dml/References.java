@@ -29,11 +29,11 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The foreign keys that a change of a table has to look after.
+/// Finds the foreign keys that a write to a table must enforce.
 public final class References {
   private References() {}
 
-  /// Those of the table itself.
+  /// Returns the checks of the table's own foreign keys.
   ///
   /// @param changed ids of the columns that the statement assigns; null for a new row
   static List<ReferenceCheck> checks(
@@ -48,7 +48,7 @@ public final class References {
     List<ReferenceCheck> checks = new ArrayList<>();
     for (ForeignKey key : PartitionTree.foreignKeys(catalog, table)) {
       if (changed == null || key.columnIds().stream().anyMatch(changed::contains)) {
-        // A referenced table that is gone takes its constraints with it.
+        // If the referenced table was dropped, so were the constraints that refer to it.
         catalog
             .table(key.referencedTableId())
             .flatMap(parent ->
@@ -64,7 +64,7 @@ public final class References {
     return checks;
   }
 
-  /// The same check against the referenced table as another catalog has it.
+  /// Rebuilds the check for the referenced table's definition in another catalog version.
   public static Optional<ReferenceCheck> renewed(
       ReferenceCheck old, TableLayout child, CatalogSnapshot catalog) {
     return catalog
@@ -126,7 +126,8 @@ public final class References {
         });
   }
 
-  /// The key that a reference means; NULL if no value of the referenced type equals it.
+  /// Converts a referencing value to the referenced type. The result is NULL if no value of that
+  /// type equals it.
   private static Expression converted(int ordinal, SqlType from, SqlType to) {
     Column column = new Column(ordinal, from);
     if (from.sameKind(to)) {
@@ -153,7 +154,6 @@ public final class References {
         List.of(new Expression.When(condition, value)), null, value.type());
   }
 
-  /// The unique index that a foreign key refers to.
   static Optional<IndexDescriptor> keyOf(TableDescriptor parent, ForeignKey key) {
     return parent.allIndexes().stream()
         .filter(index ->
@@ -165,9 +165,9 @@ public final class References {
         .findFirst();
   }
 
-  /// Those of other tables (and of itself) that refer to the table.
+  /// Returns the foreign keys that refer to the table, including its own.
   ///
-  /// @param changed as in [#checks]; null for a row that goes
+  /// @param changed as in [#checks]; null for a deleted row
   static List<ReferencedKey> referenced(
       TableDescriptor table,
       TableLayout layout,

@@ -28,11 +28,12 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
-/// Plans what a new row must satisfy.
+/// Plans the checks that a new row must pass.
 final class RowChecks {
   private RowChecks() {}
 
-  /// That the row lies within the bounds of the table; nothing if any row does.
+  /// Returns the check that a row is within the partition's bounds, or nothing if there are no
+  /// bounds.
   static List<RowCheck> ofPartition(
       TableDescriptor table,
       TableLayout layout,
@@ -59,7 +60,7 @@ final class RowChecks {
             queries));
   }
 
-  /// @param places from a public column of the table to its place in the executor's row
+  /// @param places maps a public column of the table to its index in the executor's row
   static RowCheck of(BoundStatement.Check check, IntUnaryOperator places, QueryPlanner queries) {
     Project values = check.condition().values();
     if (!RexUtil.SubQueryFinder.containsSubQuery(values)) {

@@ -5,11 +5,12 @@ import java.util.Set;
 
 /// What a call does besides computing its result, from the weakest effect to the strongest.
 public enum Effect {
-  /// Nobody can tell when the call is made: `now()`, `random()`, `gen_random_uuid()`.
+  /// The time of the call cannot be observed: `now()`, `random()`, `gen_random_uuid()`.
   NONE,
   /// The call reads what other calls may change: `current_setting`, or a stable routine.
   OBSERVES,
-  /// A volatile routine that only computes. It must not run, and fail, for a row that nobody wants.
+  /// A volatile routine that only computes. It could fail, so it must not run for a row that is not
+  /// needed.
   COMPUTES,
   /// `nextval`. Its order matters only to other users of the sequence.
   DRAWS,

@@ -13,7 +13,8 @@ import java.util.function.LongFunction;
 final class MergeClauses {
   private MergeClauses() {}
 
-  /// Whether that would show: to a row trigger, or when one UPDATE takes a key from another.
+  /// Whether running clause by clause would be observable: by a row trigger, or when one UPDATE
+  /// takes a key from another.
   static boolean interact(List<Mutation> clauses, LongFunction<Effect> routines) {
     return clauses.size() > 1
         && (Each.any(clauses, it -> firesRowTriggers(it, routines))

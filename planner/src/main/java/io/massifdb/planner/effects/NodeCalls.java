@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The calls that one node of a plan makes for a row, without those of its inputs.
 final class NodeCalls {
-  /// Stands for a sequence that is known only when the plan runs.
   static final String ANY_SEQUENCE = "";
 
   private final LongFunction<Effect> routines;

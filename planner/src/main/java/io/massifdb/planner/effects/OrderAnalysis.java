@@ -15,9 +15,9 @@ import java.util.function.LongFunction;
 
 /// Finds the nodes of an [EvaluationOrder], in one walk from the leaves of a plan to its root.
 ///
-/// The walk collects each node through which rows with effects stream. The nodes count only if
-/// something in the plan can tell the order of the calls. Nothing can for a lone `nextval`, which
-/// numbers a batch as it would number single rows.
+/// The walk collects each node through which rows with effects stream. These run row by row only if
+/// something in the plan can observe the order of the calls. A lone `nextval` does not qualify: it
+/// numbers a batch just as it would number single rows.
 final class OrderAnalysis {
   private final LongFunction<Effect> routines;
   private final List<PhysicalPlan> nodes = new ArrayList<>();
@@ -30,8 +30,8 @@ final class OrderAnalysis {
 
   private boolean orderMatters;
 
-  /// @param perRow of the calls that a node makes when it is asked for a further row
-  /// @param total also of those that it makes before its first row
+  /// @param perRow the effect of the calls that a node makes when it is asked for another row
+  ///   @param total also includes the calls that it makes before its first row
   private record Effects(Effect perRow, Effect total) {
     static final Effects NONE = new Effects(Effect.NONE, Effect.NONE);
   }
@@ -143,8 +143,8 @@ final class OrderAnalysis {
     return calls;
   }
 
-  /// A write of one row costs nearly what that of a batch does, so rows that are computed one by
-  /// one are still written in batches unless a call can tell.
+  /// Writing one row costs nearly as much as writing a batch, so rows that are computed one by one
+  /// are still written in batches unless a call could observe that.
   private Effects write(Mutation write) {
     Effects input = visit(write.input());
     NodeCalls calls = calls(write);
@@ -207,7 +207,8 @@ final class OrderAnalysis {
     return new Effects(Effect.NONE, total);
   }
 
-  /// An outer join of a batch delivers the rows without a partner last.
+  /// Makes the source's joins work row by row, because a batched outer join delivers the unmatched
+  /// rows last.
   private void keepSourceOrder(PhysicalPlan node) {
     switch (node) {
       case PhysicalPlan.WithCtes with -> keepSourceOrder(with.body());

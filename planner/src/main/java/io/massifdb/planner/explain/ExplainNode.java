@@ -3,19 +3,16 @@ package io.massifdb.planner.explain;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A plan node as EXPLAIN shows it, apart from the form of the output.
+/// A plan node as EXPLAIN shows it, independent of the output format.
 ///
-/// @param title what it does and on what
-/// @param properties in order, name and text; a property with an empty text is a mere remark
-/// @param estimatedRows what the planner expects it to deliver
-/// @param run what happened, when the plan was run
+/// @param title the operation and its object @param properties in display order; one with an empty
+///   text is shown as its name alone @param run the actual statistics; null if the plan was not run
 record ExplainNode(
     String title,
     List<Property> properties,
     double estimatedRows,
     @Nullable NodeRun run,
     List<ExplainNode> children) {
-  /// One line below a title.
   record Property(String name, String text) {}
 
   ExplainNode {
@@ -23,7 +20,7 @@ record ExplainNode(
     children = List.copyOf(children);
   }
 
-  /// The first words of the title, up to what it works on.
+  /// Returns the title without its `using` and `on` parts.
   String type() {
     int end = title.length();
     for (String word : List.of(" using ", " on ")) {

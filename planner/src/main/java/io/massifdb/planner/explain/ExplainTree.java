@@ -50,7 +50,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the tree: titles and properties in the manner of PostgreSQL's EXPLAIN.
+/// Builds the tree of [ExplainNode]s, with titles and properties in the style of PostgreSQL's
+/// EXPLAIN.
 final class ExplainTree {
   private final ToDoubleFunction<PhysicalPlan> estimator;
   private final Function<PhysicalPlan, @Nullable NodeRun> runs;
@@ -154,7 +155,6 @@ final class ExplainTree {
     return kind == JoinKind.INNER ? algorithm + " Join" : algorithm + " " + words(kind) + " Join";
   }
 
-  /// `Right Semi` for RIGHT_SEMI.
   private static String words(JoinKind kind) {
     return Arrays.stream(kind.name().split("_"))
         .map(ExplainTree::capitalized)
@@ -380,7 +380,6 @@ final class ExplainTree {
     return names;
   }
 
-  /// Names of the wanted columns of an entry.
   private static List<String> names(IndexLayout index, List<Source> sources) {
     return sources.stream().map(index::columnName).toList();
   }

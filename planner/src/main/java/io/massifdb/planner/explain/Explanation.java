@@ -11,8 +11,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A plan explained: the tree of its nodes with the planner's expectations and, when it was run,
-/// with what happened.
+/// The result of EXPLAIN: the plan's nodes with their estimates and, if the plan was run, their
+/// actual statistics.
 public final class Explanation {
   private final ExplainNode root;
   private final boolean estimates;
@@ -22,9 +22,8 @@ public final class Explanation {
     this.estimates = estimates;
   }
 
-  /// @param estimator rows that a node is expected to deliver
-  /// @param runs what a node did; null for one that never ran
-  /// @param estimates whether expectations are shown
+  /// @param estimator the estimated rows of a node @param runs the statistics of a node; null for
+  ///   one that never ran @param estimates whether estimates are shown
   public static Explanation of(
       PhysicalPlan plan,
       ToDoubleFunction<PhysicalPlan> estimator,
@@ -33,7 +32,6 @@ public final class Explanation {
     return new Explanation(new ExplainTree(estimator, runs).node(plan), estimates);
   }
 
-  /// One line for each node and property, in the manner of PostgreSQL.
   public List<String> text() {
     List<String> lines = new ArrayList<>();
     addText(root, 0, lines);

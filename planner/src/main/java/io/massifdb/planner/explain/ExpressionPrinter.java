@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 final class ExpressionPrinter {
   private final List<String> columns;
 
-  /// @param columns names of the columns that the expressions read
   ExpressionPrinter(List<String> columns) {
     this.columns = columns;
   }

@@ -1,11 +1,8 @@
 package io.massifdb.planner.explain;
 
-/// What one plan node did while the plan ran.
+/// The run-time statistics of one plan node. All figures are totals over its loops.
 ///
-/// @param loops how often it was started
-/// @param rows delivered, in all loops together
-/// @param nanosToFirst until the first batch, of all loops
-/// @param nanos spent in it and in its inputs, of all loops
-/// @param spilledBytes written to disk because memory did not suffice
+/// @param loops how often it was started @param nanosToFirst the time until the first batch @param
+///   nanos the time spent in it and in its inputs
 public record NodeRun(
     long loops, long rows, long nanosToFirst, long nanos, long spilledBytes, Traffic traffic) {}

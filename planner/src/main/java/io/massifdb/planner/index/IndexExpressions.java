@@ -19,12 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Expressions that indexes hold: a hidden column stands for each. A condition that has such an
-/// expression in it can read the column instead, and so find the index.
+/// Matches conditions to expression indexes. Each indexed expression has a hidden column; a
+/// condition that contains the expression can read that column instead, and so use the index.
 public final class IndexExpressions {
   private IndexExpressions() {}
 
-  /// Whether it is worth while to bind a table's index expressions.
   public static boolean isNeeded(TableDescriptor table, List<Expression> conditions) {
     return conditions.isEmpty()
         ? Each.any(
@@ -33,8 +32,8 @@ public final class IndexExpressions {
         : Each.any(table.columns(), ColumnDescriptor::isExpression);
   }
 
-  /// By the ordinal of their column, over the table row. Only those of public indexes: of others
-  /// the column may not be filled yet.
+  /// Returns the expressions over the table row, by the ordinal of their column. Only public
+  /// indexes count, because the columns of others may not be backfilled yet.
   public static Map<Integer, Expression> of(TableDescriptor table, TableDefinitions definitions) {
     List<ColumnDescriptor> columns =
         Each.filter(
@@ -76,7 +75,7 @@ public final class IndexExpressions {
     return index.columnIds().contains(columnId) || index.conditionColumnId() == columnId;
   }
 
-  /// Without the conversion to the column's type, which is the expression's.
+  /// Strips the implicit cast to the column's type, which the expression already has.
   private static Expression bare(Expression value) {
     return value instanceof Cast(Expression operand, var type, boolean explicit)
             && !explicit
@@ -85,8 +84,8 @@ public final class IndexExpressions {
         : value;
   }
 
-  /// Puts columns for the expressions that are keys of indexes. What only a partial index's
-  /// predicate says stays as it is, since other indexes may use its parts.
+  /// Replaces expressions that are index keys by their columns. An expression that is only a
+  /// partial index's predicate is kept, since other indexes may use its parts.
   public static Expression replace(
       Expression condition, TableLayout layout, Map<Integer, Expression> expressions) {
     if (expressions.isEmpty()) {
@@ -139,7 +138,6 @@ public final class IndexExpressions {
     return index.covers(table.columns().get(ordinal).id());
   }
 
-  /// Whether an entry is enough to test a condition over the ordinals.
   public static boolean covers(TableLayout table, IndexLayout index, Expression conjunct) {
     return !ExpressionTree.any(
         conjunct,

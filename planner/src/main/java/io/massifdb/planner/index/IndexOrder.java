@@ -9,12 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/// How much of a wanted order the spans of an index give, and which way they are read for it.
+/// How much of a wanted order the spans of an index provide, and in which direction to read them.
 ///
-/// @param keys so many leading keys of the order are satisfied
-/// @param places the key columns of the index that satisfy them and have more than one value
+/// @param keys the number of leading sort keys that are satisfied @param places the key columns of
+///   the index that satisfy them and have more than one value
 public record IndexOrder(int keys, List<Integer> places, boolean backward) {
-  /// @param keys over the ordinals of the table; -1 for what is no column of it
+  /// @param keys over the ordinals of the table; -1 for a key that is not a column
   public static IndexOrder of(
       IndexLayout index, SpanTemplate spans, List<SortKey> keys, IntPredicate nullable) {
     List<Integer> varying = new ArrayList<>();

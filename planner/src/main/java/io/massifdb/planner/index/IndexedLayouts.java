@@ -66,7 +66,7 @@ public final class IndexedLayouts {
         .with(layout.secondaries(), expressions);
   }
 
-  /// Whether a row is sure to give the value again that it gave when it was written.
+  /// Whether the expression is certain to give a row the same value as when the row was written.
   public static boolean isRepeatable(
       TableDescriptor table, ColumnDescriptor column, Expression value, CatalogSnapshot catalog) {
     return IndexExpressions.isRepeatable(value) && !namesReplaceable(table, column, catalog);
@@ -90,8 +90,9 @@ public final class IndexedLayouts {
                     each -> each.isStable() || each.isVolatile()));
   }
 
-  /// The definition decides, because the planned expression no longer shows an inlined routine. The
-  /// values of an enum keep their meaning.
+  /// Whether the expression refers to an object that can be redefined. It checks the stored
+  /// definition, because the planned expression no longer shows an inlined routine. Enums do not
+  /// count, since their values keep their meaning.
   private static boolean namesReplaceable(
       TableDescriptor table, ColumnDescriptor column, CatalogSnapshot catalog) {
     return Definition.of(table, column.id()).references().stream()
@@ -151,7 +152,6 @@ public final class IndexedLayouts {
     return !layout.columns().get(expression.ordinal()).virtual();
   }
 
-  /// From a public column's number to its ordinal in the layout.
   public static IntUnaryOperator publicToLayout(
       TableDescriptor descriptor, TableLayout table, int offset) {
     List<Integer> ordinals =

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What is read from a table.
+/// A read of a table, before its access path is chosen.
 ///
-/// @param output ordinals of the columns to deliver
-/// @param conjuncts over the ordinals
-/// @param generated what the hidden columns of indexes hold, by ordinal
-/// @param exactPredicates the ordinals of the predicates that every entry of their index is sure to
-///   satisfy
+/// @param output ordinals of the columns to deliver @param conjuncts over the ordinals @param
+///   generated the expressions of the indexes' hidden columns, by ordinal @param exactPredicates
+///   the ordinals of the predicates that every entry of their index is sure to satisfy
 public record TableRead(
     TableLayout table,
     List<Integer> output,
@@ -50,9 +48,8 @@ public record TableRead(
     return Each.filter(conjuncts, it -> !known.contains(it));
   }
 
-  /// The primary keys of the rows that pass other conditions.
   public TableRead keysWhere(List<Expression> conditions) {
-    // Locked rows are tested again, and what is volatile must be asked once.
+    // Locked rows are tested again later, and a volatile condition must be evaluated only once.
     List<Expression> tested =
         Each.filter(conditions, it -> !(locking.locks() && ExpressionTree.isVolatile(it)));
     return new TableRead(
@@ -71,7 +68,7 @@ public record TableRead(
         : Each.map(conditions, it -> IndexExpressions.restore(it, this, index));
   }
 
-  /// With further columns behind the others.
+  /// Returns this read with further output columns appended.
   public TableRead with(Set<Integer> ordinals) {
     Set<Integer> all = new LinkedHashSet<>(output);
     all.addAll(ordinals);

@@ -19,14 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /// An equality between the two sides of a join.
 ///
-/// @param nullEqual whether two NULLs match
-/// @param conjunct the condition that says it
+/// @param nullEqual whether two NULLs match @param conjunct the original condition
 record Equality(Expression left, Expression right, boolean nullEqual, Expression conjunct) {
   Equality mirrored() {
     return new Equality(/* left= */ right, /* right= */ left, nullEqual, conjunct);
   }
 
-  /// Null for a condition of another form.
   static @Nullable Equality of(Expression conjunct, Piece left, Piece right) {
     if (conjunct instanceof Call call
         && call.function().name().equals("=")
@@ -82,7 +80,7 @@ record Equality(Expression left, Expression right, boolean nullEqual, Expression
     return null;
   }
 
-  /// Equal values have the same key form.
+  /// Whether equal values of the two types have the same hash key.
   private static boolean isHashable(SqlType left, SqlType right) {
     return (left.sameKind(right) && DataTypes.of(left.kind()).isOrdered())
         || (left.kind().isInteger() && right.kind().isInteger())

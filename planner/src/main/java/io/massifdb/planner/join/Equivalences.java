@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What follows from the equalities between columns in the conditions of inner joins.
+/// Derives conditions from the equalities between columns of inner joins.
 public final class Equivalences {
   private Equivalences() {}
 
-  /// `a = b AND b = 5` gives `a = 5 AND b = 5`. The equality of the columns says nothing more then,
-  /// and would be counted twice in estimates.
+  /// Turns `a = b AND b = 5` into `a = 5 AND b = 5`. The equality of the columns is dropped,
+  /// because it is redundant and estimates would count it twice.
   public static List<Expression> withImplied(List<Expression> conjuncts) {
     List<Expression> all = new ArrayList<>(conjuncts);
     Set<Expression> known = new HashSet<>(conjuncts);

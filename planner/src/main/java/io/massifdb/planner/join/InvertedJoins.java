@@ -31,7 +31,8 @@ final class InvertedJoins {
 
   private InvertedJoins() {}
 
-  /// Null when no index knows a condition, or the searches cost more than `costMax`.
+  /// Returns null if no inverted index supports a condition, or the searches cost more than
+  /// `costMax`.
   static @Nullable Piece of(
       JoinKind kind,
       Piece left,
@@ -76,7 +77,8 @@ final class InvertedJoins {
         CardinalityEstimator.joinRows(kind, left.rows(), right.rows(), Math.min(1, share)));
   }
 
-  /// With the table's ordinals for its columns, and correlations for those of the left row.
+  /// Rewrites the right table's columns as its ordinals, and the left row's columns as
+  /// correlations.
   private static Expression overTable(Expression condition, Piece left, LookupTarget target) {
     return ExpressionTree.transform(
         condition,

@@ -26,16 +26,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the algorithm of one join of two pieces that count their columns alike.
+/// Chooses the algorithm for a join of two pieces that use the same column numbering.
 public final class JoinBuilder {
-  /// The cost of a join that runs for each outer row grows with every error in their estimate, so
-  /// it must promise to be so many times cheaper.
+  /// A join that runs for each outer row must be estimated this many times cheaper, because its
+  /// cost grows with any error in the estimate of those rows.
   private static final double GAIN_MIN = 2;
 
   /// The most rows, by estimate, of a right side that an ordered join holds in memory.
   private static final double HELD_ROWS_MAX = 1000;
 
-  /// The cost bounds the rows that it reads, in case that the estimate of its filter is far off.
+  /// Also limits the cost of reading the right side, in case the estimate of its filter is far off.
   private static final double HELD_COST_MAX = 100_000;
 
   private final CardinalityEstimator estimator;
@@ -52,7 +52,7 @@ public final class JoinBuilder {
     this.paths = new LookupPaths(estimator, settings.allows(Technique.INDEX_SCAN));
   }
 
-  /// Null when joins may not look up.
+  /// Returns null if lookup joins are disabled.
   @Nullable LookupPaths lookupPaths() {
     return settings.allows(Technique.LOOKUP_JOIN) ? paths : null;
   }
@@ -61,7 +61,8 @@ public final class JoinBuilder {
     return join(kind, left, right, conjuncts, false);
   }
 
-  /// @param mayRepeat of a left join: outer rows may also come without a partner when they have one
+  /// @param mayRepeat for a left join, whether an outer row that has a match may also appear
+  ///   unmatched
   public Piece join(
       JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean mayRepeat) {
     Conditions conditions = Conditions.of(conjuncts, left, right);
@@ -103,8 +104,9 @@ public final class JoinBuilder {
     return parameterized.wholeCost(piece) - costs.total(piece.plan());
   }
 
-  /// A semi join as an inner join from the different keys of its right side, so that those can lead
-  /// to an index of the left one. Null unless the conditions are equalities with columns.
+  /// Plans a semi join as an inner join driven by the distinct keys of its right side, so that they
+  /// can probe an index of the left side. Returns null unless the conditions are equalities with
+  /// columns.
   private @Nullable Piece ledByRight(Piece left, Piece right, Conditions conditions, double rows) {
     if (!conditions.rest().isEmpty()
         || !Each.all(conditions.equalities(), it -> it.right() instanceof Expression.Column)) {
@@ -134,10 +136,10 @@ public final class JoinBuilder {
     return joined == null ? null : new Piece(joined.plan(), joined.positions(), rows);
   }
 
-  /// A join that keeps the order of the left rows and takes only as many of them as it needs; null
-  /// when there is none.
+  /// Returns a join that keeps the order of the left rows and reads only as many as it needs, or
+  /// null if there is none.
   ///
-  /// @param leftRows how many it will probably take
+  /// @param leftRows the estimated number of left rows that it will read
   public @Nullable Piece streamed(
       JoinKind kind,
       Piece left,
@@ -188,7 +190,6 @@ public final class JoinBuilder {
         : lookup;
   }
 
-  /// As [ParameterizedJoins#join].
   @Nullable Piece forEachRow(
       JoinKind kind,
       Piece left,
@@ -201,7 +202,6 @@ public final class JoinBuilder {
         : null;
   }
 
-  /// The estimated rows of a join.
   double rows(JoinKind kind, Piece left, Piece right, List<Expression> conjuncts) {
     return rows(kind, left, right, Conditions.of(conjuncts, left, right));
   }
@@ -249,7 +249,8 @@ public final class JoinBuilder {
     return inMemory(kind, left, right, equalities, rest);
   }
 
-  /// Through an inverted index; null when there is none, or a join in memory is cheaper.
+  /// Returns a join through an inverted index, or null if there is none or an in-memory join is
+  /// cheaper.
   private @Nullable Piece searched(
       JoinKind kind, Piece left, Piece right, List<Expression> conjuncts, boolean hashable) {
     if (!settings.allows(Technique.LOOKUP_JOIN) || !settings.allows(Technique.INDEX_SCAN)) {
@@ -270,7 +271,7 @@ public final class JoinBuilder {
             estimator);
   }
 
-  /// Without lookups.
+  /// Returns a merge, hash or nested loop join.
   private Piece inMemory(
       JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
     Piece merged =
@@ -321,7 +322,7 @@ public final class JoinBuilder {
     return new Piece(join, left.positions(), rows);
   }
 
-  /// Null when the inputs do not come in the order of the keys, or a join by hash is cheaper.
+  /// Returns a merge join, or null if the inputs are not in key order or a hash join is cheaper.
   private @Nullable Piece merged(
       JoinKind kind, Piece left, Piece right, List<Equality> equalities, List<Expression> rest) {
     if (kind == JoinKind.RIGHT || kind == JoinKind.FULL) {
@@ -348,7 +349,7 @@ public final class JoinBuilder {
             Each.map(keys, key -> column(right, key.right())),
             ExpressionTree.and(pairs.map(open)));
     double rows = rows(kind, left, right, equalities, rest);
-    // Equalities that are no keys are tested for each pair that the keys put together.
+    // Equalities that are not merge keys are tested for each pair that the keys match.
     double rejected =
         left.rows()
             * right.rows()
@@ -361,7 +362,7 @@ public final class JoinBuilder {
         : null;
   }
 
-  /// Equalities in an order in which both sides are sorted, as many as there are.
+  /// Returns a sequence of as many equalities as possible by which both sides are sorted.
   private static List<Equality> orderedKeys(Piece left, Piece right, List<Equality> equalities) {
     List<Equality> found = new ArrayList<>();
     List<SortKey> lefts = new ArrayList<>();
@@ -441,7 +442,8 @@ public final class JoinBuilder {
             right.plan(), Each.map(equalities, it -> right.map(it.right())), right.rows()));
   }
 
-  /// Output columns and positions of a join; the plan in it only bears the columns.
+  /// Returns the output columns and positions of a join. The plan in the result is a placeholder
+  /// that carries only the columns.
   public static Piece shape(JoinKind kind, Piece left, Piece right) {
     int[] positions = Arrays.copyOf(left.positions(), left.positions().length);
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
@@ -456,7 +458,6 @@ public final class JoinBuilder {
     return new Piece(new PhysicalPlan.Values(columns, List.of()), positions, 0);
   }
 
-  // ---- lookups
 
   /// @param always whether to look up even if a join in memory is cheaper for all rows
   private @Nullable Piece lookup(

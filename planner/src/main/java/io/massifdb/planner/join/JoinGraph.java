@@ -16,14 +16,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// The relations of a join and what connects them: for each set of relations that conditions speak
-/// of, the share of the combinations of rows that the conditions leave. Sets are bit masks.
+/// The relations of a join and the conditions that connect them. For each set of relations that
+/// conditions refer to, it holds their selectivity. Sets are bit masks.
 final class JoinGraph {
-  /// @param relations those that the conditions need
-  /// @param share of the combinations for which they are true
+  /// @param relations the relations that the conditions refer to @param share the selectivity of
+  ///   the conditions
   record Edge(long relations, double share) {}
 
-  /// An equality that gives a column of a relation that can be looked up in.
+  /// An equality that supplies a lookup key for a column of a relation.
   ///
   /// @param from the relations that the value needs
   private record Value(int relation, int ordinal, long from) {}
@@ -97,14 +97,13 @@ final class JoinGraph {
     throw new AssertionError("no piece carries column " + column);
   }
 
-  /// Whether it is an equality whose sides are of one piece each.
+  /// Whether the call is an equality with each side over a single piece.
   private boolean equatesPieces(Call call) {
     return call.function().name().equals("=")
         && call.arguments().size() == 2
         && Each.all(call.arguments(), side -> Long.bitCount(relations(side)) == 1);
   }
 
-  /// The sides of the equalities that belong to one relation.
   private CardinalityEstimator.Keys keys(long relation, List<Call> equalities) {
     Piece piece = pieces.get(Long.numberOfTrailingZeros(relation));
     List<Expression> sides = new ArrayList<>();
@@ -122,7 +121,8 @@ final class JoinGraph {
     return pieces.get(number);
   }
 
-  /// Estimated rows of the join of a set of relations, the same in whatever order.
+  /// Returns the estimated rows of the join of a set of relations, which do not depend on the join
+  /// order.
   double rows(long relations) {
     Work.checkpoint();
     double rows = 1;

@@ -13,24 +13,23 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Orders a set of inner joins. Up to a limit the cheapest tree is searched ([JoinSearch]). Above
-/// it the order is found greedily: always the two connected pieces whose join is estimated smallest
-/// are joined, so that the tree may be bushy; pieces without a connection are multiplied last. That
-/// effort grows with the square of the number of relations, which keeps sixty of them cheap.
+/// Orders a set of inner joins. Up to a limit it searches for the cheapest tree ([JoinSearch]).
+/// Above that it is greedy: it always joins the two connected pieces with the smallest estimated
+/// result, so the tree may be bushy, and cross joins come last. That takes quadratic time, which
+/// keeps sixty relations cheap.
 public final class JoinOrder {
   private final JoinBuilder builder;
   private final CardinalityEstimator estimator;
   private final int searchMax;
 
-  /// @param searchMax the largest number of relations whose tree is searched
   public JoinOrder(JoinBuilder builder, CardinalityEstimator estimator, int searchMax) {
     this.builder = builder;
     this.estimator = estimator;
     this.searchMax = Math.min(searchMax, 12);
   }
 
-  /// @param leaves pieces that count their columns alike, with their own conditions applied
-  /// @param conjuncts conditions over several leaves
+  /// @param leaves pieces with the same column numbering and their own conditions applied @param
+  ///   conjuncts conditions over several leaves
   public Piece order(List<Piece> leaves, List<Expression> conjuncts) {
     List<Expression> open = new ArrayList<>(conjuncts);
     Piece ordered =
@@ -139,7 +138,6 @@ public final class JoinOrder {
     return new int[] {Math.min(first, second), Math.max(first, second)};
   }
 
-  /// The conditions that need no columns but those of the two pieces.
   static List<Expression> applicable(List<Expression> open, Piece left, Piece right) {
     List<Expression> found = new ArrayList<>();
     for (Expression conjunct : open) {

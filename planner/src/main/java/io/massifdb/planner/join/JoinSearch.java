@@ -7,14 +7,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the cheapest tree, bushy ones included, by dynamic programming over all sets of relations
-/// (DPsub of Moerkotte and Neumann, VLDB 2006). Its effort is 3 to the power of the number of
-/// relations, each step a few multiplications; no plan is built before the tree is known. Products
-/// without a condition are considered only where the conditions do not connect all relations.
-///
-/// What joins cost stands in [JoinCosts].
+/// Finds the cheapest join tree, including bushy ones, by dynamic programming over all sets of
+/// relations (DPsub of Moerkotte and Neumann, VLDB 2006). It takes 3^n steps of a few
+/// multiplications each, and builds no plan until the tree is known. Cross joins are considered
+/// only if the conditions do not connect all relations. The cost model is [JoinCosts].
 final class JoinSearch {
-  /// A join tree: a relation, or a join of two trees.
   sealed interface Tree {
     record Relation(int number) implements Tree {}
 
@@ -27,7 +24,7 @@ final class JoinSearch {
   private final int[] lefts;
   private final @Nullable LookupPaths paths;
 
-  /// Cost of one lookup in a relation, by what is given of its columns.
+  /// The cost of one lookup, by relation and by the set of columns with known values.
   private final Map<Integer, Map<Set<Integer>, Double>> lookups = new HashMap<>();
 
   private JoinSearch(JoinGraph graph, @Nullable LookupPaths paths) {
@@ -39,7 +36,7 @@ final class JoinSearch {
     this.lefts = new int[sets];
   }
 
-  /// @param paths null when joins may not look up
+  /// @param paths null if lookup joins are disabled
   static Tree cheapest(JoinGraph graph, @Nullable LookupPaths paths) {
     JoinSearch search = new JoinSearch(graph, paths);
     int all = (1 << graph.size()) - 1;

@@ -81,7 +81,7 @@ final class LookupJoins {
     return shard;
   }
 
-  /// All that is wanted is in the entries of the index.
+  /// Builds the lookup for a covering index.
   private static Piece entries(
       JoinKind kind,
       Piece left,
@@ -93,8 +93,8 @@ final class LookupJoins {
     return joined(kind, left, target, lookup, open, path.entries());
   }
 
-  /// From the entries of a secondary index to the rows of the table. An outer row whose entries are
-  /// there while their rows fail a condition would be lost or come twice: then null.
+  /// Builds a lookup in a secondary index followed by a fetch of the table's rows. Returns null if
+  /// an outer row would be lost or duplicated when it has entries but their rows fail a condition.
   private static @Nullable Piece rows(
       JoinKind kind,
       Piece left,
@@ -149,7 +149,6 @@ final class LookupJoins {
     return new Piece(plan, kind.showsRight() ? positions : left.positions(), 0);
   }
 
-  /// The equality that gives this key column.
   static @Nullable Equality keyEquality(
       LookupTarget target, int ordinal, List<Equality> equalities) {
     for (Equality equality : equalities) {

@@ -20,14 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds the index by which a join looks up its partners in a table.
 public final class LookupPaths {
-  /// A way to the partners of a row.
+  /// An index through which a row's matches can be looked up.
   ///
-  /// @param keys how many of the first key columns have a value
-  /// @param covering whether the entries hold all that is wanted; else the table's row is fetched
-  ///   for each
-  /// @param entries those that one row finds
+  /// @param keys how many of the first key columns have a value @param covering whether the entries
+  ///   hold all needed columns; otherwise the table's row is fetched for each @param entries the
+  ///   entries that one row finds
   record Path(IndexLayout index, int keys, boolean covering, double entries) {
-    /// The cost of the partners of one row.
+    /// Returns the cost of looking up the matches of one row.
     double cost() {
       return JoinCosts.SEEK + entries * (covering ? 1 : 1 + JoinCosts.SEEK);
     }
@@ -61,15 +60,15 @@ public final class LookupPaths {
     return best;
   }
 
-  /// Whether an equality with a value of some type gives a column of the table, that is, whether
-  /// the value has the column's key form.
+  /// Whether `side` is this column of the table, and a value of type `value` has the column's key
+  /// encoding.
   static boolean isKey(Expression side, SqlType value, LookupTarget target, int ordinal) {
     return bare(side) instanceof Column column
         && Objects.equals(target.ordinals().get(column.index()), ordinal)
         && KeyFacts.isFormOf(value, column.type());
   }
 
-  /// Without a conversion between text types that keeps which values are equal.
+  /// Strips a cast between text types that preserves equality.
   public static Expression bare(Expression side) {
     return side instanceof Cast cast
             && cast.type().kind().isText()

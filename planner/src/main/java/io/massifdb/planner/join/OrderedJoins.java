@@ -29,8 +29,7 @@ public final class OrderedJoins {
   private final List<Expression> joining;
   private final List<Expression> constant;
 
-  /// @param joining the conditions between inputs
-  /// @param constant those that name no column
+  /// @param joining the conditions between inputs @param constant the conditions without columns
   public OrderedJoins(
       JoinBuilder builder,
       JoinOrder order,
@@ -87,8 +86,8 @@ public final class OrderedJoins {
     }
   }
 
-  /// Inputs of at most one row have no say in the order. They come first, and their values narrow
-  /// the leader down, as in `WHERE author = (SELECT …) ORDER BY created`.
+  /// Inputs of at most one row do not affect the order. They are joined first, so that their values
+  /// restrict the leading input, as in `WHERE author = (SELECT …) ORDER BY created`.
   private void leadBehindSingleRows(Piece leader, FirstRows own, List<Piece> others) {
     List<Piece> single = Each.filter(others, it -> RowBounds.isAtMostOne(it.plan()));
     if (single.isEmpty() || !choice.isOpen()) {
@@ -104,8 +103,9 @@ public final class OrderedJoins {
     }
   }
 
-  /// The first rows of the join are among the first partners of each row of the other inputs, as
-  /// the newest posts of some authors are among the newest of each.
+  /// Offers a plan that takes the first matches of each row of the other inputs, which include the
+  /// join's first rows. For example, the newest posts of some authors are among the newest posts of
+  /// each.
   private void pickForEachRow(Piece leader, FirstRows own, List<Piece> others) {
     boolean mayPay =
         first.limit() != null

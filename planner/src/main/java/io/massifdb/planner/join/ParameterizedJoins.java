@@ -22,11 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// ranges, OR, arrays, views, unions, groups and windows. The executor batches the reads of many
 /// outer rows, and keeps their order.
 final class ParameterizedJoins {
-  /// One run must be so many times cheaper than reading the whole inner side. Else a wrong estimate
-  /// of the outer rows would repeat nearly all the work for each of them.
+  /// One run must be this many times cheaper than reading the whole inner side. Otherwise a wrong
+  /// estimate of the outer rows would repeat nearly all the work for each of them.
   private static final double NARROWING_MIN = 8;
 
-  /// An inner side that costs no more is not worse than an index lookup, however it is read.
+  /// An inner side that costs at most this is no worse than an index lookup, however it is read.
   private static final double SMALL_COST = 2 * PlanCosts.READ;
 
   private final RowGoals goals;
@@ -35,8 +35,8 @@ final class ParameterizedJoins {
     this.goals = goals;
   }
 
-  /// What it costs to read a piece whole. Rows that are to be locked make a scan conflict with all
-  /// who change others.
+  /// Returns the cost of reading a piece in full. A scan for rows to lock costs extra, because it
+  /// conflicts with writers of all other rows.
   double wholeCost(Piece piece) {
     JoinInput input = piece.input();
     boolean conflicts =

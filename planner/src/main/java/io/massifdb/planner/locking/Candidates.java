@@ -27,15 +27,17 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexShuttle;
 
-/// A part of a query below its locks, in two forms.
+/// A part of a query below its locks, in two forms: one finds the candidate rows, and one retests a
+/// row that changed before it was locked.
 ///
 /// @param rows finds the rows without locking them, and also delivers the columns of the pins
-/// @param shown the places of the part's own columns in `rows`
-/// @param retest the same part over one row of each table
+///   @param shown the indexes of the part's own columns in `rows` @param retest the same part over
+///   one row of each table
 record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> pins) {
-  /// @param padded whether an outer join above may put NULLs in place of the part
-  /// @param hidden whether a barrier stands above it
-  /// @param lateral the rows of lateral joins that it may read
+  /// The context of a part.
+  ///
+  /// @param padded whether an outer join above may replace the part by NULLs @param hidden whether
+  ///   a security barrier is above it @param lateral the rows of lateral joins that it may read
   private record Around(boolean padded, boolean hidden, Set<CorrelationId> lateral) {
     Around side(boolean pads, Set<CorrelationId> more) {
       Set<CorrelationId> all = new HashSet<>(lateral);
@@ -48,7 +50,7 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
     this(rows, IntStream.range(0, width(retest)).boxed().toList(), retest, pins);
   }
 
-  /// With the node's own columns first.
+  /// The result has the node's own columns first.
   static Candidates of(RelNode node) {
     return of(node, new Around(false, false, Set.of())).inOrder();
   }
@@ -99,7 +101,7 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
     List<RexNode> first = new ArrayList<>();
     List<RexNode> second = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-      // The sub-queries of a policy are no joins in PostgreSQL either.
+      // PostgreSQL does not turn the subqueries of a policy into joins either.
       RexNode same = hidden ? null : SamePartner.test(conjunct, filter, old);
       first.add(same == null ? SubQueries.forBothTests(conjunct) : SubQueries.placed(conjunct));
       second.add(SubQueries.forRetest(same == null ? first.getLast() : same));

@@ -12,9 +12,9 @@ import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 
-/// Lifts locks above joins and sub-queries, so that rows without a partner stay free and tables are
-/// read by whatever way is best. It runs before sub-queries become joins, since a second test keeps
-/// the rows of joined tables but runs sub-queries again.
+/// Lifts locks above joins and subqueries, so that unmatched rows are not locked and tables can be
+/// read by their best access path. It runs before subqueries become joins, because a retest keeps
+/// the rows of joined tables but runs subqueries again.
 public final class LockPlacement {
   private LockPlacement() {}
 
@@ -30,7 +30,7 @@ public final class LockPlacement {
         Trees.withInputs(node, LockPlacement::placed), it -> it.clone(placed(it.rel)));
   }
 
-  /// Takes the locks that the node [holds][#holdsLock] above it.
+  /// Lifts the locks that the node [holds][#holdsLock] above it.
   public static LockedRows above(RelNode node) {
     return above(node, false);
   }
@@ -61,7 +61,8 @@ public final class LockPlacement {
     return join instanceof Correlate lateral ? lateral.getJoinType() : ((Join) join).getJoinType();
   }
 
-  /// Plain conditions from above reach the candidates by themselves, but do not pass a barrier.
+  /// Whether the node joins or has subqueries. Plain conditions from above are pushed down to the
+  /// candidates anyway, but not through a barrier.
   private static boolean combines(RelNode node) {
     return node instanceof SecurityBarrier
         ? Trees.anyNode(node, LockPlacement::readsOthers)

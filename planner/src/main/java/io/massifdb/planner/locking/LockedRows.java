@@ -7,8 +7,9 @@ import org.apache.calcite.rel.RelWriter;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.type.RelDataType;
 
-/// Locks the table rows of which its input's rows are made. The input has this node's columns and
-/// then those that only pins need. No rule matches the node, so none copies or moves a lock.
+/// Locks the table rows from which its input's rows are made. The input has this node's columns
+/// followed by those that only pins need. No rule matches this node, so none copies or moves a
+/// lock.
 public final class LockedRows extends SingleRel {
   private final RelNode retest;
   private final List<Pin> pins;
@@ -43,7 +44,7 @@ public final class LockedRows extends SingleRel {
     return new LockedRows(sole(inputs), getRowType(), retest, pins, ofMerge);
   }
 
-  /// Calcite takes nodes with equal terms for one.
+  /// Includes a pin id, because Calcite treats nodes with equal terms as the same node.
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer).item("pin", pins.getFirst().id());

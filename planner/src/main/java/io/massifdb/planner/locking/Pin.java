@@ -15,15 +15,15 @@ import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCorrelVariable;
 import org.jspecify.annotations.Nullable;
 
-/// Columns of a candidate row that its second test reads as an outer row. One more field follows
-/// them, which tells whether a locked row exists.
+/// Columns of a candidate row that its retest reads as an outer row. They are followed by one more
+/// field, which tells whether a locked row exists.
 ///
-/// @param columns their places in the candidate
-/// @param scan whose row is locked and replaced by its newest version; null if the values stay
-/// @param optional whether an outer join can do without that row
+/// @param columns their indexes in the candidate @param scan the scan whose row is locked and
+///   replaced by its newest version; null if the values are kept @param optional whether an outer
+///   join can do without that row
 public record Pin(
     RexCorrelVariable row, List<Integer> columns, @Nullable LockingScan scan, boolean optional) {
-  /// For all columns of the node.
+  /// Pins all columns of the node.
   static Pin of(RelNode node, @Nullable LockingScan scan, boolean optional) {
     RelOptCluster cluster = node.getCluster();
     RexBuilder builder = cluster.getRexBuilder();
@@ -45,7 +45,7 @@ public record Pin(
     return new Pin(row, Each.map(columns, places::applyAsInt), scan, optional);
   }
 
-  /// The one row in place of the node's rows.
+  /// Returns a relation with just the pinned row, to replace the node.
   RelNode inPlaceOf(RelNode node) {
     RexBuilder builder = node.getCluster().getRexBuilder();
     RelNode one = LogicalValues.createOneRow(node.getCluster());

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class SamePartner {
   private SamePartner() {}
 
-  /// The second test of one of the filter's conditions; null if that is no such join.
+  /// Returns the retest of one of the filter's conditions, or null if it is not such an IN or
+  /// EXISTS.
   ///
   /// @param old the filter's input row in the snapshot
   static @Nullable RexNode test(RexNode conjunct, Filter filter, Pin old) {

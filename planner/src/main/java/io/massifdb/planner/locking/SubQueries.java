@@ -14,7 +14,7 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.sql.SqlKind;
 
-/// The sub-queries below a lock. A second test runs those again that read the row; the others keep
+/// Prepares the subqueries below a lock. A retest reruns those that read the row; the others keep
 /// their results.
 final class SubQueries {
   private SubQueries() {}
@@ -41,7 +41,8 @@ final class SubQueries {
                 }))));
   }
 
-  /// All second tests share one run. A bare [Once] would count as guarded already.
+  /// Makes all retests share one run. The projection is needed because a bare [Once] would count as
+  /// already guarded.
   static RexNode forRetest(RexNode value) {
     return value.accept(
         shuttle(
@@ -81,7 +82,6 @@ final class SubQueries {
     return mapped(Trees.withInputs(node, it -> throughout(it, change)), change);
   }
 
-  /// Changes the sub-queries of the node itself.
   static RelNode mapped(RelNode node, UnaryOperator<RexSubQuery> change) {
     return Trees.hasSubQuery(node) ? node.accept(shuttle(change)) : node;
   }

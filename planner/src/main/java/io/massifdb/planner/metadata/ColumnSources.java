@@ -23,7 +23,6 @@ final class ColumnSources {
     this.statistics = statistics;
   }
 
-  /// Null when the column is computed, or nothing is known.
   @Nullable ColumnStatistics column(RelNode vertex, int column) {
     RelNode node = vertex.stripped();
     return switch (node) {

@@ -32,9 +32,9 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Whether no two rows agree in some columns; for no columns, whether there is at most one row.
-/// NULLs count as equal, unless the caller ignores the rows that have one. Rules drop work on a
-/// yes, so this says yes only for forms that are known.
+/// Decides whether some columns are unique; for no columns, whether there is at most one row. NULLs
+/// count as equal, unless the caller ignores rows that have one. Rules remove work when the answer
+/// is true, so it is true only for known forms.
 final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
   @Override
   public Boolean areColumnsUnique(
@@ -79,7 +79,7 @@ final class Keys implements BuiltInMetadata.ColumnUniqueness.Handler {
       }
     }
     return ids.containsAll(table.primary().columnIds())
-        // The index of a partitioned table may still lack that of a partition.
+        // An index of a partitioned table may still be missing in some partition.
         || (!table.isPartitioned()
             && Each.any(
                 table.publicIndexes(),

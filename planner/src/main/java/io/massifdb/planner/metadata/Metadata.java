@@ -42,7 +42,6 @@ public final class Metadata implements MetadataHandlerProvider {
     this.statistics = statistics;
   }
 
-  /// From now on the cluster's nodes are estimated by these statistics.
   public static void install(RelOptCluster cluster, Statistics statistics) {
     Metadata handlers = new Metadata(statistics);
     cluster.setMetadataQuerySupplier(() -> {

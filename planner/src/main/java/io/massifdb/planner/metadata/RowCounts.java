@@ -27,7 +27,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 
 /// Estimates the rows of a logical node, with the formulas of [CardinalityEstimator].
 final class RowCounts implements BuiltInMetadata.RowCount.Handler {
-  /// Of functions, CTEs and system tables.
+  /// The estimate for functions, CTEs and system tables.
   private static final double UNKNOWN_ROWS = 100;
 
   private final Statistics statistics;

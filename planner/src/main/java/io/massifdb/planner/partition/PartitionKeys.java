@@ -23,7 +23,7 @@ import java.util.function.Function;
 public final class PartitionKeys {
   private PartitionKeys() {}
 
-  /// @param columns what a visible column is, by its name
+  /// @param columns returns the expression of a visible column, by name
   public static List<Expression> of(
       TableDescriptor table, Function<String, Expression> columns, TableDefinitions definitions) {
     return Each.map(
@@ -31,7 +31,7 @@ public final class PartitionKeys {
         id -> value(table, table.column(id), columns, definitions));
   }
 
-  /// Of a visible column, or of a hidden generated one.
+  /// Returns the value of a visible column, or the expression of a hidden generated one.
   public static Expression value(
       TableDescriptor table,
       ColumnDescriptor column,
@@ -86,7 +86,7 @@ public final class PartitionKeys {
             child -> routing(child, columns, leaves, definitions)));
   }
 
-  /// The columns of a row that has these, by name.
+  /// Returns a lookup by name of the columns of a row with these descriptors.
   public static Function<String, Expression> columnsOf(List<ColumnDescriptor> row) {
     Map<String, Expression> byName = new HashMap<>();
     for (int i = 0; i < row.size(); i++) {
@@ -95,9 +95,10 @@ public final class PartitionKeys {
     return name -> requireNonNull(byName.get(name), name);
   }
 
-  /// What a leaf stores in one of its columns. The writer computes the expressions of indexes.
+  /// Returns the value that a leaf stores in one of its columns. The writer computes index
+  /// expressions itself.
   ///
-  /// @param columns of a partitioned table above it, by name
+  /// @param columns the columns of a partitioned table above it, by name
   public static Expression stored(
       TableDescriptor leaf, ColumnDescriptor column, Function<String, Expression> columns) {
     if (leaf.hasImplicitKey() && leaf.primary().columnIds().contains(column.id())) {
@@ -108,9 +109,9 @@ public final class PartitionKeys {
         : new Expression.Constant(null, column.type());
   }
 
-  /// What a column of a partitioned table shows of a leaf.
+  /// Returns the value of a partitioned table's column for a row of a leaf.
   ///
-  /// @param columns of the leaf, by name
+  /// @param columns the leaf's columns, by name
   public static Expression shown(
       ColumnDescriptor column, TableDescriptor leaf, Function<String, Expression> columns) {
     if (!column.hidden() && column.state().isPublic()) {

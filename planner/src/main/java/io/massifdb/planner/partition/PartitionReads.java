@@ -32,15 +32,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The read of a partitioned table: a read of each leaf that its conditions leave, by the way that
-/// is best for that leaf.
+/// Plans the read of a partitioned table: each leaf that is not pruned is read by its own best
+/// access path.
 public final class PartitionReads {
   private final TableDefinitions definitions;
   private final RowGoals goals;
   private final TableDescriptor table;
   private final LeafReader reader;
 
-  /// Plans the read of a table that stores rows; columns count its public ones.
+  /// Plans the read of a leaf. Columns are numbered as its public columns.
   public interface LeafReader {
     Piece read(
         TableDescriptor leaf,
@@ -50,7 +50,7 @@ public final class PartitionReads {
         @Nullable FirstRows first);
   }
 
-  /// The leaves that constants leave, and how parameters choose among them.
+  /// The leaves that remain after pruning by constants, and how parameters prune them further.
   private record Survivors(List<TableDescriptor> leaves, PartitionChoice choice) {}
 
   public PartitionReads(
@@ -70,7 +70,8 @@ public final class PartitionReads {
     return new Survivors(leaves, choice(table, conditions, leaves));
   }
 
-  /// Null if the rows must be locked above: the first of each partition would be too many.
+  /// Returns null if the rows must be locked above, because locking the first rows of each
+  /// partition would lock too many.
   public @Nullable Piece first(
       SortedSet<Integer> needed, List<Expression> conditions, Locking locking, FirstRows first) {
     Survivors survivors = survivors(conditions);

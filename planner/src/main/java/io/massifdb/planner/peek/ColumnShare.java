@@ -13,23 +13,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The share of a table's rows whose value in an analysed column lies in a span. It only compares
-/// keys, so no function of a user sees a value of the statistics.
+/// The share of a table's rows whose value in an analyzed column is within a span. It only compares
+/// keys, so no user function sees a value from the statistics.
 public record ColumnShare(ColumnStatistics column, SqlType type, ColumnSpan span)
     implements Question {
-  /// The guess for one bound whose value is not known.
   public static final double ONE_BOUND = 0.33;
 
   /// A query that names both bounds mostly wants little of a table; PostgreSQL guesses the same.
   public static final double BOTH_BOUNDS = 0.005;
 
-  /// The guess for the length of an array that is not known.
   public static final int ELEMENTS = 10;
 
-  /// A sample does not tell smaller shares apart.
+  /// A sample cannot distinguish smaller shares.
   private static final double RESOLUTION = 0x1p-14;
 
-  /// So many elements stand for a longer array.
+  /// Only this many elements of a longer array are sampled.
   private static final int SAMPLED_ELEMENTS = 64;
 
   @Override

@@ -14,7 +14,7 @@ public record Guard(Map<Question, Integer> answers) {
     answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
   }
 
-  /// The answers without which the plan may be wrong.
+  /// Returns the answers that the plan's correctness depends on.
   public Map<Question, Integer> facts() {
     Map<Question, Integer> facts = new HashMap<>(answers);
     facts.entrySet().removeIf(it -> !it.getKey().isFact() || it.getValue() == Question.UNKNOWN);

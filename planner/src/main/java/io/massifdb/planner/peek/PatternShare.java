@@ -23,14 +23,13 @@ import org.jspecify.annotations.Nullable;
 /// @param type of the column
 /// @param match a built-in operator whose first argument is the column or a cast of it
 public record PatternShare(ColumnStatistics column, SqlType type, Call match) implements Question {
-  /// The share for a pattern that is not known.
   public static final double GUESS = 0.05;
 
-  /// The guess counts as so many tried values. So a pattern that matches none of them is rare, but
-  /// not impossible.
+  /// The guess is weighted as this many tried values, so that a pattern which matches no value is
+  /// estimated as rare, not impossible.
   private static final double GUESS_WEIGHT = 2;
 
-  /// A sample does not tell smaller shares apart.
+  /// A sample cannot distinguish smaller shares.
   private static final double RESOLUTION = 0x1p-10;
 
   Expression pattern() {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// serves all runs that pass the guard. A generic plan is made with [RunValues#NONE]; its guard
 /// tells whether values could change the plan at all.
 ///
-/// One instance belongs to one planning. The static methods ask the instance of the running
-/// planning; outside of one they know constants only.
+/// Each planning of a statement has its own instance. The static methods use the current one; if
+/// there is none, they know only constants.
 public final class Peeking {
   private static final ScopedValue<Peeking> CURRENT = ScopedValue.newInstance();
 
@@ -55,12 +55,11 @@ public final class Peeking {
     return new Peeking(values, false).during(work);
   }
 
-  /// What was asked so far.
+  /// Returns the questions asked so far, with their answers.
   public Guard guard() {
     return answers.isEmpty() ? Guard.NONE : new Guard(answers);
   }
 
-  /// A parameter of the statement that is being planned.
   public static Parameter parameter(int index, SqlType type) {
     Parameter parameter = new Parameter(index, type);
     if (CURRENT.isBound()) {
@@ -140,7 +139,8 @@ public final class Peeking {
     return question.estimate(values::of);
   }
 
-  /// The running planning, if the value is no constant and a run could tell it.
+  /// Returns the current instance if the value is not a constant and can be computed before the
+  /// run, else null.
   private static @Nullable Peeking about(Expression value) {
     return !(value instanceof Constant) && CURRENT.isBound() && CURRENT.get().mayCompute(value)
         ? CURRENT.get()

@@ -5,8 +5,8 @@ import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.value.ArrayValue;
 import java.util.OptionalDouble;
 
-/// Something that the planner wanted to know about the values of a run. An answer is the number of
-/// a class of values, so that many runs give the same one.
+/// A question of the planner about the values of a run. An answer identifies a class of values, so
+/// that many runs give the same one.
 public sealed interface Question permits Question.Truth, Question.Count, ColumnShare, PatternShare {
   /// The answer where a value is missing, or its computation fails.
   int UNKNOWN = Integer.MIN_VALUE;
@@ -23,7 +23,6 @@ public sealed interface Question permits Question.Truth, Question.Count, ColumnS
     return Math.getExponent(estimate) >> 1;
   }
 
-  /// Whether a condition over parameters is true, false or NULL.
   record Truth(Expression condition) implements Question {
     @Override
     public int answer(RunValues values) {

@@ -50,7 +50,7 @@ final class Phase {
     return rules;
   }
 
-  /// @param trace is told each rule that changes the tree
+  /// @param trace receives the name of each rule that changes the tree
   Survey apply(Survey tree, Consumer<String> trace) {
     for (RelNode node : tree.nodes()) {
       Work.checkpoint();
@@ -95,7 +95,8 @@ final class Phase {
     return planner.findBestExp();
   }
 
-  /// Rewrites the blocks within one, and finds out whether a rule matches in the rest.
+  /// Rewrites the query blocks nested in one block, and finds out whether a rule matches in the
+  /// rest.
   private final class Block extends RexShuttle {
     private final Consumer<String> trace;
     private final boolean subQueries;

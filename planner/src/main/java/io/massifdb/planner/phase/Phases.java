@@ -40,7 +40,7 @@ public final class Phases {
           new EarlyLimitRule(),
           new FilteredArgumentRule());
 
-  /// Keeps the sub-queries that may fail or are volatile from the rules that follow.
+  /// Shields subqueries that may fail or are volatile from the later rules.
   private static final Phase GUARDS =
       new Phase(
           "guards",
@@ -52,7 +52,8 @@ public final class Phases {
       new Phase(
           "semi joins", new InToJoinRule(), new NotInToAntiJoinRule(), new ExistsToSemiJoinRule());
 
-  /// No sub-query is left after it. Our rules come first and prepare what Calcite's get wrong.
+  /// Removes all remaining subqueries. Our rules come first and rewrite the forms that Calcite's
+  /// get wrong.
   private static final Phase SUB_QUERIES =
       new Phase(
           "sub-queries",
@@ -71,14 +72,13 @@ public final class Phases {
   private final boolean decorrelates;
   private final Consumer<String> trace;
 
-  /// @param decorrelates false leaves every correlated sub-query to be run for each outer row
-  /// @param trace is told `phase: rule` for each change
+  /// @param decorrelates false makes every correlated subquery run for each outer row @param trace
+  ///   receives `phase: rule` for each change
   public Phases(boolean decorrelates, Consumer<String> trace) {
     this.decorrelates = decorrelates;
     this.trace = trace;
   }
 
-  /// The names of all rules, as the trace has them.
   public static List<String> ruleNames() {
     return Stream.of(
             EVALUATION_ORDER,
@@ -115,8 +115,8 @@ public final class Phases {
     return SIMPLIFICATION.apply(tree, trace).root();
   }
 
-  /// For the second test of a locked row, which gains nothing from joins. Its pins may hold NULL
-  /// whatever their types say, so it is not simplified.
+  /// Only removes the subqueries, for the retest of a locked row, which gains nothing from joins.
+  /// Its pins may hold NULL whatever their types say, so it is not simplified.
   public RelNode withoutSubQueries(RelNode root) {
     Survey tree = new Survey(root);
     return tree.hasSubQueries()

@@ -10,7 +10,7 @@ import io.massifdb.planner.plan.PhysicalPlan.IndexScan;
 import io.massifdb.planner.plan.PhysicalPlan.PointGet;
 import java.util.List;
 
-/// Projections, put where they are computed best: into the read below when it can do them.
+/// Builds projections, and merges them into the read below if it can compute them.
 public final class Computes {
   private Computes() {}
 

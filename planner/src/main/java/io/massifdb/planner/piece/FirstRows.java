@@ -21,15 +21,15 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A required order and a row goal, on their way down to where the first rows can be had without
-/// the others.
+/// A required order and a row goal, pushed down the plan to where the first rows can be read
+/// without the others.
 ///
-/// With a limit, a plan delivers no more rows. Without one it must be able to deliver all of them,
-/// because a join or a filter above decides how many it needs; the goal is then only an estimate.
+/// With a limit, a plan delivers no more rows than that. Without one it must be able to deliver all
+/// rows, because a join or a filter above decides how many it needs; the goal is then only an
+/// estimate.
 ///
-/// @param keys empty = any rows
-/// @param limit without columns, as the offset is
-/// @param count how many rows will be asked for, by estimate, the skipped ones included
+/// @param keys empty if any rows will do @param limit references no columns; nor does the offset
+///   @param count the estimated number of rows that will be requested, including skipped ones
 public record FirstRows(
     List<Key> keys, @Nullable Expression limit, @Nullable Expression offset, double count) {
   public record Key(Expression value, boolean descending, boolean nullsFirst) {
@@ -38,7 +38,7 @@ public record FirstRows(
     }
   }
 
-  /// As good as no limit, and two of them can be added.
+  /// Effectively no limit, but small enough that two can be added.
   private static final Expression MANY = new Constant(Long.MAX_VALUE / 2, SqlType.INT8);
 
   public FirstRows(List<Key> keys, @Nullable Expression limit, @Nullable Expression offset) {
@@ -50,7 +50,7 @@ public record FirstRows(
     return Math.max(1, skipped + CardinalityEstimator.limited(Double.MAX_VALUE, limit));
   }
 
-  /// The same order without a limit, for a caller who will probably ask for so many rows.
+  /// Returns the same order without a limit, for a caller that expects to need `rows` rows.
   public FirstRows expecting(double rows) {
     return new FirstRows(keys, null, null, Math.max(1, rows));
   }
@@ -59,7 +59,6 @@ public record FirstRows(
     return new FirstRows(others, limit, offset, count);
   }
 
-  /// With only the leading keys whose values pass a test.
   public FirstRows prefix(Predicate<Expression> test) {
     return orderedBy(keys.stream().takeWhile(key -> test.test(key.value())).toList());
   }
@@ -73,12 +72,11 @@ public record FirstRows(
     return orderedBy(Each.filter(keys, key -> !(key.value() instanceof Constant)));
   }
 
-  /// Over renumbered columns.
   public FirstRows over(IntUnaryOperator columns) {
     return map(value -> ExpressionTree.mapColumns(value, columns));
   }
 
-  /// With the rows that the offset leaves out.
+  /// Moves the offset into the limit, so that the skipped rows are included.
   public FirstRows fromStart() {
     return new FirstRows(keys, limit == null ? null : withSkipped(limit, offset), null, count);
   }
@@ -106,7 +104,7 @@ public record FirstRows(
     return ExpressionTree.withColumns(new TreeSet<>(), values());
   }
 
-  /// Whether so many first columns alone decide the order.
+  /// Whether the order depends only on the first `width` columns.
   public boolean isOver(int width) {
     return columns().tailSet(width).isEmpty() && !Each.any(values(), ExpressionTree::isVolatile);
   }
@@ -115,7 +113,7 @@ public record FirstRows(
     return Each.all(values(), Column.class::isInstance);
   }
 
-  /// Column -1 stands for what is computed.
+  /// Column -1 stands for a computed key.
   public List<SortKey> sortKeys() {
     return Each.map(
         keys,
@@ -126,7 +124,6 @@ public record FirstRows(
                 key.nullsFirst()));
   }
 
-  /// Applies the limit to rows that come in order.
   public PhysicalPlan limited(PhysicalPlan ordered) {
     return SortPlans.create(ordered, List.of(), 0, limit, offset);
   }
@@ -140,7 +137,7 @@ public record FirstRows(
     return of(input, 0);
   }
 
-  /// @param presorted so many leading keys the input is sorted by already
+  /// @param presorted the number of leading keys by which the input is already sorted
   public Piece of(Piece input, int presorted) {
     return presorted == keys.size()
         ? limited(input)

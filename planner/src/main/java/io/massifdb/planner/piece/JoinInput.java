@@ -13,13 +13,12 @@ import java.util.TreeSet;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 
-/// An input of a join with all that is needed to translate it, so that the join can ask for it
-/// again: in an order, or with the values of an outer row. Columns count as in the join.
+/// An input of a join with everything needed to translate it, so that the join can plan it again in
+/// a given order or with the values of an outer row. Columns are numbered as in the join.
 ///
-/// @param offset the place of the input's first column
-/// @param width the number of columns of all inputs
-/// @param carried the columns of all inputs that are needed
-/// @param conditions those over this input alone
+/// @param offset the index of the input's first column @param width the number of columns of all
+///   inputs @param carried the needed columns of all inputs @param conditions the conditions over
+///   this input alone
 public record JoinInput(
     Translator translator,
     RelNode node,
@@ -38,7 +37,7 @@ public record JoinInput(
         @Nullable FirstRows first);
   }
 
-  /// All rows.
+  /// Plans a read of all rows.
   ///
   /// @param joining the conditions between the inputs
   public Piece whole(List<Expression> joining) {

@@ -6,11 +6,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// A read of a table that a join could do by key instead, for the rows that it needs.
+/// A table read that a join could replace by key lookups.
 ///
-/// @param read what is read
-/// @param ordinals for each column, as the surrounding node counts them, the ordinal in the table
-/// @param scanCost what it costs to read it all
+/// @param ordinals maps each column, numbered as in the enclosing node, to its ordinal in the table
+///   @param scanCost the cost of the full read
 public record LookupTarget(TableRead read, SortedMap<Integer, Integer> ordinals, double scanCost) {
   public LookupTarget {
     ordinals = Collections.unmodifiableSortedMap(new TreeMap<>(ordinals));
@@ -22,9 +21,9 @@ public record LookupTarget(TableRead read, SortedMap<Integer, Integer> ordinals,
     return new LookupTarget(read, shifted, scanCost);
   }
 
-  /// Seen from a node above.
+  /// Renumbers the columns for a projection above.
   ///
-  /// @param shown for each column above the one of this node that it shows
+  /// @param shown maps each column above to the column of this node that it shows
   public LookupTarget projected(Map<Integer, Integer> shown) {
     SortedMap<Integer, Integer> above = new TreeMap<>();
     shown.forEach((column, inner) -> {

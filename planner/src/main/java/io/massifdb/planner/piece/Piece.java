@@ -15,14 +15,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A part of the plan under construction, and where the columns of the logical node that it stands
-/// for have gone: only needed columns are carried, in any order.
+/// A part of the plan under construction, with a map from the columns of its logical node to the
+/// plan's output. Only needed columns are carried, in any order.
 ///
-/// @param positions for each logical column its place in the plan's output, [#ABSENT] when it is
-///   not carried
-/// @param rows estimated number of rows
-/// @param lookup set when the piece is a plain read of a table, which a join may replace by lookups
-/// @param input set when the piece is an input of a join, which may plan it again for its own rows
+/// @param positions for each logical column its index in the plan's output, or [#ABSENT] if it is
+///   not carried @param rows the estimated number of rows @param lookup set if the piece is a plain
+///   table read, which a join may replace by lookups @param input set if the piece is an input of a
+///   join, which may plan it again for its own rows
 public record Piece(
     PhysicalPlan plan,
     int[] positions,
@@ -39,7 +38,6 @@ public record Piece(
     this(plan, positions, rows, lookup, null);
   }
 
-  /// All columns in their order.
   public static Piece identity(PhysicalPlan plan, double rows) {
     int[] positions = new int[plan.columns().size()];
     Arrays.setAll(positions, i -> i);
@@ -61,7 +59,7 @@ public record Piece(
     return positions[column];
   }
 
-  /// From logical columns to the plan's columns.
+  /// Rewrites logical columns as the plan's columns.
   public Expression map(Expression expression) {
     return ExpressionTree.mapColumns(expression, this::position);
   }
@@ -70,7 +68,7 @@ public record Piece(
     return Each.map(expressions, this::map);
   }
 
-  /// The same piece seen from a node that counts its columns from an offset.
+  /// Renumbers the logical columns for a node in which they start at `offset`.
   public Piece shifted(int offset, int width) {
     int[] shifted = new int[width];
     Arrays.fill(shifted, ABSENT);
@@ -78,7 +76,6 @@ public record Piece(
     return new Piece(plan, shifted, rows, lookup == null ? null : lookup.shifted(offset));
   }
 
-  /// Exactly these logical columns, in this order, with these names and types.
   public Piece exactly(List<Integer> columns, List<String> names, List<SqlType> types) {
     List<OutputColumn> output = new ArrayList<>();
     List<Expression> projections = new ArrayList<>();

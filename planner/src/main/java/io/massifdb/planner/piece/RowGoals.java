@@ -12,8 +12,8 @@ import io.massifdb.planner.cost.PlanCosts;
 public final class RowGoals {
   private static final int ALTERNATIVES_MAX = 64;
 
-  /// A plan that counts on stopping early loses much if the estimate is wrong, so it must promise
-  /// to be so many times cheaper.
+  /// A plan that relies on stopping early must be estimated this many times cheaper, because it
+  /// loses much if the estimate is wrong.
   private static final double GAIN_MIN = 2;
 
   /// A plan whose start-up takes more than this share of the other's cost has little to win.
@@ -26,7 +26,7 @@ public final class RowGoals {
   private final boolean allowed;
   private int alternativesLeft = ALTERNATIVES_MAX;
 
-  /// @param allowed false keeps to the plans that read everything
+  /// @param allowed false allows only plans that read everything
   public RowGoals(CardinalityEstimator estimator, boolean allowed) {
     this.allowed = allowed;
     this.costs = new PlanCosts(estimator);
@@ -76,7 +76,8 @@ public final class RowGoals {
       return costMax;
     }
 
-    /// The goal for an input of so many rows, if the node's rows come evenly from them.
+    /// Scales the row goal to an input of `inputRows` rows, assuming that the node's rows come
+    /// evenly from them.
     public FirstRows goalFor(FirstRows order, double inputRows) {
       return order.expecting(first.count() * inputRows / rows);
     }

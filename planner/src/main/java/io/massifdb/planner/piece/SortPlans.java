@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class SortPlans {
   private SortPlans() {}
 
-  /// @param presorted so many leading keys the input is known to be sorted by
+  /// @param presorted the number of leading keys by which the input is already sorted
   public static PhysicalPlan create(
       PhysicalPlan input,
       List<SortKey> keys,

@@ -6,12 +6,11 @@ import java.util.List;
 
 /// An aggregate over columns of the input.
 ///
-/// @param arguments columns that hold the arguments
-/// @param distinct each combination of arguments counts once in a group
-/// @param filterColumn boolean column: only rows where it is true count; -1 = all rows
-/// @param order order in which the rows of a group are fed; empty = as they come
-/// @param merges the argument holds no values but the states of the same aggregate over parts of
-///   the rows, as a [PhysicalPlan.PartialAggregate] delivers them
+/// @param arguments the columns that hold the arguments @param distinct whether each combination of
+///   arguments counts once in a group @param filterColumn a boolean column that selects the rows;
+///   -1 for all rows @param order the order in which a group's rows are fed; empty for any order
+///   @param merges whether the argument holds partial states of the same aggregate, from a
+///   [PhysicalPlan.PartialAggregate], instead of values
 public record AggregateCall(
     Function function,
     List<Integer> arguments,
@@ -25,7 +24,6 @@ public record AggregateCall(
     order = List.copyOf(order);
   }
 
-  /// A call over values.
   public AggregateCall(
       Function function,
       List<Integer> arguments,
@@ -36,7 +34,7 @@ public record AggregateCall(
     this(function, arguments, type, distinct, filterColumn, order, false);
   }
 
-  /// A call over the column that holds its states.
+  /// Returns a call that merges the partial states in column `states`.
   public static AggregateCall merging(Function function, int states, SqlType type) {
     return new AggregateCall(function, List.of(states), type, false, -1, List.of(), true);
   }

@@ -4,12 +4,11 @@ import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one key column of an index: the values that it may have. The bounds are
-/// expressions without columns, evaluated when the plan runs; they need not have the column's type
-/// (a bigint parameter against an int column), for the encoder narrows them soundly. A bound that
-/// is NULL matches nothing.
+/// The values that one key column of an index may have. The bounds are expressions without columns,
+/// evaluated when the plan runs. They need not have the column's type (a bigint parameter against
+/// an int column, say), because the encoder narrows them safely. A NULL bound matches nothing.
 public sealed interface ColumnSpan {
-  /// How many spans it stands for, as far as a planner can tell.
+  /// Returns the estimated number of key spans that it expands to.
   default int count() {
     return switch (this) {
       case Points points -> points.values().size();
@@ -18,7 +17,6 @@ public sealed interface ColumnSpan {
     };
   }
 
-  /// One of these values.
   record Points(List<Expression> values) implements ColumnSpan {
     public Points {
       values = List.copyOf(values);
@@ -32,7 +30,6 @@ public sealed interface ColumnSpan {
   /// read more than the later columns allow.
   record Each() implements ColumnSpan {}
 
-  /// `IS NULL`.
   record Null() implements ColumnSpan {}
 
   /// Not NULL, and between the bounds; a bound that is null is open.

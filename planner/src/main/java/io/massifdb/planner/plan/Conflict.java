@@ -4,12 +4,11 @@ import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `ON CONFLICT`: what an INSERT does about a row whose unique key exists.
+/// The `ON CONFLICT` clause of an INSERT.
 ///
-/// @param arbiters indexes (by id) whose conflicts are handled; empty = all of them, unless
-///   `meetsDeferrableKey`
-/// @param meetsDeferrableKey whether a deferrable key follows the arbiters. Such a key cannot tell
-///   yet whether a row conflicts, so a row that passes the arbiters fails
+/// @param arbiters ids of the indexes whose conflicts are handled; empty means all, unless
+///   `meetsDeferrableKey` @param meetsDeferrableKey whether a deferrable key follows the arbiters.
+///   Such a key cannot tell yet whether a row conflicts, so a row that passes the arbiters fails
 public record Conflict(List<Integer> arbiters, boolean meetsDeferrableKey, Action action) {
   /// The correlation by which a [Query] sees `old table row ++ excluded table row`.
   public static final int ROW = -1;
@@ -22,10 +21,8 @@ public record Conflict(List<Integer> arbiters, boolean meetsDeferrableKey, Actio
     return arbiters.contains(indexId) || (arbiters.isEmpty() && !meetsDeferrableKey);
   }
 
-  /// What follows DO.
   public sealed interface Action {}
 
-  /// DO NOTHING.
   public record Nothing() implements Action {}
 
   /// DO UPDATE.

@@ -13,14 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Where the rows of a plan node can be computed. No range or node is named, so that plans outlive
 /// splits and moves.
 public enum Distribution {
-  /// At the gateway alone.
   SINGLE,
-  /// Piece by piece, wherever the spans of the scan at its bottom are: the rows of the pieces
-  /// together are the rows of the whole.
+  /// In parts, on the nodes that hold the spans of the scan at its bottom. The result is the union
+  /// of the parts.
   SPANS,
-  /// Piece by piece, for the partitions of the [Shuffle] at its bottom.
+  /// In parts, one for each partition of the [Shuffle] at its bottom.
   PARTITIONS,
-  /// All rows are wherever they are needed.
+  /// All rows are copied to every node that needs them.
   BROADCAST;
 
   private static final Set<JoinKind> BY_LEFT_ROW =
@@ -52,7 +51,7 @@ public enum Distribution {
 
   private static Distribution ofJoin(HashJoin join) {
     if (join.left() instanceof Shuffle && join.right() instanceof Shuffle) {
-      // NOT IN must know whether there is a NULL in any partition.
+      // An ordered join must keep the order of its left rows, which a shuffle loses.
       return !join.ordered() && of(join.right()) == PARTITIONS ? of(join.left()) : SINGLE;
     }
     return BY_LEFT_ROW.contains(join.kind()) && of(join.right()) == BROADCAST
@@ -78,7 +77,7 @@ public enum Distribution {
     return sources(plan, Shuffle.class);
   }
 
-  /// Likewise.
+  /// The Broadcasts that the [#stages] read, from the lowest to the highest.
   public static List<PhysicalPlan.Broadcast> broadcasts(PhysicalPlan plan) {
     return sources(plan, PhysicalPlan.Broadcast.class);
   }

@@ -36,7 +36,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Questions about expressions and changes of them.
+/// Inspects and rewrites expression trees.
 public final class ExpressionTree {
   private ExpressionTree() {}
 
@@ -93,7 +93,6 @@ public final class ExpressionTree {
     return change.apply(changed == null ? expression : withChildren(expression, changed));
   }
 
-  /// The same expression over renumbered columns.
   public static Expression mapColumns(Expression expression, IntUnaryOperator map) {
     return transform(
         expression,
@@ -103,7 +102,6 @@ public final class ExpressionTree {
                 : node);
   }
 
-  /// Replaces each column by an expression.
   public static Expression substitute(Expression expression, List<Expression> replacements) {
     return transform(
         expression,
@@ -136,7 +134,6 @@ public final class ExpressionTree {
     return expression instanceof Column || expression instanceof Expression.Bound;
   }
 
-  /// The number of nodes.
   public static int size(Expression expression) {
     int size = 1;
     for (Expression child : expression.children()) {
@@ -149,14 +146,12 @@ public final class ExpressionTree {
     return any(expression, node -> node instanceof Call call && call.function().isVolatile());
   }
 
-  /// The columns that the expression reads.
   public static SortedSet<Integer> columns(Expression expression) {
     SortedSet<Integer> found = new TreeSet<>();
     addColumns(expression, found);
     return found;
   }
 
-  /// Adds the columns that the expression reads.
   public static void addColumns(Expression expression, Set<Integer> found) {
     if (expression instanceof Column column) {
       found.add(column.index());
@@ -168,7 +163,6 @@ public final class ExpressionTree {
     }
   }
 
-  /// The operands of nested ANDs.
   public static List<Expression> conjuncts(@Nullable Expression expression) {
     List<Expression> found = new ArrayList<>();
     collectConjuncts(expression, found);
@@ -196,8 +190,9 @@ public final class ExpressionTree {
     return expression instanceof Constant constant && Boolean.TRUE.equals(constant.value());
   }
 
-  /// Whether the expression means the same beside the data as at the gateway, once what has no
-  /// columns in it is replaced by its value: a range knows no session, no catalogue, no clock.
+  /// Whether the expression gives the same result at a range as at the gateway, once its
+  /// subexpressions without columns are replaced by their values. A range has no session, catalog
+  /// or clock.
   public static boolean isPushable(Expression expression) {
     if (isVolatile(expression) || !OlderNodes.allow(expression)) {
       return false;
@@ -220,14 +215,14 @@ public final class ExpressionTree {
     };
   }
 
-  /// Whether a conversion gives the same in every session.
   public static boolean isSessionFree(SqlType from, SqlType to) {
     return from.sameKind(to)
         || (isZoneless(from) && isZoneless(to))
         || (isSessionFree(from) && isSessionFree(to) && !isStyled(from, to));
   }
 
-  /// Times that become each other by arithmetic alone; their text depends on the session.
+  /// Time types that convert to each other by arithmetic alone. Their text still depends on the
+  /// session.
   private static boolean isZoneless(SqlType type) {
     return switch (type.kind()) {
       case DATE, TIME, TIMESTAMP, INTERVAL -> true;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `GROUPING(a, b)`: a bit for each argument, the last lowest, which is set where the grouping set
-/// leaves the argument out. It depends on the set alone, so nothing is accumulated: whoever knows
-/// the set asks [#of].
+/// `GROUPING(a, b)`: one bit per argument, the last one lowest, which is set if the grouping set
+/// omits the argument. It depends only on the set, so nothing is accumulated; the operator calls
+/// [#of] instead.
 public final class GroupingMark implements Accumulator {
   private static final String NAME = "grouping";
 
@@ -33,7 +33,6 @@ public final class GroupingMark implements Accumulator {
     return call.function().name().equals(NAME);
   }
 
-  /// @param set the columns of the grouping set
   public static Long of(AggregateCall call, List<Integer> set) {
     long mark = 0;
     for (int argument : call.arguments()) {

@@ -18,7 +18,8 @@ public final class IntegerBounds {
     return bound.kind() == TypeKind.NUMERIC && key.kind().isInteger();
   }
 
-  /// The nearest integer at or above, or at or below, the bound; null beyond all keys.
+  /// Rounds the bound up or down to an integer. Returns null if it is outside the range of
+  /// `bigint`.
   static @Nullable Long beyond(Numeric bound, boolean above) {
     if (bound.compareTo(MIN) < 0 || bound.compareTo(MAX) > 0) {
       return null;

@@ -15,7 +15,7 @@ public enum JoinKind {
   /// ANTI with the sides exchanged.
   RIGHT_ANTI;
 
-  /// Whether the output has the columns of both sides, those of the right one behind.
+  /// Whether the output has the left columns followed by the right ones.
   public boolean showsRight() {
     return this != SEMI && this != ANTI && !marksRight();
   }

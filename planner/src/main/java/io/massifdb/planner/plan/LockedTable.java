@@ -9,11 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /// A table whose rows [PhysicalPlan.LockRows] locks.
 ///
-/// @param storedIn over the input, the id of the table or partition that has the row
-/// @param stores by that id
-/// @param condition over the input, which rows are locked; null = all
-/// @param outerRow the number of the [Retest.OuterRow] that takes the newest version
-/// @param optional whether an outer join goes on without a row that is gone
+/// @param storedIn computes, over the input, the id of the table or partition that holds the row
+///   @param stores keyed by that id @param condition selects, over the input, the rows to lock;
+///   null for all @param outerRow the number of the [Retest.OuterRow] that takes the newest version
+///   @param optional whether an outer join continues without a deleted row
 public record LockedTable(
     String name,
     Locking locking,
@@ -22,8 +21,8 @@ public record LockedTable(
     @Nullable Expression condition,
     int outerRow,
     boolean optional) {
-  /// @param keys over the input, the primary key; NULL where an outer join found no row
-  /// @param fields of the outer row, one for each of the sources
+  /// @param keys the primary key, over the input; NULL where an outer join found no row @param
+  ///   fields the fields of the outer row, one for each source
   public record Store(
       IndexLayout index, List<Expression> keys, List<Source> sources, List<Integer> fields) {}
 }

@@ -4,12 +4,13 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.sqlfrontend.tree.RowLock;
 
-/// Whether a read locks the rows that it delivers, and what it does about foreign locks.
+/// Whether a read locks the rows that it delivers, and what it does about other transactions'
+/// locks.
 public record Locking(LockStrength strength, WaitPolicy waitPolicy) {
   public static final Locking NONE = new Locking(LockStrength.NONE, WaitPolicy.WAIT);
   public static final Locking EXCLUSIVE = new Locking(LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
 
-  /// For a key that is written, and not removed.
+  /// The lock for a key that is written but not removed.
   public static final Locking TO_WRITE =
       new Locking(LockStrength.NO_KEY_EXCLUSIVE, WaitPolicy.WAIT);
 
@@ -30,9 +31,9 @@ public record Locking(LockStrength strength, WaitPolicy waitPolicy) {
     return new Locking(strength, wait);
   }
 
-  /// For the read that finds the rows to lock. Who skips locked rows does not rely on seeing all:
-  /// were that read validated, the workers of a queue would each conflict with what the others
-  /// took.
+  /// Returns the locking of the read that finds the rows to lock. Under SKIP LOCKED that read is
+  /// not validated, because it does not rely on seeing every row; otherwise the workers of a queue
+  /// would conflict with each other.
   public Locking ofCandidates() {
     return skips() ? new Locking(LockStrength.NONE, waitPolicy) : NONE;
   }

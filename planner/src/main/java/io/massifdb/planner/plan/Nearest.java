@@ -2,9 +2,8 @@ package io.massifdb.planner.plan;
 
 import io.massifdb.expression.tree.Expression;
 
-/// Of the rows of an inverted scan only so many nearest ones are needed. The scan's one condition
-/// names the distance; it may give further rows, and gives them in no order.
+/// Tells an inverted scan that only the `count` nearest rows are needed. The scan's only condition
+/// names the distance. It may return more rows, and returns them unordered.
 ///
-/// @param distance over the scan's output
-/// @param count without columns
+/// @param distance over the scan's output @param count an expression without columns
 public record Nearest(Expression distance, Expression count) {}

@@ -29,7 +29,6 @@ public final class OlderNodes {
     return !ACTIVE.isBound() || ACTIVE.get().test(feature);
   }
 
-  /// Whether the plan that is being made may send the expression to other nodes.
   static boolean allow(Expression expression) {
     return know(NEWEST) || !ExpressionTree.any(expression, node -> !know(feature(node)));
   }

@@ -7,7 +7,7 @@ import java.util.Objects;
 
 /// Which inputs of a [PhysicalPlan.Append] are read.
 public sealed interface PartitionChoice {
-  /// Adds the numbers of the inputs that the values leave, in the order of their bounds.
+  /// Adds the numbers of the inputs that these values do not prune, in the order of their bounds.
   void addTo(List<Integer> inputs, Pruning.Values values);
 
   /// A table that stores rows.

@@ -7,17 +7,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// How a statement on a partitioned table writes to one leaf. Its plans read rows of the
-/// partitioned table, which the executor gives them in place of their innermost input, and return
-/// the rows that they wrote in that same form.
+/// partitioned table, which the executor supplies in place of their innermost input, and return the
+/// written rows in the same form.
 ///
-/// @param insert null for DELETE; of an UPDATE for the rows that move in. With ON CONFLICT it
-///   returns `new row ++ replaced row`
-/// @param update over `new row ++ input row`, of which it returns a new first half
-/// @param delete over the input row, which it returns; of an UPDATE over `new row ++ input row`,
-///   for the rows that move out
-/// @param before null unless triggers fire before a row is updated
-/// @param pinnedBy a table between the leaf and the statement's one that a foreign key refers to;
-///   it would take a row that moves for deleted
+/// @param insert null for DELETE; for an UPDATE it inserts the rows that move in. With ON CONFLICT
+///   it returns `new row ++ replaced row` @param update reads `new row ++ input row`, and returns
+///   it with the new row as written @param delete reads and returns the input row; for an UPDATE it
+///   reads `new row ++ input row` and deletes the rows that move out @param before null unless
+///   triggers fire before a row is updated @param pinnedBy a table between the leaf and the
+///   statement's table that a foreign key refers to; that key would treat a moved row as deleted
 public record PartitionTarget(
     TableLayout table,
     PhysicalPlan.@Nullable Insert insert,
@@ -25,11 +23,11 @@ public record PartitionTarget(
     PhysicalPlan.@Nullable Delete delete,
     @Nullable BeforeUpdate before,
     @Nullable String pinnedBy) {
-  /// The BEFORE UPDATE triggers of the leaf. They are no duty of its plans, since the row that they
-  /// leave decides where it goes.
+  /// The BEFORE UPDATE triggers of the leaf. They fire outside its plans, because the row that they
+  /// return decides the target leaf.
   ///
-  /// @param fromParent the leaf's table row over that of the partitioned table
-  /// @param toParent the reverse
+  /// @param fromParent computes the leaf's row from the partitioned table's @param toParent the
+  ///   reverse
   public record BeforeUpdate(
       WriteDuties duties, List<Expression> fromParent, List<Expression> toParent) {}
 

@@ -14,18 +14,19 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A unique key of a table of a tree of partitions. Its entries lie in the indexes of the leaves.
+/// A unique key of a table in a partition tree. Its entries are stored in the indexes of the
+/// leaves.
 public final class PartitionedKey {
   private final TableDescriptor table;
   private final Supplier<IndexLayout> layout;
 
-  /// In the unique key, of the columns of the partition key.
+  /// The positions of the partition key's columns within the unique key.
   private final List<Integer> places;
 
   /// In the order of the scheme.
   private final List<PartitionedKey> partitions;
 
-  /// @param index a complete one
+  /// @param index must exist in every partition
   public PartitionedKey(CatalogSnapshot catalog, TableDescriptor table, IndexDescriptor index) {
     this.table = table;
     this.layout = Suppliers.memoize(() -> TableLayout.of(table, "").index(index.id()));
@@ -38,12 +39,13 @@ public final class PartitionedKey {
                     catalog, child, PartitionTree.part(child, index.oid()).orElseThrow()));
   }
 
-  /// Where the entry would lie. If no partition takes it, in an index that has no entries.
+  /// Returns the key that the entry would have. If no partition accepts the values, the key is in
+  /// an index without entries.
   public Key keyOf(List<? extends @Nullable Object> values) {
     return leafOf(values).layout.get().keyOf(values);
   }
 
-  /// The table of that index.
+  /// Returns the id of the table that [#keyOf] chooses.
   public long tableOf(List<? extends @Nullable Object> values) {
     return leafOf(values).table.id();
   }

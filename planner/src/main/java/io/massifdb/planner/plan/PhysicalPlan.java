@@ -18,18 +18,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A statement ready to run: a tree of immutable nodes, each of which the executor turns into one
-/// operator.
+/// operator. For every node:
 ///
-/// Rules that hold for every node:
 /// - [#columns] are the columns of the batches that the node delivers, in order.
-/// - An [Expression.Column] of a node's expression counts the columns of its input; of a node with
-///   two inputs, those of the left one and then those of the right one.
-/// - Parameters, correlations and functions of the session stay symbols: a plan is used again with
-///   other parameter values, by other sessions.
+/// - An [Expression.Column] in a node's expression indexes the columns of its input. With two
+///   inputs, the left one's columns come first.
+/// - Parameters, correlations and session functions stay symbolic, because a plan is reused with
+///   other parameter values and by other sessions.
 public sealed interface PhysicalPlan {
   List<OutputColumn> columns();
 
-  /// The inputs, in order.
   List<PhysicalPlan> children();
 
   default List<SqlType> types() {
@@ -42,12 +40,11 @@ public sealed interface PhysicalPlan {
 
   // ---- reading tables
 
-  /// Reads an index between the spans. Filter, projections and limit run beside the data.
+  /// Reads spans of an index. Filter, projections and limit run at the ranges.
   ///
-  /// @param sources the wanted columns of the entry; filter and projections see these
-  /// @param filter null = all rows
-  /// @param projections empty = the wanted columns
-  /// @param limit rows at most, an expression without columns; null = all
+  /// @param sources the wanted columns of the entry; filter and projections see these @param filter
+  ///   null = all rows @param projections empty = the wanted columns @param limit the most rows, as
+  ///   an expression without columns; null = all
   record IndexScan(
       List<OutputColumn> columns,
       String tableName,
@@ -81,14 +78,12 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// Gives what a scan of the whole table would, but tests only the rows that inverted indexes
-  /// find.
+  /// Gives the result of a full table scan, but tests only the rows that inverted indexes find.
   ///
-  /// @param table that scan, without locks and without a limit
-  /// @param shown the conditions behind `terms`, over the columns that `names` lists
-  /// @param rows how many the indexes are taken to find
-  /// @param nearest null when all rows are wanted
-  /// @param recheck conditions that `table` does not test
+  /// @param table that scan, without locks and without a limit @param shown the conditions behind
+  ///   `terms`, for EXPLAIN, over the columns that `names` lists @param rows the estimated rows
+  ///   that the indexes find @param nearest null when all rows are wanted @param recheck conditions
+  ///   that `table` does not test
   record InvertedScan(
       IndexScan table,
       TermCondition terms,
@@ -123,12 +118,12 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// For each input row fetches and locks the row of a unique index whose key the expressions give.
-  /// Delivers the input columns and then the fetched ones. What need not be locked is a
+  /// For each input row, fetches and locks the row of a unique index whose key the expressions
+  /// give. Delivers the input columns followed by the fetched ones. A lookup without locks is a
   /// [LookupJoin].
   ///
-  /// @param keys over the input, one for each key column and of its type
-  /// @param condition over input and fetched columns; null = none
+  /// @param keys over the input, one for each key column and of its type @param condition over
+  ///   input and fetched columns; null = none
   record KeyLookup(
       List<OutputColumn> columns,
       PhysicalPlan input,
@@ -146,18 +141,17 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// Locks the table rows that the input has read, as they are asked for, and passes its rows on,
-  /// less those that SKIP LOCKED leaves out. At READ COMMITTED a row that has changed is tested
-  /// again; at the other levels that is a conflict as for any read.
+  /// Locks the table rows that the input has read, on demand, and passes on its rows except those
+  /// that SKIP LOCKED skips. At READ COMMITTED a changed row is tested again; at the other levels
+  /// it is a conflict, as for any read.
   record LockRows(PhysicalPlan input, List<LockedTable> locked, Retest retest) implements Unary {}
 
-  /// The rows of a partitioned table: those of the inputs, one for each leaf, that the values of a
-  /// run leave.
+  /// Reads a partitioned table. It has one input per leaf, and reads those that run-time pruning
+  /// keeps.
   ///
-  /// @param single whether a run reads one input at most
-  /// @param reverse whether the inputs are read from the last to the first
-  /// @param mergeKeys the order in which each input delivers its rows, and in which they are
-  ///   merged; empty to read one input after the other
+  /// @param single whether a run reads at most one input @param reverse whether the inputs are read
+  ///   from last to first @param mergeKeys the order in which each input delivers its rows, and in
+  ///   which they are merged; empty to read one input after the other
   record Append(
       List<OutputColumn> columns,
       String tableName,
@@ -274,9 +268,9 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// The lower phase of an aggregation, which runs beside the data: the ranges send groups in place
-  /// of the scan's rows, each group once for each part of the scan in which it occurs. The
-  /// [Aggregate] above merges them. Output: the columns of the group, then a state for each call.
+  /// The first phase of an aggregation, which runs at the ranges. They send groups instead of the
+  /// scan's rows, each group once for each part of the scan in which it occurs, and the [Aggregate]
+  /// above merges them. Output: the columns of the group, then a state for each call.
   ///
   /// @param input a scan, in whose program it runs, or anything else below a [Gather]
   record PartialAggregate(
@@ -433,7 +427,7 @@ public sealed interface PhysicalPlan {
       places = List.copyOf(places);
     }
 
-    /// Whether the first entry of a key decides what becomes of an input row.
+    /// Whether the first entry of a key is enough to decide an input row.
     public boolean needsOnePartner() {
       return !kind.showsRight() && condition == null && entries.locking().equals(Locking.NONE);
     }
@@ -470,7 +464,6 @@ public sealed interface PhysicalPlan {
       this(columns, kind, all, inputs, List.of());
     }
 
-    /// Which operation.
     public enum Kind {
       UNION,
       INTERSECT,
@@ -523,12 +516,12 @@ public sealed interface PhysicalPlan {
       }
     }
 
-    /// What runs at the ranges, from the input down to the scan.
+    /// Returns the nodes that run at the ranges, from the input down to the scan.
     public List<PhysicalPlan> stages() {
       return Distribution.stages(input);
     }
 
-    /// The inputs of all Shuffles below it, each after those below itself, and then its own.
+    /// Returns the inputs of all Shuffles below it, bottom-up, followed by its own input.
     public List<PhysicalPlan> fragments() {
       return fragments(input);
     }
@@ -545,8 +538,8 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// Sends each row of its spread input to the partition of its keys' hash. What stands above it
-  /// runs once for each partition, on different nodes.
+  /// Sends each row of its distributed input to the partition that the hash of its keys selects.
+  /// The nodes above it run once for each partition, on different cluster nodes.
   record Shuffle(PhysicalPlan input, List<Expression> keys) implements Unary {
     public Shuffle {
       keys = List.copyOf(keys);
@@ -711,14 +704,14 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// @param once rows with equal key columns (places in the step's columns) whose action column is
-  ///   above zero are an error; null = no such rule
+  /// @param once null unless a row may be changed only once, as in MERGE
   record Step(String name, PhysicalPlan plan, @Nullable Once once) {}
 
-  /// What [Step] says of rows that come twice.
+  /// Makes it an error if two rows of a [Step] have equal key columns and an action column above
+  /// zero. Columns are indexes into the step's output.
   record Once(int actionColumn, List<Integer> keyColumns) {}
 
-  /// Whose command tag and number of rows a statement in steps has.
+  /// Which part supplies the command tag and the row count of a statement with steps.
   enum Outcome {
     BODY,
     FIRST_STEP,
@@ -752,7 +745,6 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// A query of [WithCtes].
   record Cte(int id, PhysicalPlan plan) {}
 
   /// The rows of a [Cte].
@@ -766,7 +758,6 @@ public sealed interface PhysicalPlan {
 
   // ---- shapes
 
-  /// A node without input.
   sealed interface Leaf extends PhysicalPlan {
     @Override
     default List<PhysicalPlan> children() {
@@ -774,7 +765,6 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// A node with one input.
   sealed interface Unary extends PhysicalPlan {
     PhysicalPlan input();
 
@@ -798,7 +788,6 @@ public sealed interface PhysicalPlan {
     List<SortKey> presorted();
   }
 
-  /// A node with two inputs.
   sealed interface Binary extends PhysicalPlan {
     PhysicalPlan left();
 
@@ -810,7 +799,6 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// A node that writes to a table.
   sealed interface Mutation extends PhysicalPlan {
     TableLayout table();
 
@@ -822,7 +810,7 @@ public sealed interface PhysicalPlan {
     WriteDuties duties();
   }
 
-  /// Whether the plan, or any part of it, writes or locks.
+  /// Whether no part of the plan writes or locks.
   default boolean isReadOnly() {
     return switch (this) {
       case Mutation _ -> false;
@@ -860,6 +848,5 @@ public sealed interface PhysicalPlan {
     }
   }
 
-  /// A table at the version of its descriptor.
   record TableVersion(long tableId, long version) {}
 }

@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What conditions say of the key of one partitioned table, and so of the partitions to read.
+/// The restrictions that conditions put on the key of one partitioned table, and so on the
+/// partitions to read.
 ///
-/// @param facts all of them hold
-/// @param excluded values that a key of one column does not have; with any of them it is not NULL
-/// @param alternatives of each list one holds
+/// @param facts all of them hold @param excluded values that a single-column key cannot have; if
+///   there are any, it is also not NULL @param alternatives at least one element of each list holds
 public record Pruning(
     List<Fact> facts, List<Expression> excluded, List<List<Pruning>> alternatives) {
-  /// Beyond so many combinations of values, further columns of a key are not looked at.
+  /// Beyond this many combinations of values, further key columns are ignored.
   private static final int COMBINATIONS_MAX = 10_000;
 
   /// @param key the place of a column in the key
@@ -63,7 +63,6 @@ public record Pruning(
     return left;
   }
 
-  /// Whether each column of the key has one value.
   public boolean leavesOne(PartitionScheme scheme) {
     return IntStream.range(0, scheme.types().size())
         .allMatch(key ->
@@ -116,7 +115,8 @@ public record Pruning(
     return all;
   }
 
-  /// The fewest values that a fact leaves to a column; null when none lists them.
+  /// Returns the shortest list of values that a fact allows for a column, or null if no fact lists
+  /// values.
   private static @Nullable List<@Nullable Object> points(
       int key, SqlType type, Values values, List<Fact> facts) {
     List<@Nullable Object> fewest = null;

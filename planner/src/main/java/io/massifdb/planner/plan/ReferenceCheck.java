@@ -7,13 +7,13 @@ import io.massifdb.kvapi.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A foreign key as a change of the referencing table sees it: the new row's key must be there.
+/// A foreign key as seen by a write to the referencing table: the key that the new row refers to
+/// must exist.
 ///
-/// @param keyOid of the constraint
-/// @param columns ordinals of the referencing columns, in the constraint's order
-/// @param values over the new table row: the key of `parent`, in its order and of its types
-/// @param parentColumns names of the referenced columns, for messages
-/// @param partitions null unless the referenced table is partitioned
+/// @param keyOid the constraint's oid @param columns ordinals of the referencing columns, in the
+///   constraint's order @param values over the new table row: the key of `parent`, in its order and
+///   of its types @param parentColumns names of the referenced columns, for messages @param
+///   partitions null unless the referenced table is partitioned
 public record ReferenceCheck(
     long keyOid,
     String name,
@@ -31,7 +31,6 @@ public record ReferenceCheck(
     parentColumns = List.copyOf(parentColumns);
   }
 
-  /// The key of the entry that these values refer to.
   public Key keyOf(List<? extends @Nullable Object> key) {
     return partitions == null ? parent.keyOf(key) : partitions.keyOf(key);
   }

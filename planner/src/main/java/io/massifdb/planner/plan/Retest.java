@@ -8,9 +8,9 @@ import java.util.List;
 /// @param query gives no row if the new one does not qualify; its CTEs serve all runs
 /// @param places where the query's columns go in the row
 public record Retest(PhysicalPlan.WithCtes query, List<OuterRow> outerRows, List<Integer> places) {
-  /// Values that the query reads as a correlation. The field behind the last tells whether a locked
-  /// row exists.
+  /// Values that the query reads as a correlation. An extra last field tells whether a locked row
+  /// exists.
   ///
-  /// @param places in the row, for each field; negative if the field is not read
+  /// @param places the index in the row of each field; negative if the field is not read
   public record OuterRow(int id, List<Integer> places) {}
 }

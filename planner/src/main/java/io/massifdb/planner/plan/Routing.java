@@ -5,15 +5,15 @@ import io.massifdb.expression.ShownValues;
 import io.massifdb.expression.tree.Expression;
 import java.util.List;
 
-/// The way from a partitioned table down to the leaves, which are numbered from 0.
+/// The tree that routes a row from a partitioned table to its leaves, which are numbered from 0.
 public sealed interface Routing {
   /// A table that stores rows.
   record Target(int number) implements Routing {}
 
   /// A partitioned table.
   ///
-  /// @param keys over the row of the table at the top
-  /// @param partitions in the order of the scheme's
+  /// @param keys over the row of the table at the top @param partitions in the order of the
+  ///   scheme's partitions
   record Level(
       long tableId,
       String schemaName,

@@ -4,7 +4,7 @@ import io.massifdb.expression.tree.Expression;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// What is certain of the number of rows that a plan delivers, whatever the estimates say.
+/// Guaranteed bounds on the rows that a plan delivers, independent of estimates.
 public final class RowBounds {
   private RowBounds() {}
 

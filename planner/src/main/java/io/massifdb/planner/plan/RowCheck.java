@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /// A condition over a new table row, which must not be false.
 ///
-/// @param name of the constraint or the view; for a policy or a routed row the message of the error
-/// @param query null unless the condition has sub-queries; then it decides, and `condition` is
-///   false
+/// @param name the name of the constraint or view; for a policy or a routed row, the error message
+///   @param query null unless the condition has subqueries; then the query decides, and `condition`
+///   is the constant false
 public record RowCheck(String name, Expression condition, CheckKind kind, @Nullable Query query) {
   /// Reads new rows as the stored rows [#ROWS], and delivers those that fail.
   ///
-  /// @param row makes such a row of a table row
+  /// @param row computes the stored row from a table row
   public record Query(List<Expression> row, PhysicalPlan plan) {
     public static final String ROWS = "new rows";
   }
 
-  /// With what the function makes of the expressions over the table row.
+  /// Applies `change` to each expression over the table row.
   public RowCheck map(UnaryOperator<Expression> change) {
     return new RowCheck(
         name,

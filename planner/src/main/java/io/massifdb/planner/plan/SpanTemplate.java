@@ -37,7 +37,7 @@ public record SpanTemplate(List<List<ColumnSpan>> branches, double coverage) {
     return branches.getFirst().isEmpty();
   }
 
-  /// Whether the scan goes from one value of the first key column to the next.
+  /// Whether this is a skip scan over the first key column.
   public boolean skips() {
     return !isAll() && branches.getFirst().getFirst() instanceof ColumnSpan.Each;
   }
@@ -62,7 +62,7 @@ public record SpanTemplate(List<List<ColumnSpan>> branches, double coverage) {
                     || (span instanceof ColumnSpan.Points points && points.values().size() == 1)));
   }
 
-  /// Whether no entry has NULL there.
+  /// Whether the spans exclude NULL in the key column at that place.
   public boolean excludesNull(int place) {
     return all(
         place, span -> !(span instanceof ColumnSpan.Null || span instanceof ColumnSpan.Each));

@@ -11,15 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// @param rows how many rows the scan is expected to deliver
 /// @param cost of one run, in the unit of the planner's costs
 public record SystemAccess(@Nullable Lookup lookup, double rows, double cost) {
-  /// How the operands of a [Lookup] give the values of its key.
   public enum Match {
-    /// Each operand is a value.
     EQUAL,
     /// The operand is an array of values.
     ANY_ELEMENT,
-    /// The operand is a pattern of LIKE.
     LIKE,
-    /// The operand is a regular expression.
     REGEX
   }
 

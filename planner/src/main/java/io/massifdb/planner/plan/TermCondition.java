@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/// What the inverted indexes of a table are asked, before parameters are known.
+/// A search of a table's inverted indexes, before parameters are known.
 public sealed interface TermCondition {
   /// An operator between an indexed column and an operand without columns.
   ///
-  /// @param place of the column in the index
-  /// @param anyElement the operand is an array, and the operator is to hold for one of its elements
+  /// @param place the column's position in the index @param anyElement whether the operand is an
+  ///   array and the operator must hold for one of its elements
   record Match(
       IndexLayout index,
       int place,

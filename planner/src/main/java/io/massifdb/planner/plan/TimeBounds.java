@@ -22,7 +22,8 @@ public final class TimeBounds {
     };
   }
 
-  /// A datum of the key that lies above, or below, all that can equal the bound; null for none.
+  /// Returns a key value that is above (or below) every key that can equal the bound, or null if
+  /// there is none.
   static @Nullable Long beyond(long micros, SqlType key, boolean above) {
     if (micros <= -MICROS_MAX || micros >= MICROS_MAX) {
       return null;

@@ -8,12 +8,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What a change of rows has to do besides writing them and keeping foreign keys.
+/// The work that a write must do besides storing rows and enforcing foreign keys.
 ///
-/// @param triggers those that may fire, in the order of their names
-/// @param rowType of OLD and NEW
-/// @param ofView whether nothing is stored, and INSTEAD OF triggers do the work
-/// @param keys the deferrable keys whose values may change
+/// @param triggers the triggers that may fire, in name order @param rowType the type of OLD and NEW
+///   @param ofView whether nothing is stored, and INSTEAD OF triggers do the work @param keys the
+///   deferrable keys whose values may change
 public record WriteDuties(
     List<PlannedTrigger> triggers, SqlType rowType, boolean ofView, List<DeferrableKey> keys) {
   public static final WriteDuties NONE =
@@ -30,9 +29,8 @@ public record WriteDuties(
   public record PlannedTrigger(
       Trigger trigger, Trigger.Event event, @Nullable Expression condition) {}
 
-  /// @param oid of the key's index
-  /// @param columns ordinals in the table row
-  /// @param condition the ordinal of its predicate; -1 for none
+  /// @param oid the oid of the key's index @param columns ordinals in the table row @param
+  ///   condition the ordinal of its predicate; -1 for none
   public record DeferrableKey(
       long oid, List<Integer> columns, int condition, boolean nullsConflict) {
     /// Whether the table row can conflict with another.
@@ -42,12 +40,11 @@ public record WriteDuties(
     }
   }
 
-  /// Only then may a statement take one of the short ways around the operators.
+  /// Only a statement without duties may use a fast path that bypasses the operators.
   public boolean isEmpty() {
     return triggers.isEmpty() && !ofView && keys.isEmpty();
   }
 
-  /// With some of the triggers.
   public WriteDuties only(Predicate<Trigger> kept) {
     return new WriteDuties(
         Each.filter(triggers, it -> kept.test(it.trigger())), rowType, ofView, keys);

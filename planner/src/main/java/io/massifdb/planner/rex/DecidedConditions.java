@@ -171,7 +171,8 @@ public final class DecidedConditions {
     return Peeking.truth(ConstantFolder.fold(test.apply(rex.translate(value, List.of()))));
   }
 
-  /// @param neutral true for AND: operands with this value say nothing, one with the other decides
+  /// @param neutral true for AND, false for OR; operands with this value are dropped, and one with
+  ///   the opposite value decides the result
   private RexNode logic(RexCall call, List<RexNode> operands, boolean neutral) {
     List<RexNode> kept = new ArrayList<>();
     for (RexNode operand : operands) {

@@ -12,7 +12,7 @@ import org.apache.calcite.avatica.util.ByteString;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.util.NlsString;
 
-/// From Calcite's literals to datums.
+/// Converts Calcite's literals to datums.
 public final class Literals {
   private Literals() {}
 

@@ -49,8 +49,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 
-/// From Calcite's row expressions to ours. Operators become entries of our function library;
-/// nothing of Calcite's own evaluation is used.
+/// Translates Calcite's row expressions to ours. Operators become entries of our function library;
+/// Calcite's own evaluation is never used.
 public final class RexTranslator {
   private final RexBuilder builder;
   private final Map<Integer, SortedSet<Integer>> fieldsRead = new HashMap<>();
@@ -67,7 +67,7 @@ public final class RexTranslator {
     return expressions;
   }
 
-  /// @param inputTypes types of the columns that input references count
+  /// @param inputTypes the types of the input's columns
   public Expression translate(RexNode node, List<SqlType> inputTypes) {
     Work.checkpoint();
     return switch (node) {
@@ -83,7 +83,6 @@ public final class RexTranslator {
     };
   }
 
-  /// The fields of an outer row that the expressions so far have read.
   public SortedSet<Integer> fieldsRead(int correlation) {
     return fieldsRead.computeIfAbsent(correlation, _ -> new TreeSet<>());
   }
@@ -148,11 +147,11 @@ public final class RexTranslator {
   }
 
   private static Expression cast(Expression operand, SqlType type) {
-    // Calcite's types differ in what may be NULL, too.
+    // Calcite also casts between types that differ only in nullability.
     return operand.type().equals(type) ? operand : new Cast(operand, type, true);
   }
 
-  /// A row is null when all of it is, and not null when nothing of it is.
+  /// A row IS NULL if all its fields are NULL, and IS NOT NULL if none is.
   private static Expression isNull(Expression operand, boolean negated) {
     if (operand instanceof RowConstructor row && !row.children().isEmpty()) {
       List<Expression> tests = new ArrayList<>();

@@ -30,7 +30,7 @@ import org.apache.calcite.rex.RexUtil;
 /// Lays out tables, and translates the expressions of their definitions: generated columns, checks,
 /// index expressions and partition keys. For one statement.
 public final class TableDefinitions {
-  /// By the identity of descriptors, which never change. Plans share them, too.
+  /// Keyed by the identity of descriptors, which are immutable. Plans share the layouts.
   private static final ConcurrentMap<TableDescriptor, TableLayout> LAYOUTS =
       new MapMaker().weakKeys().makeMap();
 
@@ -45,7 +45,7 @@ public final class TableDefinitions {
     this.rex = rex;
   }
 
-  /// @param columns from a column of the input row to its place in the executor's row
+  /// @param columns maps a column of the input row to its index in the executor's row
   public List<Expression> translate(RowExpressions expressions, IntUnaryOperator columns) {
     Project project = expressions.values();
     if (RexUtil.SubQueryFinder.containsSubQuery(project)) {
@@ -58,7 +58,6 @@ public final class TableDefinitions {
         .toList();
   }
 
-  /// For the expressions of a table of this database.
   public Binder binder(long databaseId) {
     return new Binder(BindContext.of(catalog, databaseId, SystemTables.standard()), cluster);
   }
@@ -67,7 +66,7 @@ public final class TableDefinitions {
     return catalog;
   }
 
-  /// Shared, since each partition of a referring table asks for it.
+  /// Cached, since each partition of a referencing table asks for it.
   public PartitionedKey partitionedKey(TableDescriptor table, IndexDescriptor index) {
     return partitionedKeys.computeIfAbsent(
         index.oid(), _ -> new PartitionedKey(catalog, table, index));

@@ -18,13 +18,11 @@ import org.apache.calcite.rex.RexUtil;
 /// Rules of Calcite, each narrowed to where it keeps PostgreSQL's meaning and gains something. They
 /// are not taken from `CoreRules`, which would load all of Calcite's rules at the first query.
 public final class CalciteRules {
-  /// Computes two projections in one step.
   public static final RelOptRule PROJECT_MERGE =
       narrowed(ProjectMergeRule.Config.DEFAULT, Project.class, CalciteRules::mayMerge);
 
   private CalciteRules() {}
 
-  /// For a rule over a node and its input.
   private static <T extends RelNode> RelOptRule narrowed(
       RelRule.Config rule, Class<T> kind, Predicate<T> applies) {
     return rule.withRelBuilderFactory(RewriteRule.BUILDER)

@@ -25,7 +25,7 @@ public final class EarlyLimitRule extends RewriteRule<LogicalSort> {
         && !project.getVariablesSet().isEmpty()
         && !project.containsOver()
         && !Trees.locks(project)
-        // Rows that an OFFSET skips make their volatile calls too.
+        // Rows that an OFFSET skips must make their volatile calls too.
         && (sort.offset == null || project.getProjects().stream().noneMatch(Volatility::isVolatile))
         && sort.getCollation().getKeys().stream()
             .allMatch(key -> project.getProjects().get(key) instanceof RexInputRef);

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <T> the class of the node
 public abstract class RewriteRule<T extends RelNode> extends RelRule<RelRule.Config> {
-  /// Calcite's simplifier knows nothing of our types, and projections stay apart, lest a window
-  /// function gets into a condition.
+  /// Disables Calcite's simplifier, which does not know our types, and the merging of projections,
+  /// which could move a window function into a condition.
   public static final RelBuilderFactory BUILDER =
       RelBuilder.proto(Contexts.of(RelBuilder.Config.DEFAULT.withSimplify(false).withBloat(-1)));
 
-  /// @param applies must be cheap: it is asked of every such node, to skip phases without a match.
-  ///   It sees nodes with and without Calcite's vertices as inputs ([Trees])
+  /// @param applies must be cheap, because it is called for every such node to skip phases without
+  ///   a match. The node's inputs may or may not be Calcite's vertices ([Trees])
   protected RewriteRule(Class<T> kind, Predicate<T> applies) {
     super(
         new Settings(

@@ -16,8 +16,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexOver;
 import org.apache.calcite.rex.RexShuttle;
 
-/// A volatile result that is no sort key is computed after the sort, as in PostgreSQL: `SELECT
-/// nextval('s') FROM t ORDER BY a LIMIT 3` draws three numbers, in the order of `a`.
+/// Computes a volatile result that is not a sort key after the sort, as PostgreSQL does: `SELECT
+/// nextval('s') FROM t ORDER BY a LIMIT 3` allocates three numbers, in the order of `a`.
 public final class VolatileAfterSortRule extends RewriteRule<LogicalSort> {
   public VolatileAfterSortRule() {
     super(LogicalSort.class, VolatileAfterSortRule::applies);

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Computes what depends neither on rows nor on parameters nor on the session, with the same
-/// kernels that would compute it at run time. An error stays where it is: it is raised only if a
-/// row needs the value.
+/// Evaluates expressions that depend on no row, parameter or session, with the same kernels as at
+/// run time. An expression that fails is left unchanged, so its error is raised only if a row needs
+/// the value.
 public final class ConstantFolder {
   private static final Pattern PLAIN_DATE = Pattern.compile("\\d{4}-\\d{2}-\\d{2}");
   private static final Pattern PLAIN_TIMESTAMP =
@@ -116,8 +116,9 @@ public final class ConstantFolder {
     return new Impatient();
   }
 
-  /// The cache of plans weighs a plan by its text, so it must not keep what `repeat` makes of a few
-  /// characters. An array takes much more than its text by nature.
+  /// Whether the value is far larger than its operands, as the result of `repeat` can be. The plan
+  /// cache weighs a plan by its text, so it must not keep such a value. Arrays get more slack,
+  /// being naturally larger than their text.
   private static boolean isInflated(@Nullable Object value, List<Expression> operands) {
     long bytes = Footprint.of(value);
     if (bytes <= LARGE_BYTES) {
@@ -130,7 +131,8 @@ public final class ConstantFolder {
     return bytes > given * (value instanceof ArrayValue ? 64 : 8);
   }
 
-  /// @param neutral true for AND: operands with this value say nothing, one with the other decides
+  /// @param neutral true for AND, false for OR; operands with this value are dropped, and one with
+  ///   the opposite value decides the result
   private static Expression logic(List<Expression> operands, boolean neutral) {
     List<Expression> kept = new ArrayList<>();
     for (Expression operand : operands) {
@@ -149,8 +151,8 @@ public final class ConstantFolder {
     };
   }
 
-  /// Planning cannot be cancelled: what asks again and again whether it is, such as a regular
-  /// expression that backtracks, is left to the execution.
+  /// Fails a computation that checks for cancellation many times, such as a backtracking regular
+  /// expression, and so leaves it to run time. Folding itself cannot be cancelled.
   private static final class Impatient implements EvaluationContext {
     private static final int CHECKS_MAX = 64;
 

@@ -10,8 +10,8 @@ import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// `d < DATE '1998-12-01' - INTERVAL '90 days'` compares time stamps, since that is what the
-/// difference is. It becomes a comparison of dates, for which there are statistics and indexes.
+/// Rewrites comparisons such as `d < DATE '1998-12-01' - INTERVAL '90 days'`, which compare
+/// timestamps, as comparisons of dates, which can use statistics and indexes.
 public final class DateBounds {
   private static final long MICROS_PER_DAY = 86_400_000_000L;
 
@@ -46,7 +46,6 @@ public final class DateBounds {
         && cast.operand().type().kind() == TypeKind.DATE;
   }
 
-  /// A constant time stamp that is not infinite, null for anything else.
   private static @Nullable Long bound(Expression expression) {
     return expression instanceof Constant constant
             && constant.type().kind() == TypeKind.TIMESTAMP

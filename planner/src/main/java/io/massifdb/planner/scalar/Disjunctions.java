@@ -11,12 +11,12 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What can be drawn out of OR, so that joins find their equalities and tables their restrictions.
+/// Extracts conditions from ORs, so that joins find their equalities and tables their filters.
 public final class Disjunctions {
   private Disjunctions() {}
 
-  /// The same conditions with what all branches of an OR demand in front: `(a AND b) OR (a AND c)`
-  /// becomes `a, b OR c`. It holds for three truth values too.
+  /// Factors out the conditions that all branches of an OR share: `(a AND b) OR (a AND c)` becomes
+  /// `a, b OR c`. This is valid in three-valued logic too.
   public static List<Expression> factored(List<Expression> conjuncts) {
     List<Expression> all = new ArrayList<>();
     for (Expression conjunct : conjuncts) {
@@ -59,7 +59,7 @@ public final class Disjunctions {
       Expression rest =
           ExpressionTree.and(branch.stream().filter(part -> !common.contains(part)).toList());
       if (rest == null) {
-        // This branch demands no more than the others.
+        // This branch has only the common conditions, so the rest of the OR is true.
         return;
       }
       rests.add(rest);
@@ -67,9 +67,8 @@ public final class Disjunctions {
     all.add(new Or(rests));
   }
 
-  /// What the ORs over several tables say of the columns from `from` to before `end` alone: `(a = 1
-  /// AND x) OR (a = 2 AND y)` lets only rows with `a = 1 OR a = 2` through. The ORs themselves must
-  /// still be tested.
+  /// Derives, from ORs over several tables, conditions on the columns in `[from, end)` alone: `(a =
+  /// 1 AND x) OR (a = 2 AND y)` implies `a = 1 OR a = 2`. The ORs themselves must still be tested.
   public static List<Expression> implied(List<Expression> conjuncts, int from, int end) {
     List<Expression> found = new ArrayList<>();
     for (Expression conjunct : conjuncts) {

@@ -2,13 +2,13 @@ package io.massifdb.planner.settings;
 
 import java.util.Set;
 
-/// Switches of the planner. They change plans, never answers.
+/// The planner's settings. They change plans, never results.
 ///
-/// @param joinReorderLimit up to so many relations a join is ordered by the bushy search; above it
-///   greedily
-/// @param flowRowsMin a scan of fewer rows gets no flows; 0 asks for them whatever they cost
-/// @param shuffleRowsMin the same for shuffles, of the smaller side of a join and of groups
-/// @param machines on so many the cluster runs; 0 when it cannot shuffle
+/// @param joinReorderLimit joins of up to this many relations are ordered by a bushy search, larger
+///   ones greedily @param flowRowsMin a scan of fewer rows gets no flows; 0 forces flows whatever
+///   they cost @param shuffleRowsMin the same for shuffles, compared with the smaller side of a
+///   join or the number of groups @param machines the number of machines in the cluster; 0 if it
+///   cannot shuffle
 public record PlannerSettings(
     int joinReorderLimit,
     int flowRowsMin,

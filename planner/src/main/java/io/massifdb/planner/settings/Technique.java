@@ -2,18 +2,15 @@ package io.massifdb.planner.settings;
 
 import java.util.Locale;
 
-/// What the planner may do without: each has a setting, which changes plans and never answers.
+/// An optimization that a setting can switch off. That changes plans, never results.
 
 public enum Technique {
-  /// Secondary indexes.
   INDEX_SCAN,
-  /// Else each row is tried with each.
+  /// Hash joins. Without them, joins use nested loops.
   HASH_JOIN,
-  /// Inputs in the order of the join keys are read side by side.
   MERGE_JOIN,
-  /// The rows of a join's right side are fetched by their keys.
   LOOKUP_JOIN,
-  /// Joins, groups and windows under a limit count on stopping early.
+  /// Joins, groups and windows under a limit are planned to stop early.
   ROW_GOAL,
   /// Correlated sub-queries become joins; else they run row by row.
   DECORRELATION,

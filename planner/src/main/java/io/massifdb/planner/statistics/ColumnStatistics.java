@@ -3,15 +3,14 @@ package io.massifdb.planner.statistics;
 import java.util.Arrays;
 import java.util.List;
 
-/// What is known of a column's values, in the manner of PostgreSQL's pg_stats. Values are held in
-/// the form of index keys ([ValueKey]), whose order is that of the values.
+/// The statistics of a column, like PostgreSQL's pg_stats. Values are stored as index keys
+/// ([ValueKey]), which sort like the values.
 ///
-/// @param nullFraction share of rows that are NULL
-/// @param distinct number of different values, NULL aside
-/// @param correlation of the values with the order of the primary key, -1 to 1
-/// @param common the most common values, most frequent first; all values when they are few
-/// @param bounds ascending bounds of buckets that hold equally many of the other values; empty when
-///   there are none
+/// @param nullFraction the share of rows that are NULL @param distinct the number of distinct
+///   non-NULL values @param correlation between the values and the order of the primary key, -1 to
+///   1 @param common the most common values, most frequent first; all values if there are few
+///   @param bounds ascending bounds of an equi-depth histogram of the other values; empty if there
+///   are none
 public record ColumnStatistics(
     double nullFraction,
     double distinct,
@@ -40,7 +39,7 @@ public record ColumnStatistics(
     return Math.max(0, 1 - nullFraction - commonFraction());
   }
 
-  /// Share of rows that have a value which is not known now, say a parameter.
+  /// Returns the share of rows that equal an unknown value, such as a parameter.
   public double equalUnknown() {
     return Math.max(0, 1 - nullFraction) / Math.max(1, distinct);
   }
@@ -60,8 +59,8 @@ public record ColumnStatistics(
     return !common.isEmpty() && common.getFirst().fraction() > SKEW * equalUncommon();
   }
 
-  /// The statistics of a table that has grown by a factor. A column whose values were mostly
-  /// different is taken to go on so.
+  /// Scales the statistics for a table that has grown by `factor`. If the values were mostly
+  /// distinct, new ones are assumed to be distinct too.
   ColumnStatistics grown(double rows, double factor) {
     return distinct < rows / 10
         ? this

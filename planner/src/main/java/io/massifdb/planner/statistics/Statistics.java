@@ -1,20 +1,17 @@
 package io.massifdb.planner.statistics;
 
-/// What the planner asks about the data.
+/// The planner's source of table statistics.
 @FunctionalInterface
 public interface Statistics {
-  /// Nothing is known.
   Statistics UNKNOWN = _ -> TableStatistics.UNKNOWN;
 
-  /// What is known of a table.
   TableStatistics table(long tableId);
 
-  /// Changes whenever [#table] begins to give another object for some table.
+  /// Changes whenever [#table] starts to return a different object for some table.
   default long version() {
     return 0;
   }
 
-  /// Estimated number of rows of a table.
   default double rowCount(long tableId) {
     return table(tableId).rows();
   }

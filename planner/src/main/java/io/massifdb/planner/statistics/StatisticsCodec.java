@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The bytes of a table's statistics.
+/// Encodes a table's statistics. The layout, with sizes in bytes:
 ///
-/// ```
-/// version(1) rows(8, IEEE) columns(4) then for each column:
-///   id(4) null fraction(8) distinct(8) correlation(8; since version 2)
-///   common values(4) then for each: fraction(8) length(2) key
-///   bounds(4) then for each: length(2) key
-/// ```
+/// - header: version (1), rows (8, IEEE), number of columns (4)
+/// - each column: id (4), null fraction (8), distinct (8), correlation (8; since version 2), its
+///   common values, its bounds
+/// - common values: count (4), then for each: fraction (8), length (2), key
+/// - bounds: count (4), then for each: length (2), key
 public final class StatisticsCodec {
   private static final byte VERSION = 2;
 

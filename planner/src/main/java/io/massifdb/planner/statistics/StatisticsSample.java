@@ -15,10 +15,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Counts the rows of a table and keeps a random sample of them, of which it makes statistics. The
-/// sample is a reservoir (Li's algorithm L, which draws how many rows to skip); the number of
-/// different values is estimated from it as PostgreSQL does, after Haas and Stokes (IBM research
-/// report RJ 10025, estimator Duj1).
+/// Counts the rows of a table and computes statistics from a random sample of them. The sample is a
+/// reservoir (Li's algorithm L, which picks a random number of rows to skip). The number of
+/// distinct values is estimated as in PostgreSQL, after Haas and Stokes (IBM research report RJ
+/// 10025, estimator Duj1).
 public final class StatisticsSample {
   /// PostgreSQL takes 300 rows for each histogram bucket.
   public static final int ROWS_MAX = 30_000;
@@ -57,12 +57,11 @@ public final class StatisticsSample {
     this.capacity = Math.min(ROWS_MAX, VALUES_MAX / Math.max(1, types.size()));
   }
 
-  /// Counts a row; true when its values are wanted, by [#take].
+  /// Counts a row. If it returns true, the caller passes the row's values to [#take].
   public boolean wants() {
     return ++rows == nextWanted;
   }
 
-  /// Takes the values of the row that was counted last.
   public void take(@Nullable Object[] values) {
     byte[] @Nullable [] keys = new byte[values.length] @Nullable [];
     for (int i = 0; i < values.length; i++) {
@@ -97,7 +96,6 @@ public final class StatisticsSample {
     return new TableStatistics(rows, columns);
   }
 
-  /// A value and how often it is in the sample.
   private record Counted(byte[] key, int count) {}
 
   private ColumnStatistics column(int column) {
@@ -125,8 +123,8 @@ public final class StatisticsSample {
         bounds(values, Set.copyOf(common)));
   }
 
-  /// Spearman's, of places and ranks, both counted from the middle; equal values share their mean
-  /// rank.
+  /// Returns Spearman's rank correlation between storage order and value order, both counted from
+  /// the middle. Equal values share their mean rank.
   private static double correlation(List<byte[]> asStored, List<Counted> values) {
     double first = -(asStored.size() - 1) / 2.0;
     Map<ByteBuffer, Double> ranks = new HashMap<>();

@@ -4,25 +4,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of a table's rows.
+/// The statistics of a table.
 ///
-/// @param rows estimated number of rows
-/// @param columns by column id
+/// @param rows the estimated number of rows @param columns by column id
 public record TableStatistics(double rows, Map<Integer, ColumnStatistics> columns) {
-  /// Nothing but a guess, for tables that were never looked at.
+  /// The default for tables that were never analyzed.
   public static final TableStatistics UNKNOWN = ofRows(1000);
 
   public TableStatistics {
     columns = new TreeMap<>(columns);
   }
 
-  /// Only the number of rows is known.
   public static TableStatistics ofRows(double rows) {
     return new TableStatistics(rows, Map.of());
   }
 
-  /// The best guess for the table after it has grown to so many rows. A sample of less than a tenth
-  /// of them says nothing about the columns any more.
+  /// Scales the statistics for a table that has grown to `now` rows. After more than tenfold growth
+  /// the column statistics are dropped as meaningless.
   public TableStatistics grownTo(double now) {
     if (now > 10 * rows) {
       return ofRows(now);

@@ -66,7 +66,7 @@ public final class AggregateTranslator {
   private static final Set<String> COLLECTING =
       Set.of("array_agg", "string_agg", "json_agg", "jsonb_agg");
 
-  /// Without ORDER BY any group column could lead; so many of them are tried.
+  /// Without ORDER BY any group column could be the streaming order; at most this many are tried.
   private static final int UNORDERED_KEYS_MAX = 3;
 
   private final RelTranslator translator;
@@ -123,8 +123,8 @@ public final class AggregateTranslator {
     return choice.best();
   }
 
-  /// The outer rows of a sub-query that has become a grouped left join; null for another form. They
-  /// are the result if nobody reads the sub-query's values.
+  /// Returns the outer rows of a subquery that has become a grouped left join, or null for another
+  /// form. They are the whole result if the subquery's values are not read.
   private static @Nullable RelNode outerRows(Aggregate aggregate) {
     return aggregate.getHints().contains(Hints.LAST_KEY_DECIDES)
             && aggregate.getInput() instanceof Project project
@@ -135,7 +135,7 @@ public final class AggregateTranslator {
         : null;
   }
 
-  /// A DISTINCT or GROUP BY without aggregates over rows that differ already.
+  /// Whether this is a DISTINCT or GROUP BY without aggregates over rows that are already distinct.
   private static boolean changesNothing(Aggregate aggregate) {
     return isDistinct(aggregate)
         && Boolean.TRUE.equals(
@@ -353,7 +353,7 @@ public final class AggregateTranslator {
     return plan;
   }
 
-  /// Which group columns are looked at, by their place among them.
+  /// Returns the indexes, among the group columns, of those that must be compared.
   private static SortedSet<Integer> keys(
       Aggregate aggregate, SortedSet<Integer> needed, List<Expression> conditions) {
     SortedSet<Integer> all = new TreeSet<>();
@@ -409,7 +409,7 @@ public final class AggregateTranslator {
     return Literals.constant(literal);
   }
 
-  /// The input of the aggregation, with casts of arguments as further columns.
+  /// Builds the input of the aggregation, with casts of arguments as extra columns.
   private static final class Build {
     private final Piece piece;
     private final List<Expression> projections = new ArrayList<>();
@@ -492,7 +492,7 @@ public final class AggregateTranslator {
         order.add(new SortKey(column(key.getFieldIndex()), descending, nullsFirst));
       }
       if (call.isDistinct() && order.isEmpty() && COLLECTING.contains(function.name())) {
-        // Different values are found by sorting in PostgreSQL, and that order shows.
+        // PostgreSQL finds distinct values by sorting, and the result shows that order.
         arguments.forEach(argument -> order.add(new SortKey(argument, false, false)));
       }
       return new AggregateCall(
@@ -504,7 +504,8 @@ public final class AggregateTranslator {
           order);
     }
 
-    /// Calcite's rewrites of sub-queries take MIN and MAX of truth values, which SQL has not.
+    /// Maps MIN and MAX of booleans, which Calcite's subquery rewrites use but SQL lacks, to
+    /// `bool_and` and `bool_or`.
     private static String name(
         org.apache.calcite.rel.core.AggregateCall call, List<SqlType> arguments) {
       if (arguments.equals(List.of(SqlType.BOOLEAN))) {

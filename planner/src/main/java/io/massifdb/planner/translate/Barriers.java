@@ -60,7 +60,8 @@ public final class Barriers {
     return choice.best();
   }
 
-  /// A read by key locks before it tests, and would let a role hold up the rows of others.
+  /// False for a filtered read by key, which locks before it tests and so would let a role block
+  /// rows that it may not see.
   private static boolean locksOnlyItsRows(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.IndexScan _ -> true;

@@ -15,19 +15,19 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.type.RelDataTypeField;
 
-/// The one row that ON CONFLICT DO UPDATE is looking at, as a leaf of the algebra: it takes the
-/// place of the input row over which the assignments were bound.
+/// A leaf of the algebra for the current row of ON CONFLICT DO UPDATE. It replaces the input row
+/// over which the assignments were bound.
 public final class ConflictRow extends AbstractRelNode {
   private final IntUnaryOperator places;
 
-  /// @param places from a column to its place in [Conflict#ROW]
+  /// @param places maps a column to its index in [Conflict#ROW]
   private ConflictRow(RelNode input, IntUnaryOperator places) {
     super(input.getCluster(), input.getCluster().traitSet());
     this.rowType = input.getRowType();
     this.places = places;
   }
 
-  /// The same expressions over the row.
+  /// Returns the same projection with a [ConflictRow] as its leaf.
   public static Project beneath(Project values, IntUnaryOperator places) {
     return (Project)
         values.copy(

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class Extremes {
   private Extremes() {}
 
-  /// The rows that hold the extremes, in place of the aggregate's input; null when it needs more.
+  /// Returns a replacement for the aggregate's input that reads only the extreme rows, or null if
+  /// more are needed.
   ///
   /// @param needed columns of the input
   public static @Nullable Piece rows(
@@ -55,7 +56,7 @@ public final class Extremes {
     return parts.size() == 1 ? first : new Piece(all, first.positions(), parts.size());
   }
 
-  /// Not one whose rows are locked: all of those have to be.
+  /// False for a locking read, which must lock all its rows.
   private static boolean isTable(RelNode node) {
     return switch (node) {
       case Union union -> union.all && Each.all(union.getInputs(), Extremes::isTable);
@@ -75,7 +76,7 @@ public final class Extremes {
     return translator.first(input, needed, List.of(new Not(new IsNull(value))), one);
   }
 
-  /// Or finds that there is nothing to read.
+  /// Whether the plan sorts, or has found that there is nothing to read.
   private static boolean sorts(PhysicalPlan plan) {
     return plan instanceof PhysicalPlan.TopN
         || plan instanceof PhysicalPlan.Values

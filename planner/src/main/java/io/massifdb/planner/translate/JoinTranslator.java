@@ -46,7 +46,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.logical.LogicalJoin;
 import org.jspecify.annotations.Nullable;
 
-/// Translates joins: hands each side the conditions that it may test, and has inner joins ordered.
+/// Translates joins: pushes to each side the conditions that it may test, and orders inner joins.
 public final class JoinTranslator {
 
   private final RelTranslator translator;
@@ -107,7 +107,7 @@ public final class JoinTranslator {
       own.add(restrictions);
       offset = end;
     }
-    // What names no column decides for all rows at once.
+    // A condition without columns applies to all rows alike.
     List<Expression> constant = Each.filter(open, conjunct -> !ExpressionTree.hasColumns(conjunct));
     open.removeAll(new HashSet<>(constant));
     if (Each.any(constant, RelTranslator::isNeverTrue)) {
@@ -158,7 +158,7 @@ public final class JoinTranslator {
     }
   }
 
-  /// Joins whose two sides are not alike.
+  /// Translates outer, semi and anti joins.
   private Piece outerJoin(
       Join join,
       JoinKind kind,
@@ -171,7 +171,7 @@ public final class JoinTranslator {
     types.addAll(RelTypes.types(join.getRight()));
     JoinKind narrowed = narrowed(kind, conditions, leftWidth, width);
     if (narrowed == JoinKind.INNER) {
-      // So the conditions above can be those of the join, as in `a = (SELECT …)`.
+      // This lets the conditions above become join conditions, as in `a = (SELECT …)`.
       Join inner =
           LogicalJoin.create(
               join.getLeft(),
@@ -219,7 +219,8 @@ public final class JoinTranslator {
     }
     SortedSet<Integer> carried = ExpressionTree.withColumns(shown, open);
     JoinInput leftInput = new JoinInput(translator, join.getLeft(), 0, width, carried, leftOwn);
-    // Each left row gives at least one row, so the first of the join come from the first of these.
+    // Each left row yields at least one row, so the join's first rows come from the first left
+    // rows.
     FirstRows ofLeft =
         narrowed == JoinKind.LEFT
                 && above.isEmpty()
@@ -266,7 +267,7 @@ public final class JoinTranslator {
     return new Piece(piece.plan(), Arrays.copyOf(piece.positions(), width), piece.rows());
   }
 
-  /// An outer join whose padded rows would be dropped by a condition above need not pad.
+  /// Reduces an outer join whose NULL-padded rows a condition above would drop.
   private static JoinKind narrowed(
       JoinKind kind, List<Expression> conditions, int leftWidth, int width) {
     boolean rejectsRight =

@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Translates [LockedRows]. The second test comes first, since it tells which columns the
+/// Translates [LockedRows]. The retest is planned first, since it determines which columns the
 /// candidates must carry.
 record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
   /// @param first null = all rows, in any order
@@ -48,7 +48,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     if (node.ofMerge()) {
       carried.add(width() - 1);
     }
-    // The limit counts locked rows, and some candidates may be skipped or fail their second test.
+    // The limit counts locked rows, and some candidates may be skipped or fail their retest.
     FirstRows goal = first == null ? null : first.expecting(first.count());
     Piece rows =
         node.getInput() instanceof LockingScan scan
@@ -79,7 +79,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     return Each.filter(node.pins(), it -> it.scan() != null);
   }
 
-  /// Those that the second test reads, and those that identify a locked row.
+  /// Returns the fields that the retest reads and those that identify a locked row.
   private SortedSet<Integer> fields(Pin pin) {
     SortedSet<Integer> fields =
         new TreeSet<>(translator.rex().fieldsRead(pin.id()).headSet(pin.columns().size()));

@@ -54,7 +54,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.schema.TransientTable;
 import org.jspecify.annotations.Nullable;
 
-/// Where rows come from: tables, tables of the catalogue, functions.
+/// Translates the leaves of the algebra: tables, system tables and functions.
 public final class Leaves {
 
   private final CardinalityEstimator estimator;
@@ -159,7 +159,7 @@ public final class Leaves {
     return definitions;
   }
 
-  /// @param toBeLocked here or by a node above
+  /// @param toBeLocked whether the rows are locked, here or by a node above
   private Piece stored(
       TableDescriptor descriptor,
       SortedSet<Integer> needed,
@@ -253,12 +253,11 @@ public final class Leaves {
     return Piece.identity(plan, estimator.rows(plan));
   }
 
-  /// The name in the library of a function in FROM.
   public static String functionName(RexCall call) {
     return ((TableFunctionOperator) call.getOperator()).function().function().name();
   }
 
-  /// By which a recursion and the scans of its working table know each other.
+  /// Returns the name that links a recursion to the scans of its working table.
   static String workingTableName(RelOptTable table) {
     return String.join(".", table.getQualifiedName());
   }

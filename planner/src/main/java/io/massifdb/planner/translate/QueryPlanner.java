@@ -49,7 +49,8 @@ public final class QueryPlanner {
     return translator(settings.allows(Technique.DECORRELATION)).root(rows, query.names());
   }
 
-  /// Sub-queries of a single row gain nothing from becoming joins.
+  /// Plans without decorrelation, because subqueries of a single row gain nothing from becoming
+  /// joins.
   public PhysicalPlan planForOneRow(RelNode node) {
     return translator(false).root(node, node.getRowType().getFieldNames());
   }

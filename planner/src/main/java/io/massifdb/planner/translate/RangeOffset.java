@@ -8,12 +8,11 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.planner.scalar.Calls;
 
-/// The offset of a frame by RANGE: the distance from a row's value to the last one of its frame.
-/// Both are computed for each row before the window, on a scale that has room for them.
+/// The offset of a RANGE frame. A row's value and its frame bound are both computed before the
+/// window, in a type that is wide enough for them.
 ///
-/// @param position the row's value
-/// @param value that of the row plus or minus the offset
-/// @param offset as the frame checks it
+/// @param position the row's value @param value the row's value plus or minus the offset @param
+///   offset the converted offset, which the frame validates
 record RangeOffset(Expression position, Expression value, Expression offset) {
   static RangeOffset create(Expression ordered, Expression offset, boolean subtract) {
     SqlType scale = scale(ordered.type());
@@ -38,7 +37,7 @@ record RangeOffset(Expression position, Expression value, Expression offset) {
       case FLOAT4, FLOAT8 -> SqlType.FLOAT8;
       case DATE, TIMESTAMP -> SqlType.TIMESTAMP;
       case TIMESTAMPTZ -> SqlType.TIMESTAMPTZ;
-      // A time of day has no room beyond midnight.
+      // A time of day would wrap at midnight.
       case TIME, INTERVAL -> SqlType.INTERVAL;
       default -> throw unsupported(ordered.toString());
     };

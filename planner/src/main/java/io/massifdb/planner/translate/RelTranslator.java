@@ -72,9 +72,8 @@ import org.apache.calcite.rel.core.Values;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// From the logical algebra to physical plans, in one walk from the root. On the way down it
-/// carries the columns that are needed and the conditions that may be tested; each goes as far down
-/// as it can. On the way up come [Piece]s.
+/// Translates the logical algebra to physical plans, in one walk from the root. It pushes the
+/// needed columns and the conditions as far down as they can go, and builds [Piece]s on the way up.
 final class RelTranslator implements JoinInput.Translator {
   private final RexTranslator rex;
   private final Leaves leaves;
@@ -88,7 +87,7 @@ final class RelTranslator implements JoinInput.Translator {
   /// The translator that has the CTEs of the statement.
   private RelTranslator statement = this;
 
-  /// The shared queries that were met, each behind those that it reads.
+  /// The shared queries seen so far, each after those that it reads.
   private final List<PhysicalPlan.Cte> ctes = new ArrayList<>();
 
   private final Map<Integer, Piece> cteScans = new HashMap<>();
@@ -110,8 +109,8 @@ final class RelTranslator implements JoinInput.Translator {
         new PartialAggregates(estimator, exchanges, settings.allows(Technique.PARTIAL_AGGREGATE));
   }
 
-  /// The whole node, its columns in order and under their names. A literal whose type nobody said
-  /// is text for the client.
+  /// Plans the whole node, with its columns in order and under these names. An untyped literal
+  /// becomes text for the client.
   public PhysicalPlan root(RelNode node, List<String> names) {
     List<Integer> all = all(node).subList(0, names.size());
     List<SqlType> types = RelTypes.types(node);
@@ -148,7 +147,8 @@ final class RelTranslator implements JoinInput.Translator {
     return gated(gate, input, conjuncts(gate.getCondition(), List.of()));
   }
 
-  /// An Apply starts its right side only for a left row, of which there is one or none here.
+  /// Starts the input only if the conditions hold: an Apply runs its right side only for a left
+  /// row, and the left side here has one row or none.
   private static Piece gated(RelNode node, Piece input, List<Expression> conditions) {
     if (conditions.isEmpty()) {
       return input;
@@ -290,7 +290,7 @@ final class RelTranslator implements JoinInput.Translator {
         && !ExpressionTree.isVolatile(condition);
   }
 
-  /// The node's rows, of which only those are locked that pass the conditions and are asked for.
+  /// Plans the node so that it locks only the rows that pass the conditions and are requested.
   Piece lockedLate(
       RelNode node,
       SortedSet<Integer> needed,
@@ -300,8 +300,7 @@ final class RelTranslator implements JoinInput.Translator {
         .translate(needed, conditions, first);
   }
 
-  /// The second test of a locked row. It shares the statement's CTEs and has sub-queries of its
-  /// own.
+  /// Plans the retest of a locked row. It shares the statement's CTEs but has its own subqueries.
   PhysicalPlan.WithCtes retest(
       RelNode node, SortedSet<Integer> needed, List<Expression> conditions) {
     RelTranslator own = new RelTranslator(rex, leaves, estimator, settings, rules);
@@ -347,7 +346,6 @@ final class RelTranslator implements JoinInput.Translator {
         ExpressionTree.conjuncts(ConstantFolder.fold(rex.translate(condition, types))));
   }
 
-  // ---- project
 
   private Piece project(
       Project project,
@@ -363,7 +361,7 @@ final class RelTranslator implements JoinInput.Translator {
               conditions)
           .translate(first);
     }
-    // A volatile result is computed whether or not anybody reads it.
+    // A volatile result is computed even if it is never read.
     SortedSet<Integer> needed = new TreeSet<>(asked);
     boolean isVolatile = false;
     for (int i = 0; i < project.getProjects().size(); i++) {
@@ -541,7 +539,6 @@ final class RelTranslator implements JoinInput.Translator {
         seed.rows() * 10);
   }
 
-  // ---- sort
 
   private Piece sort(
       org.apache.calcite.rel.core.Sort sort,
@@ -597,7 +594,6 @@ final class RelTranslator implements JoinInput.Translator {
     return ConstantFolder.fold(Calls.castKind(rex.translate(node, List.of()), SqlType.INT8));
   }
 
-  // ---- values
 
   private static Piece values(Values values) {
     List<SqlType> types = RelTypes.types(values);

@@ -15,11 +15,11 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexWindow;
 import org.jspecify.annotations.Nullable;
 
-/// Recognises window functions whose result for a row depends on no later row, as `row_number` and
-/// running sums do. The first results then need only the first rows.
+/// Recognizes window functions whose result for a row depends on no later row, such as `row_number`
+/// and running sums. The first results then need only the first rows.
 ///
-/// @param order that of all the windows
-/// @param needsPeers whether a result depends on the later rows that tie with its row
+/// @param order the order that all the windows share @param needsPeers whether a result depends on
+///   the later rows that tie with its row
 record RunningWindows(List<FirstRows.Key> order, boolean needsPeers) {
   /// Null unless all windows of the projection are running ones, in one order and over a single
   /// partition.
@@ -66,7 +66,7 @@ record RunningWindows(List<FirstRows.Key> order, boolean needsPeers) {
     };
   }
 
-  /// These functions pay no heed to their frame, and look ahead.
+  /// Excludes the functions that ignore their frame and may look ahead.
   private static boolean isByPeers(RexOver call) {
     return !Set.of("lag", "lead", "ntile", "percent_rank", "cume_dist").contains(name(call))
         && WindowTranslator.isCurrentRow(call.getWindow().getUpperBound());

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Translates UNION, INTERSECT and EXCEPT. Conditions go into each input, and for UNION ALL an
 /// order and a limit too.
 record SetOperations(RelTranslator translator, SetOp operation) {
-  /// Each level of nested unions looks at all below it, which would be quadratic for thousands.
+  /// Limits the tree size, because each level of nested unions inspects everything below it, which
+  /// is quadratic.
   private static final int NODES_MAX = 256;
 
   Piece translate(SortedSet<Integer> needed, List<Expression> conditions) {
@@ -89,7 +90,7 @@ record SetOperations(RelTranslator translator, SetOp operation) {
     return new Piece(plan, union.positions(), union.rows());
   }
 
-  /// @param ofEach what is wanted of each input; null = all rows
+  /// @param ofEach the first rows wanted from each input; null = all rows
   private Piece combined(
       SortedSet<Integer> needed, List<Expression> conditions, @Nullable FirstRows ofEach) {
     SetOperation.Kind kind =

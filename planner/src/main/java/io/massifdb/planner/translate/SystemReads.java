@@ -25,16 +25,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Plans the read of a system table.
 final class SystemReads {
-  /// What it costs to open a scan and find its rows in memory.
+  /// The cost of opening a scan and finding its rows in memory.
   private static final double OPEN = 10;
 
-  /// What a row costs: its values are boxed, and now and then it has to be built.
+  /// The cost of a row, whose values are boxed and sometimes have to be built.
   private static final double ROW = 4;
 
   /// The names that a pattern is expected to match.
   private static final double NAMES_LIKE = 3;
 
-  /// The length of an array that is not known yet.
   private static final double ELEMENTS = 10;
 
   private SystemReads() {}
@@ -89,7 +88,6 @@ final class SystemReads {
     return new SystemAccess(lookup, rows, OPEN + rows * ROW);
   }
 
-  /// How many values of its key a lookup is expected to ask for.
   private static double values(Lookup lookup) {
     Expression first = lookup.operands().getFirst();
     return switch (lookup.match()) {

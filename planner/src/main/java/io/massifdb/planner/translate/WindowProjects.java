@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// its row goal need:
 ///
 /// - Conditions that keep or drop whole partitions go below the windows.
-/// - If each result depends on earlier rows alone, a limit or a bound on a rank limits the input.
-/// - An order by partition keys lets the windows work on one partition after the other.
+/// - If each result depends only on earlier rows, a limit or a bound on a rank limits the input.
+/// - An order by partition keys lets the windows process one partition at a time.
 final class WindowProjects {
   private final RelTranslator translator;
   private final CardinalityEstimator estimator;
@@ -45,7 +45,7 @@ final class WindowProjects {
   private final List<SqlType> types;
   private final SortedSet<Integer> inputNeeded;
 
-  /// All results but the columns of the input that nobody reads.
+  /// All results except input columns that are never read.
   private final SortedSet<Integer> carried;
 
   /// The input columns by which every window is partitioned, by the result that shows them.
@@ -162,7 +162,8 @@ final class WindowProjects {
     return new Piece(plan, ordered.positions(), Math.min(ordered.rows(), first.count()));
   }
 
-  /// A key that shows a column of the input as that column; any other as a value that is no key.
+  /// Maps a key that shows an input column to that column, and any other key to a placeholder that
+  /// matches no sort key.
   private Expression overInput(Expression key) {
     return key instanceof Column column
             && project.getProjects().get(column.index()) instanceof RexInputRef source

@@ -119,8 +119,8 @@ final class WindowTranslator {
     return new Piece(plan, positions, input.rows());
   }
 
-  /// The results that show a column by which every window is partitioned, each with that column of
-  /// the input. Only of types whose equal values cannot be told apart.
+  /// Maps each result that shows a column by which every window is partitioned to that input
+  /// column. It includes only types whose equal values are indistinguishable.
   static Map<Integer, Integer> partitionColumns(List<RexNode> projections) {
     Map<Integer, Integer> columns = new LinkedHashMap<>();
     for (int i = 0; i < projections.size(); i++) {
@@ -149,7 +149,6 @@ final class WindowTranslator {
     return places;
   }
 
-  /// Types of the results, in the order of their columns.
   List<SqlType> resultTypes() {
     List<SqlType> types = new ArrayList<>();
     for (RexOver over : places.keySet()) {
@@ -404,7 +403,6 @@ final class WindowTranslator {
     };
   }
 
-  /// Whether one of the projections has a window function.
   static boolean isNeeded(List<? extends RexNode> projections) {
     return Each.any(projections, RexOver::containsOver);
   }

@@ -12,12 +12,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys at which one lease of a range has laid versions lately, so that a reader who follows the
- * range need not scan it. A command is listed before it is proposed, so the log may name too much.
- * When it grows too large it forgets its oldest commands, and no longer answers for their time.
- * Guarded by {@code lock}.
- */
+/// The keys that recently got new versions under one lease of a range, so that a change stream need
+/// not scan the range. A command is listed before it is proposed, so the log may list extra keys.
+/// When it grows too large it drops its oldest commands, and cannot answer for their timestamps any
+/// more. Guarded by `lock`.
 public final class ChangeLog {
   private static final int ENTRY_BYTES = 112;
   private static final int KEY_BYTES = 40;
@@ -33,17 +31,16 @@ public final class ChangeLog {
 
   private volatile boolean closed;
 
-  /**
-   * @param at no version of the command is newer
-   * @param reach the same for all commands up to this one, which do not come in timestamp order
-   */
+  /// @param at an upper bound for the command's versions
+  /// @param reach the highest `at` up to this entry, since commands do not arrive in timestamp
+  ///   order
   private record Entry(List<Key> keys, Timestamp at, Timestamp reach, long bytes) {}
 
   ChangeLog(LongSupplier bytesMax) {
     this.bytesMax = bytesMax;
   }
 
-  /** A command lays versions of the keys, at or below {@code at}. */
+  /// Records that a command writes versions of the keys at or below `at`.
   public void add(List<Key> keys, Timestamp at) {
     long size = ENTRY_BYTES;
     for (Key key : keys) {
@@ -118,7 +115,7 @@ public final class ChangeLog {
     return intents;
   }
 
-  /** Nobody has read it for a while; it answers nothing any more. */
+  /// Whether the log was closed for lack of readers. A closed log answers no queries.
   public boolean isClosed() {
     return closed;
   }

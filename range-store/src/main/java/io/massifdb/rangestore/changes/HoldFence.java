@@ -3,12 +3,10 @@ package io.massifdb.rangestore.changes;
 import io.massifdb.kvapi.Timestamp;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * Keeps a leaseholder from raising its garbage collection threshold on a list of holds that is out
- * of date. A new hold is written first and then announced to its ranges; whoever read the holds
- * before an announcement is turned away. The fence starts at the lease's low-water mark, which lies
- * above all that earlier leases were told. Thread-safe.
- */
+/// Keeps a leaseholder from raising its garbage collection threshold based on a stale list of
+/// holds. A new hold is written first and then announced to its ranges. The fence rejects lists
+/// that were read before an announcement. It starts at the lease's low-water mark, which is above
+/// all announcements to earlier leases. Thread-safe.
 public final class HoldFence {
   private final AtomicReference<Timestamp> fence;
 
@@ -21,7 +19,7 @@ public final class HoldFence {
     fence.accumulateAndGet(to, Timestamp::max);
   }
 
-  /** Has somebody who read the holds after {@code knownAt} seen every hold that was granted? */
+  /// Whether a list of holds read after `knownAt` includes every hold that was granted.
   public boolean admits(Timestamp knownAt) {
     return !knownAt.isBefore(fence.get());
   }

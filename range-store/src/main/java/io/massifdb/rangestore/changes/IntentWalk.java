@@ -18,10 +18,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the transactions that have intents at or below a timestamp, in one page of work. It skips
- * the runs that {@link QuietIntents} trusts, and teaches it new ones. Used once, by one thread.
- */
+/// Finds the transactions that have intents at or below a timestamp, within one page of work. It
+/// skips the runs that [QuietIntents] trusts, and registers new ones. Used once, by one thread.
 public final class IntentWalk {
   private final MvccReader reader;
   private final Timestamp upTo;
@@ -33,10 +31,8 @@ public final class IntentWalk {
   private int left;
   private @Nullable Key stop;
 
-  /**
-   * @param intent any one of a transaction's intents
-   * @param keys where the walk saw them; not those in runs that it skipped
-   */
+  /// @param intent any one of a transaction's intents
+  /// @param keys the keys of its intents, except those in skipped runs
   public record Met(Intent intent, List<Key> keys) {}
 
   /**
@@ -101,7 +97,8 @@ public final class IntentWalk {
     }
   }
 
-  /** Looks at each intent; false if one is not of {@code owner}. Without an owner it finds runs. */
+  /// Visits each intent, and returns false if one does not belong to `owner`. If `owner` is null,
+  /// it registers runs.
   private boolean step(KeySpan span, @Nullable TransactionId owner) {
     boolean sole = true;
     TransactionId last = null;

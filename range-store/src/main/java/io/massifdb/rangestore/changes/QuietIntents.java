@@ -12,15 +12,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs of intents that belong to one transaction and that no command has touched since. A reader of
- * changes pushes that transaction and skips the run, so an open transaction of a million rows does
- * not cost a million steps in every poll.
- *
- * <p>A run is first watched: any command that writes an intent in it drops it. It is trusted once
- * somebody has walked it behind a latch that was taken after the watch began, and so after all
- * commands that the watch could have missed. Guarded by {@code lock}.
- */
+/// Runs of intents that belong to one transaction and that no command has touched lately. A reader
+/// of changes pushes that transaction and skips the run, so an open transaction of a million rows
+/// does not cost a million steps in every poll.
+///
+/// A run is first watched: any command that writes an intent in it drops it. It becomes trusted
+/// once a reader has walked it under a latch taken after the watch began, and thus after all
+/// commands that the watch could have missed. Guarded by `lock`.
 public final class QuietIntents {
   private static final int RUNS_MAX = 4_096;
 
@@ -30,10 +28,8 @@ public final class QuietIntents {
   private final AtomicLong watched = new AtomicLong();
   private boolean closed;
 
-  /**
-   * @param intent one of them, without its values
-   * @param number counts the watches
-   */
+  /// @param intent one of the run's intents, without its values
+  /// @param number the sequence number of the watch
   public record Run(KeySpan span, Intent intent, long number, boolean trusted) {}
 
   /** The number of the last watch that has begun. */
@@ -67,7 +63,7 @@ public final class QuietIntents {
     change(() -> runs.remove(run.span().start(), run));
   }
 
-  /** To be told of each command that writes intents, while their keys are latched. */
+  /// Must be called for each command that writes intents, while their keys are latched.
   public void touch(WriteBatch command) {
     if (!empty) {
       change(() ->

@@ -11,12 +11,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
-/**
- * What the replicas of a store share about their history.
- *
- * @param clusterTtl the retention of tables that have none of their own
- * @param visited counts the keys that readers of changes have looked at
- */
+/// The state about history that all replicas of a store share.
+///
+/// @param clusterTtl the retention of tables that have none of their own
+/// @param visited counts the keys that readers of changes have visited
 public record StoreHistory(
     HistoryKeepers keepers, Supplier<Duration> clusterTtl, ChangeLogs logs, LongAdder visited) {
   public static final ClusterSetting<Long> LOG_BYTES =

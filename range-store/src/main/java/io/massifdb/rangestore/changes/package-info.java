@@ -1,7 +1,5 @@
-/**
- * What a store keeps for readers of changes: logs of recently written keys ({@link ChangeLog}), and
- * the rules on which history may go ({@link StoreHistory}).
- */
+/// Support for reading changes: logs of recently written keys ([ChangeLog]), and the rules for
+/// discarding history ([StoreHistory]).
 @NullMarked
 package io.massifdb.rangestore.changes;
 

@@ -18,17 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A store's part in the comparison of replicas.
- *
- * <pre>
- * prepare, on every replica   it awaits the marker
- * mark, on the leaseholder    the marker goes through the log; each replica pins its state there
- * result, on every replica    the checksum, computed in the background
- * </pre>
- *
- * Applying the marker costs a snapshot of the engine and nothing else. Thread-safe.
- */
+/// A store's part in comparing the replicas of a range:
+///
+/// - [#prepare] makes each replica await a marker.
+/// - [#mark] on the leaseholder proposes the marker. Each replica pins its state when it applies
+///   it.
+/// - [#result] returns each replica's checksum, which is computed in the background.
+///
+/// Applying the marker costs only a snapshot of the engine. Thread-safe.
 public final class ReplicaChecks {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecks.class);
   private static final Duration MARKER_PATIENCE = Duration.ofSeconds(5);
@@ -68,13 +65,13 @@ public final class ReplicaChecks {
     return replica != null && replica.proposeMarker(marker, MARKER_PATIENCE);
   }
 
-  /** Completes empty if the replica has none to give. */
+  /// Completes with empty if the replica could not compute a checksum.
   public CompletableFuture<Optional<Checksum>> result(long marker) {
     Run run = runs.get(marker);
     return run == null ? CompletableFuture.completedFuture(Optional.empty()) : run.result();
   }
 
-  /** Before the files of a span are dropped, which takes them from under snapshots too. */
+  /// Must be called before the files of a span are dropped, which removes them from snapshots too.
   public void cleared(KeySpan span) {
     runs.values().forEach(run -> run.cleared().add(span));
   }

@@ -18,11 +18,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/**
- * Hashes what all replicas of a range must have in common: every span that a snapshot carries, but
- * for the entry of the last command, whose statistics depend on the release that applied it.
- * Confined to one thread.
- */
+/// Hashes the state that all replicas of a range must share: every span that a snapshot carries,
+/// except the entry of the last command, whose statistics depend on the release that applied it.
+/// Confined to one thread.
 final class StateDigest {
   private static final int PAUSE_BYTES = 256 << 10;
 
@@ -50,7 +48,7 @@ final class StateDigest {
     }
   }
 
-  /** Empty if it was not wanted to the end. */
+  /// Returns empty if the computation was cancelled.
   Optional<Checksum> of(StoredRange range, StatePin.Pinned state) throws InterruptedException {
     RangeId id = range.descriptor().id();
     digest.update(range.canonicalBytes());

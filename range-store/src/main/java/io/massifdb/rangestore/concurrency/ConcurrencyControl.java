@@ -22,15 +22,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The order of requests at one range: latches for the time of an evaluation, locks for the time of
- * a transaction, and queues before intents. A request takes its latches, looks for locks and
- * intents in its way, and when it must wait for one gives the latches back first: no wait holds a
- * latch.
- *
- * <p>Blocking part over {@link LatchTable} and {@link LockTable}; safe for all threads, guarded by
- * {@code mutex}, futures are completed outside of it.
- */
+/// Orders the requests to one range. Latches last for an evaluation, locks last for a transaction,
+/// and requests queue behind locks and intents. A request takes its latches and looks for
+/// conflicting locks and intents. It releases the latches before it waits for one.
+///
+/// This class adds blocking to [LatchTable] and [LockTable]. Thread-safe: `mutex` guards the state,
+/// and futures are completed outside of it.
 public final class ConcurrencyControl {
   private final ReentrantLock mutex = new ReentrantLock();
   private final LatchTable latches = new LatchTable();
@@ -44,7 +41,7 @@ public final class ConcurrencyControl {
     locks = new LockTable(budget);
   }
 
-  /** Latches that are held; give them back once. */
+  /// Held latches, which must be released exactly once.
   public final class Guard {
     private final LatchTable.Latches held;
 
@@ -68,7 +65,7 @@ public final class ConcurrencyControl {
       this.granted = granted;
     }
 
-    /** Waits at most so long; true when the way is free (and the lock held, if one was wanted). */
+    /// Returns true if the wait ended within the timeout. A requested lock is then held.
     public boolean await(Duration timeout) throws InterruptedException {
       return clock.await(granted, timeout);
     }
@@ -101,7 +98,6 @@ public final class ConcurrencyControl {
       }
     }
 
-    /** Who is in the way now. */
     public List<Blocker> blockers() {
       mutex.lock();
       try {
@@ -112,7 +108,8 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** In a waiter's way: a lock's holder or an earlier waiter (with its gateway), or an intent. */
+  /// A transaction that blocks a waiter: a lock holder or an earlier waiter (with its gateway), or
+  /// an intent's owner.
   public record Blocker(
       TransactionId transaction,
       @Nullable NodeId gateway,
@@ -128,7 +125,7 @@ public final class ConcurrencyControl {
         holder.strength() == LockStrength.SPECULATIVE);
   }
 
-  /** Takes all latches, waiting at most so long; null when the time was not enough. */
+  /// Takes all latches, or returns null after the timeout.
   public @Nullable Guard acquire(List<LatchSpan> spans, Duration timeout)
       throws InterruptedException {
     LatchTable.Latches wanted;
@@ -158,7 +155,6 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Takes the latch if it is free; null if not. */
   public @Nullable Guard tryAcquire(LatchSpan span) {
     mutex.lock();
     try {
@@ -207,7 +203,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Takes the holders' locks away if all are speculative. */
+  /// Revokes the holders' locks if all of them are speculative.
   public void dropSpeculative(Key key, List<QueuePlace.Holder> holders) {
     if (holders.stream().anyMatch(holder -> holder.strength() != LockStrength.SPECULATIVE)) {
       return;
@@ -217,7 +213,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** For whom the transaction would have to wait at the key. */
+  /// Returns the transactions that would block a lock on the key.
   public List<Blocker> blockers(TransactionId transaction, Key key, LockStrength strength) {
     mutex.lock();
     try {
@@ -247,7 +243,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Locks the key if nobody is in the way. */
+  /// Locks the key if that needs no wait.
   public boolean tryLock(TransactionHeader header, Key key, LockStrength strength) {
     mutex.lock();
     try {
@@ -262,10 +258,8 @@ public final class ConcurrencyControl {
     }
   }
 
-  /**
-   * Stands in the queue of a key. {@code scoped}: the lock is to be dropped when the request ends,
-   * by {@link #releaseScoped}.
-   */
+  /// Joins the queue of a key. A `scoped` lock is dropped by [#releaseScoped] when the request
+  /// ends.
   public LockWait enqueue(
       TransactionId transaction, NodeId gateway, Key key, LockStrength strength, boolean scoped) {
     LockTable.Claim claim =
@@ -286,12 +280,12 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** A request is about to wait for an intent; called while its key is latched. */
+  /// Registers an intent that a request is about to wait for. Its key must be latched.
   public void intentFound(Key key, Intent intent) {
     complete(() -> wakeWaiters(locks.intentFound(key, intent)));
   }
 
-  /** The transaction has intents at these keys now, which make its locks there needless. */
+  /// Called when the transaction has written intents at these keys, which replace its locks there.
   public void intentsLaid(TransactionId transaction, List<Key> keys) {
     mutex.lock();
     try {
@@ -306,17 +300,16 @@ public final class ConcurrencyControl {
     complete(() -> wakeWaiters(locks.committed(transaction)));
   }
 
-  /** The intent of the key was resolved. */
+  /// Called when the key's intent was resolved.
   public void intentGone(Key key) {
     complete(() -> wakeWaiters(locks.intentGone(key)));
   }
 
-  /** The transaction's locks in the span are dropped. */
   public void release(TransactionId transaction, KeySpan span) {
     complete(() -> wakeWaiters(locks.release(transaction, span, false)));
   }
 
-  /** Drops or weakens locks of a transaction that goes on, and may take others. */
+  /// Drops or downgrades the locks of a transaction that continues and may take others.
   public void giveBack(TransactionId transaction, KeySpan span, LockStrength kept) {
     complete(() ->
         wakeWaiters(
@@ -325,17 +318,18 @@ public final class ConcurrencyControl {
                 : locks.weaken(transaction, span, kept)));
   }
 
-  /** A request ended: locks that only it needed are dropped. */
+  /// Drops a lock that was held only for a request that has ended.
   public void releaseScoped(TransactionId transaction, Key key) {
     complete(() -> wakeWaiters(locks.release(transaction, KeySpan.of(key), true)));
   }
 
-  /** Forgets all locks and wakes all waiters: the lease went elsewhere. */
+  /// Forgets all locks and wakes all waiters, when the lease is lost.
   public void clearLocks() {
     complete(() -> wakeWaiters(locks.clear()));
   }
 
-  /** A lease begins: what an earlier one left here goes, what the last one handed over is held. */
+  /// Starts a lease: discards the locks of earlier leases, and takes on those that the previous
+  /// leaseholder handed over.
   public void beginLease(List<HeldLock> inherited) {
     complete(() -> {
       Set<CompletableFuture<Void>> woken = wakeWaiters(locks.clear());
@@ -344,7 +338,7 @@ public final class ConcurrencyControl {
     });
   }
 
-  /** The locks of transactions in the span, to be held by another range or leaseholder. */
+  /// Returns the locks in the span, for handing over to another range or leaseholder.
   public List<HeldLock> heldLocks(KeySpan span) {
     mutex.lock();
     try {
@@ -354,7 +348,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Locks of a range that became a part of this one. */
+  /// Takes on the locks of a range that was merged into this one.
   public void inheritLocks(List<HeldLock> inherited) {
     mutex.lock();
     try {
@@ -364,7 +358,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** The rest of the range went elsewhere: so do its locks and who waits for them. */
+  /// After a split, drops the locks outside the span and wakes their waiters.
   public void retainLocks(KeySpan span) {
     complete(() -> wakeWaiters(locks.retain(span)));
   }
@@ -400,7 +394,6 @@ public final class ConcurrencyControl {
     return woken;
   }
 
-  /** Nobody holds or waits for anything. */
   public boolean isIdle() {
     mutex.lock();
     try {
@@ -410,7 +403,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Adds who waits for a lock, and for whom. */
+  /// Adds each lock wait, with its blockers.
   public void addWaiting(List<KeyLock> into) {
     mutex.lock();
     try {
@@ -436,7 +429,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Adds the locks that are held, in the order of their keys, until the list has so many. */
+  /// Adds the held locks in key order, until the list has `limit` entries.
   public void addHeld(List<KeyLock> into, int limit) {
     mutex.lock();
     try {
@@ -446,7 +439,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** For the console: how many waiters stand in queues. */
+  /// Returns the number of queued lock waiters, for the console.
   public int waiters() {
     mutex.lock();
     try {

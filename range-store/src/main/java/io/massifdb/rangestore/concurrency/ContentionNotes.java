@@ -8,19 +8,17 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The lists in which a batch tells its sender who was in its way. */
+/// Builds the list of conflicts that a batch reports to its sender.
 public final class ContentionNotes {
-  /** Shorter waits are the ordinary traffic before a row. */
+  /// Shorter waits are normal and are not reported.
   private static final long NOTED_NANOS = 1_000_000;
 
   private static final int NOTES_MAX = 4;
 
   private ContentionNotes() {}
 
-  /**
-   * The notes and one more, if it is worth it. The newest explains the answer; the longest others
-   * stay.
-   */
+  /// Adds `next` unless it was a short wait. A full list drops its shortest entry; the newest
+  /// always stays, because it explains the answer.
   public static List<Contention> with(List<Contention> notes, Contention next) {
     if (next.kind() == Contention.Kind.WAITED && next.nanos() < NOTED_NANOS) {
       return notes;

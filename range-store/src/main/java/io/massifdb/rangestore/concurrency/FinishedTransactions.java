@@ -8,14 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The fates of the last transactions that a store learnt of. A fate never changes, so a leaseholder
- * passes the intents of these transactions without asking for their records.
- *
- * <p>Followers must not use it: once all intents of a committed transaction are resolved, its
- * record goes and it may be noted as aborted, while a follower that lags still has the intents.
- * Thread-safe.
- */
+/// Caches the outcomes of recently finished transactions. An outcome never changes, so a
+/// leaseholder can handle the intents of these transactions without looking up their records.
+///
+/// Followers must not use it. Once all intents of a committed transaction are resolved, its record
+/// is removed and it may be cached as aborted, while a lagging follower still has the intents.
+/// Thread-safe.
 public final class FinishedTransactions {
   private final Map<TransactionId, Fate> fates = new ConcurrentHashMap<>();
   private final Queue<TransactionId> oldestFirst = new ConcurrentLinkedQueue<>();

@@ -5,5 +5,6 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.TransactionId;
 
-/** A lock of a transaction, as one leaseholder tells the next; {@code gateway} knows its fate. */
+/// A lock that one leaseholder hands over to the next. `gateway` knows whether its transaction is
+/// alive.
 public record HeldLock(TransactionId transaction, Key key, LockStrength strength, NodeId gateway) {}

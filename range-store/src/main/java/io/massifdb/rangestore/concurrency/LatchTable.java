@@ -7,24 +7,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Short exclusion of evaluations by span, first come first served, free of deadlocks: a request
- * takes all its latches at once and waits for the earlier ones that conflict with it, whether these
- * hold or wait themselves.
- *
- * <p>Sans-IO: {@link #acquire} and {@link #release} say who is granted; nobody waits here. Points
- * are found by their key, spans by looking through the few that exist. Not thread-safe.
- */
+/// Short mutual exclusion on key spans, first come first served. It cannot deadlock, because a
+/// request asks for all its latches at once and waits only for earlier conflicting requests,
+/// whether those are granted or waiting.
+///
+/// It never blocks: [#acquire] and [#release] report who is granted. Single keys are looked up in a
+/// map, and the few spans are searched linearly. Not thread-safe.
 final class LatchTable {
   private final TreeMap<Key, List<Held>> points = new TreeMap<>();
   private final Set<Held> writtenSpans = new LinkedHashSet<>();
 
-  /** Apart, since they may be thousands, and no reader needs to look through them. */
+  /// Kept separately, because there may be thousands and readers need not check them.
   private final Set<Held> readSpans = new LinkedHashSet<>();
 
   private int requests;
 
-  /** The latches of one request. */
   static final class Latches {
     private final List<Held> held = new ArrayList<>();
     private final List<Latches> dependents = new ArrayList<>();
@@ -64,7 +61,7 @@ final class LatchTable {
     return latches;
   }
 
-  /** Gives up latches, held or waited for; returns who is granted by that. */
+  /// Releases held or awaited latches, and returns the requests that are granted as a result.
   List<Latches> release(Latches latches) {
     if (latches.released) {
       throw new AssertionError("latches released twice");

@@ -22,7 +22,8 @@ public final class LockBudget {
 
   /** May a transaction that holds this many locks in a range have another one? */
   boolean allowsMore(int ownLocks) {
-    // One that has used up the limit leaves room for those that turn their locks into intents.
+    // A transaction that holds half the limit stops at the limit. Smaller ones may exceed it, so
+    // that they can go on until they turn their locks into intents.
     int limit = limits.storeLocks();
     return ownLocks < limits.pageIntents()
         || held.get() < (ownLocks < limit / 2 ? 2L * limit : limit);

@@ -23,29 +23,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Locks of transactions on keys, in memory, and the queues before them; intents that somebody waits
- * for stand in the same queues. Locks make conflicts wait; they carry no correctness and may be
- * lost at any time.
- *
- * <p>A key is held by one EXCLUSIVE or several SHARED locks, or by an intent (as strong as
- * EXCLUSIVE). Waiters are served first come first served: nobody overtakes an earlier waiter that
- * conflicts with him, except a holder that asks for a stronger lock. A waiter of strength NONE is a
- * reader: it waits for intents alone and holds nothing when it is woken.
- *
- * <p>KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes, and NO_KEY_EXCLUSIVE
- * with everything else. As in PostgreSQL, these two and SHARED do not queue unless a holder is in
- * their way.
- *
- * <p>A SPECULATIVE claim waits for every earlier waiter and every holder but those of KEY_SHARED.
- * Only other such claims wait for it.
- *
- * <p>Sans-IO: calls return the waiters that were granted; nobody waits here. Not thread-safe.
- */
+/// The in-memory locks of transactions and their wait queues. Requests that wait for an intent use
+/// the same queues. Locks make conflicting transactions wait, but correctness does not depend on
+/// them, and they may be lost at any time.
+///
+/// A key is held by one EXCLUSIVE or several SHARED locks, or by an intent, which is as strong as
+/// EXCLUSIVE. Waiters are served first come first served: only a holder that upgrades its lock
+/// overtakes an earlier conflicting waiter. A waiter of strength NONE is a reader, which waits only
+/// for intents and holds nothing when it is woken.
+///
+/// KEY_SHARED conflicts only with EXCLUSIVE and with an intent that deletes. NO_KEY_EXCLUSIVE
+/// conflicts with everything except KEY_SHARED. As in PostgreSQL, these two and SHARED do not queue
+/// unless a holder blocks them.
+///
+/// A SPECULATIVE claim waits for every earlier waiter and every holder except those of KEY_SHARED.
+/// Only other speculative claims wait for it.
+///
+/// The table never blocks: its methods return the waiters that were granted. Not thread-safe.
 final class LockTable {
   private static final int ENDED_MAX = 1_024;
 
-  /** Locks that a search for a cycle looks at. */
+  /// The most locks that a search for a cycle visits.
   private static final int SEARCHED_MAX = 256;
 
   private static final Holding NOBODY = new Holding(new NodeId(0), true);
@@ -53,10 +51,10 @@ final class LockTable {
   private final TreeMap<Key, Queue> queues = new TreeMap<>();
   private final Map<TransactionId, TreeSet<Key>> keysOf = new HashMap<>();
 
-  /** Whose locks were dropped: a request of theirs that is still on its way takes none any more. */
+  /// Transactions that have released their locks. Their requests still in flight take no new ones.
   private final LinkedHashSet<TransactionId> ended = new LinkedHashSet<>();
 
-  /** The keys whose queues stand behind an intent. */
+  /// The keys whose queues wait for an intent.
   private final Set<Key> behindIntents = new LinkedHashSet<>();
 
   private final LockBudget budget;
@@ -65,22 +63,21 @@ final class LockTable {
     this.budget = budget;
   }
 
-  /** Who wants a lock. */
+  /// A request for a lock.
   record Claim(TransactionId transaction, Key key, LockStrength strength, Holding holding) {}
 
-  /**
-   * How long a lock is meant to be held, and where its holder can be asked.
-   *
-   * @param scoped it ends with the request (a write that had to wait), not with the transaction
-   * @param since the lowest S at which a read has taken it; ZERO if an earlier lease granted it
-   */
+  /// The duration of a lock, and the gateway of its holder.
+  ///
+  /// @param scoped the lock ends with the request (a write that had to wait), not with the
+  ///   transaction
+  /// @param since the lowest S at which a read took it; ZERO if an earlier lease granted it
   record Holding(NodeId gateway, boolean scoped, Timestamp since) {
     Holding(NodeId gateway, boolean scoped) {
       this(gateway, scoped, Timestamp.MAX);
     }
   }
 
-  /** One holder of a key; {@code intent} null: a lock. */
+  /// A holder of a key, through an `intent` or, if that is null, through a lock.
   record Holder(
       TransactionId transaction,
       LockStrength strength,
@@ -92,7 +89,7 @@ final class LockTable {
     final Claim claim;
     private boolean granted;
 
-    /** By the wall clock, for those who look. */
+    /// The wall-clock time at which the wait began, for display.
     long sinceMillis;
 
     private Waiter(Claim claim) {
@@ -109,9 +106,7 @@ final class LockTable {
     @Nullable Holder intent;
     final List<Waiter> waiters = new ArrayList<>();
 
-    /**
-     * Holders of KEY_SHARED that also have a speculative lock, which neither of the two implies.
-     */
+    /// Holders of KEY_SHARED that also have a speculative lock. Neither strength implies the other.
     final Set<TransactionId> speculating = new HashSet<>();
 
     void remove(TransactionId holder) {
@@ -131,7 +126,7 @@ final class LockTable {
     }
   }
 
-  /** Takes the lock if nobody is in the way. */
+  /// Takes the lock if that needs no wait.
   boolean tryAcquire(Claim claim) {
     Queue queue = queues.computeIfAbsent(claim.key(), _ -> new Queue());
     if (!blockers(queue, claim, queue.waiters.size()).isEmpty()) {
@@ -149,12 +144,11 @@ final class LockTable {
     return queue != null && !queue.waiters.isEmpty();
   }
 
-  /** Would the claim have to wait? */
   boolean isBlocked(TransactionId transaction, Key key, LockStrength strength) {
     return !blockersOf(transaction, key, strength).isEmpty();
   }
 
-  /** For whom the claim would have to wait: holders, then waiters. */
+  /// Returns the holders and then the waiters that would block the claim.
   List<Holder> blockersOf(TransactionId transaction, Key key, LockStrength strength) {
     Queue queue = queues.get(key);
     return queue == null
@@ -162,11 +156,12 @@ final class LockTable {
         : blockers(queue, new Claim(transaction, key, strength, NOBODY), queue.waiters.size());
   }
 
-  /** Stands in the queue; granted at once when nobody is in the way. */
+  /// Joins the queue. The waiter is granted at once if nothing blocks it.
   Waiter enqueue(Claim claim) {
     Queue queue = queues.computeIfAbsent(claim.key(), _ -> new Queue());
     Waiter waiter = new Waiter(claim);
-    // Everybody who adds a child and then changes its parent holds KEY_SHARED: they take turns.
+    // Upgrades go first, except from KEY_SHARED: every transaction that inserts a child row and
+    // then updates its parent holds that, so they must queue in order.
     Holder own = queue.locks.get(claim.transaction());
     boolean upgrades = own != null && own.strength() != LockStrength.KEY_SHARED;
     queue.waiters.add(upgrades ? 0 : queue.waiters.size(), waiter);
@@ -183,17 +178,15 @@ final class LockTable {
     return grant(queue, waiter.claim.key());
   }
 
-  /** For whom the waiter waits: holders, then earlier waiters. */
+  /// Returns the holders and then the earlier waiters that block the waiter.
   List<Holder> blockersOf(Waiter waiter) {
     Queue queue = queues.get(waiter.claim.key());
     int position = queue == null ? -1 : queue.waiters.indexOf(waiter);
     return queue == null || position < 0 ? List.of() : blockers(queue, waiter.claim, position);
   }
 
-  /**
-   * The holders whose end the waiter needs: those in its way, or else those in the way of the
-   * waiters ahead.
-   */
+  /// Returns the holders that must finish first: those that block the waiter, or else those that
+  /// block the waiters ahead of it.
   List<Holder> holdersBefore(Waiter waiter) {
     Claim claim = waiter.claim;
     Queue queue = queues.get(claim.key());
@@ -231,7 +224,7 @@ final class LockTable {
         holders, position, holders.stream().anyMatch(it -> behind.contains(it.transaction())));
   }
 
-  /** Who waits for a lock of the transaction, or for a lock of somebody who does. */
+  /// Returns the transactions that wait for this one's locks, directly or transitively.
   private Set<TransactionId> waitingFor(TransactionId transaction) {
     Set<TransactionId> found = new HashSet<>();
     Deque<TransactionId> open = new ArrayDeque<>(List.of(transaction));
@@ -266,7 +259,7 @@ final class LockTable {
         || queue.waiters.stream().anyMatch(it -> it.claim.strength() == LockStrength.SPECULATIVE);
   }
 
-  /** Takes the transaction's lock on the key away if it is a speculative one. */
+  /// Revokes the transaction's lock on the key if it is speculative.
   List<Waiter> dropSpeculative(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
     if (queue != null && queue.speculating.remove(transaction)) {
@@ -281,7 +274,7 @@ final class LockTable {
     return grant(queue, key);
   }
 
-  /** An intent was met: it stands before the key like a lock until {@link #intentGone}. */
+  /// Registers an intent, which blocks the key like a lock until [#intentGone].
   List<Waiter> intentFound(Key key, Intent intent) {
     Queue queue = queues.computeIfAbsent(key, _ -> new Queue());
     queue.intent = new Holder(intent.transaction(), LockStrength.EXCLUSIVE, null, intent);
@@ -317,7 +310,7 @@ final class LockTable {
     return grant(queue, key);
   }
 
-  /** Neither the locks nor the intents of the transaction hold anybody up from now on. */
+  /// Stops the transaction's locks and intents from blocking other requests.
   List<Waiter> committed(TransactionId transaction) {
     List<Waiter> granted = new ArrayList<>(release(transaction, KeySpan.ALL, false));
     for (Key key : List.copyOf(behindIntents)) {
@@ -329,9 +322,7 @@ final class LockTable {
     return granted;
   }
 
-  /**
-   * Drops the locks of a transaction in the span; those of one request only when {@code scoped}.
-   */
+  /// Drops the transaction's locks in the span, or only its request-scoped ones if `scoped`.
   List<Waiter> release(TransactionId transaction, KeySpan span, boolean scoped) {
     if (!scoped) {
       noteEnded(transaction);
@@ -339,7 +330,7 @@ final class LockTable {
     return drop(transaction, span, scoped);
   }
 
-  /** As {@link #release}, without taking the transaction for ended. */
+  /// Like [#release], but does not mark the transaction as ended.
   List<Waiter> drop(TransactionId transaction, KeySpan span, boolean scoped) {
     TreeSet<Key> keys = keysOf.get(transaction);
     if (keys == null) {
@@ -358,7 +349,7 @@ final class LockTable {
     return granted;
   }
 
-  /** Leaves the transaction no stronger lock in the span than {@code kept}. */
+  /// Downgrades the transaction's locks in the span to at most `kept`.
   List<Waiter> weaken(TransactionId transaction, KeySpan span, LockStrength kept) {
     List<Waiter> granted = new ArrayList<>();
     TreeSet<Key> keys = keysOf.getOrDefault(transaction, new TreeSet<>());
@@ -379,7 +370,7 @@ final class LockTable {
     }
   }
 
-  /** Forgets everything; all waiters go and try again. */
+  /// Forgets all locks and wakes all waiters, which retry.
   List<Waiter> clear() {
     List<Waiter> woken = wake(queues);
     budget.add(-count());
@@ -388,7 +379,7 @@ final class LockTable {
     return woken;
   }
 
-  /** Forgets what lies outside of the span; its waiters go and ask there. */
+  /// Forgets the locks outside the span and wakes their waiters, which retry at the new range.
   List<Waiter> retain(KeySpan span) {
     List<Waiter> woken = wake(queues.headMap(span.start(), false));
     woken.addAll(wake(queues.tailMap(span.end(), true)));
@@ -412,7 +403,7 @@ final class LockTable {
     return woken;
   }
 
-  /** What transactions hold in the span, without locks of single requests and speculative ones. */
+  /// Returns the locks in the span, except request-scoped and speculative ones.
   List<HeldLock> held(KeySpan span) {
     List<HeldLock> held = new ArrayList<>();
     queues
@@ -434,7 +425,7 @@ final class LockTable {
     return held;
   }
 
-  /** Adds the locks that transactions hold in earnest, until the list has so many. */
+  /// Adds the locks that are not speculative, until the list has `limit` entries.
   void addHeld(List<KeyLock> into, int limit) {
     for (Map.Entry<Key, Queue> queue : queues.entrySet()) {
       for (Holder holder : queue.getValue().locks.values()) {
@@ -449,14 +440,15 @@ final class LockTable {
     }
   }
 
-  /** Whether the lock has lasted: one that was lost and taken again has a later timestamp. */
+  /// Whether the lock was held without a gap. One that was lost and taken again has a later
+  /// timestamp.
   boolean isHeldSince(TransactionId transaction, Key key, Timestamp since) {
     Queue queue = queues.get(key);
     Holder holder = queue == null ? null : queue.locks.get(transaction);
     return holder != null && holder.holding() != null && !holder.holding().since().isAfter(since);
   }
 
-  /** Locks that were held elsewhere are held here. Of two that conflict, the first counts. */
+  /// Takes on locks from another leaseholder or range. If two conflict, the first wins.
   void inherit(List<HeldLock> locks) {
     for (HeldLock lock : locks) {
       var _ =
@@ -478,7 +470,7 @@ final class LockTable {
     if (queue.intent != null) {
       boolean deletes = Objects.requireNonNull(queue.intent.intent()).deletes();
       if (queue.intent.transaction().equals(claim.transaction())) {
-        // Everybody else here waits for this transaction, but for those who hold the key alone.
+        // All others here wait for this transaction, except the holders of KEY_SHARED.
         return claim.strength() == LockStrength.EXCLUSIVE && !deletes
             ? keySharers(queue, claim)
             : blockers;
@@ -492,7 +484,7 @@ final class LockTable {
     }
     Holder own = queue.locks.get(claim.transaction());
     boolean speculates = claim.strength() == LockStrength.SPECULATIVE;
-    // A lock in earnest may have been granted beside a speculative one.
+    // A regular lock may have been granted beside a speculative one.
     if (own != null
         && !(speculates && own.strength() == LockStrength.KEY_SHARED)
         && own.strength() != LockStrength.SPECULATIVE
@@ -530,10 +522,8 @@ final class LockTable {
         .toList();
   }
 
-  /**
-   * Back to the nearest that wants the key alone: he waits for all before him, so that a queue of n
-   * has n edges between its waiters and not n².
-   */
+  /// Adds earlier conflicting waiters, back to the nearest one that does not share the key. That
+  /// one waits for all before it, so a queue of n waiters has n edges instead of n².
   private static void addEarlier(List<Waiter> earlier, Claim claim, List<Holder> blockers) {
     for (Waiter waiter : earlier.reversed()) {
       Claim other = waiter.claim;

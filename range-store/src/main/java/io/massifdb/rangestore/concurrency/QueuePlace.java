@@ -4,13 +4,11 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.TransactionId;
 import java.util.List;
 
-/**
- * Where a waiter stands.
- *
- * @param holders of the key, but the waiter itself
- * @param ahead how many waiters stand before it
- * @param inCycle a holder waits in this range, itself or through others, for the waiter
- */
+/// A waiter's position in the queue of a key.
+///
+/// @param holders the holders that block the waiter
+/// @param ahead the number of waiters before it
+/// @param inCycle a holder waits for the waiter in this range, directly or through others
 public record QueuePlace(List<Holder> holders, int ahead, boolean inCycle) {
   /** A lock, or an intent, which counts as an exclusive one. */
   public record Holder(TransactionId transaction, LockStrength strength, boolean intent) {}

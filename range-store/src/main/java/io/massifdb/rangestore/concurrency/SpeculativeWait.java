@@ -9,23 +9,22 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When the wait for a speculative lock ends without it. It goes on while the queue moves. It is
- * never reported to the deadlock detector, which might end a transaction that waits in earnest.
- *
- * <p>Lives for one wait; confined to the request's thread.
- */
+/// Decides when to give up waiting for a speculative lock. The wait continues while the queue
+/// moves. It is never reported to the deadlock detector, which might abort a transaction that waits
+/// for a regular lock.
+///
+/// An instance serves one wait. Confined to the request's thread.
 public final class SpeculativeWait {
   /** How long the first in the queue waits for the same holders. */
   private static final long PATIENCE_NANOS = Duration.ofMillis(250).toNanos();
 
-  /**
-   * The same at the key of a whole table. Its holder may have to sit out a cycle with one that came
-   * before the queue; to let the next in meanwhile would make the next cycle, and so on for ever.
-   */
+  /// The longer limit for the key of a whole table. Its holder may have to wait out a cycle with a
+  /// transaction that predates the queue. Admitting the next waiter meanwhile would create the next
+  /// cycle, and so on forever.
   private static final long GATE_PATIENCE_NANOS = 3 * PATIENCE_NANOS;
 
-  /** Those behind it wait longer, so that one slow holder does not let all go at once. */
+  /// Later waiters wait longer, up to this position, so that one slow holder does not release them
+  /// all at once.
   private static final int PLACES_COUNTED = 3;
 
   private final ConcurrencyControl concurrency;
@@ -40,7 +39,7 @@ public final class SpeculativeWait {
     this.deadline = deadline;
   }
 
-  /** Null: wait on. */
+  /// Returns a refusal, or null to keep waiting.
   public Answer.@Nullable Refused refusal(LockWait wait) {
     QueuePlace place = wait.place();
     if (place == null) {
@@ -61,7 +60,7 @@ public final class SpeculativeWait {
     if (now - patientUntil < 0) {
       return null;
     }
-    // A holder that only speculates has had its time. Its lock goes to the first in the queue.
+    // A speculative holder has used up its time, so its lock goes to the first waiter.
     concurrency.dropSpeculative(key, holders);
     return timedOut();
   }

@@ -14,11 +14,9 @@ import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Learns the fate of a foreign transaction at its record, wherever that is, and recovers a silent
- * STAGING one (R10): every staged write is looked for under its latch, a missing one leaves a
- * barrier, and the finding is a compare-and-set on STAGING(C). Safe to run many times at once.
- */
+/// Learns the outcome of another transaction from its record, and recovers a silent STAGING one
+/// (R10). Recovery queries each staged write under its latch, and a missing write leaves a barrier.
+/// The result is stored by compare-and-set on STAGING(C), so concurrent recoveries are safe.
 public final class TransactionPusher {
   private final KvSender sender;
 
@@ -30,14 +28,15 @@ public final class TransactionPusher {
   public static @Nullable Fate fateOf(@Nullable RecordState state) {
     return switch (state) {
       case RecordState.Committed committed -> new Fate(committed.at());
-      // Unknown: no record and none possible any more, so its intents can never be committed.
+      // Unknown means that no record exists or can be created, so the intents can never commit.
       case RecordState.Aborted _, RecordState.Unknown _ -> new Fate(null);
       case RecordState.Pending _, RecordState.Staging _, RecordState.Absent _ -> null;
       case null -> null;
     };
   }
 
-  /** The state after pushing, recovered if need be; null when it could not be learnt now. */
+  /// Pushes the transaction, recovers it if needed, and returns its state. Returns null if that
+  /// failed.
   public @Nullable RecordState push(
       Intent intent, Timestamp pushTo, CoordinatorStanding coordinator, Duration budget) {
     return push(intent.anchor(), intent.transaction(), pushTo, coordinator, budget);

@@ -1,7 +1,5 @@
-/**
- * Who goes first: latches order evaluations, locks order transactions. The two tables are sans-IO;
- * {@link io.massifdb.rangestore.concurrency.ConcurrencyControl} adds the waiting.
- */
+/// Latches order the evaluation of requests, and locks order transactions. [LatchTable] and
+/// [LockTable] never block; [ConcurrencyControl] adds the waiting.
 @NullMarked
 package io.massifdb.rangestore.concurrency;
 

@@ -17,10 +17,8 @@ record DeadSpan(KeySpan keys, Timestamp since, KeySpan rows, Weight weight) {
   /** The objects of one span and its node in the map, without the bytes of the keys. */
   private static final int OVERHEAD_BYTES = 300;
 
-  /**
-   * The iterator steps that a span saves. Nobody knows how they divide when a write cuts the span,
-   * so its parts share them equally. Changed under the cache's lock.
-   */
+  /// The iterator steps that a span saves. When a write cuts the span, their distribution is
+  /// unknown, so the parts share them equally. Changed under the cache's lock.
   static final class Weight {
     private final AtomicLong steps;
     private final AtomicLong parts = new AtomicLong(1);

@@ -14,24 +14,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@link DeadSpan}s of a store, in bounded memory. A scan or a refresh at or above a span's
- * timestamp seeks over it ({@link DeadSpanTracker}).
- *
- * <p>Two rules keep the spans true. The applier calls {@link #written} after the engine holds a
- * batch and before the writer's latches are released, so a reader under latches never meets a span
- * that misses a write. A scan opens its {@link Watch} before its view of the engine, and what is
- * written from then on is cut out of the spans that it adds.
- *
- * <p>The span before a busy queue's head grows all the time, and its timestamp with it, so it is
- * too new for a transaction that began a moment ago. The cache therefore has tiers. Each takes only
- * deletions of a certain age, and an older reader falls back on a slower tier instead of walking
- * the whole span. Spans of one tier do not overlap.
- *
- * <p>Thread-safe. Lookups take no lock.
- */
+/// The [DeadSpan]s of a store, in bounded memory. A scan or a refresh at or above a span's
+/// timestamp seeks over it ([DeadSpanTracker]).
+///
+/// Two rules keep the spans correct. The applier calls [#written] after the engine holds a batch
+/// and before the writer's latches are released, so a reader under latches never sees a span that
+/// misses a write. A scan opens its [Watch] before its view of the engine, and later writes are cut
+/// out of the spans that it adds.
+///
+/// In a table used as a busy queue, the dead span before the head keeps growing, and its timestamp
+/// is too new for a transaction that began a moment ago. The cache therefore has tiers. Each takes
+/// only deletions of a minimum age, and an older reader falls back on an older tier instead of
+/// walking the whole span. Spans of one tier do not overlap.
+///
+/// Thread-safe. Lookups take no lock.
 public final class DeadSpanCache {
-  /** By tier, how much older than its own timestamp a deletion must be for a scan to add it. */
+  /// For each tier, how much older than a scan's timestamp a deletion must be for the scan to add
+  /// it.
   static final List<Long> TIER_LAG_MILLIS = List.of(0L, 50L, 1_000L, 30_000L);
 
   private final long bytesMax;
@@ -62,11 +61,11 @@ public final class DeadSpanCache {
 
   /** True when no write needs to be reported now. */
   public boolean isUnused() {
-    // In this order: a scan adds its spans before it closes its watch.
+    // The order matters, because a scan adds its spans before it closes its watch.
     return watches.isEmpty() && bytes.get() == 0;
   }
 
-  /** The engine holds new versions in these spans. */
+  /// Reports that the engine now holds new versions in these spans.
   public void written(List<KeySpan> spans) {
     lock.lock();
     try {
@@ -75,7 +74,7 @@ public final class DeadSpanCache {
           spans.forEach(span -> cut(tier, span));
         }
       }
-      // After the cuts: a scan that saw an uncut span has its watch open by now.
+      // This comes after the cuts, because a scan that saw an uncut span has its watch open by now.
       for (Watch watch : watches) {
         spans.forEach(watch::note);
       }
@@ -85,7 +84,6 @@ public final class DeadSpanCache {
     }
   }
 
-  /** The estimated memory in use. */
   public long bytes() {
     return bytes.get();
   }
@@ -138,10 +136,8 @@ public final class DeadSpanCache {
     }
   }
 
-  /**
-   * Drops the lighter half. The rest loses the largest dropped weight, so that unused spans go in
-   * the end too.
-   */
+  /// Evicts the half of the spans that saves the fewest steps. The others lose the largest evicted
+  /// weight, so that unused spans are eventually evicted too.
   private void evictIfFull() {
     if (bytes.get() <= bytesMax) {
       return;

@@ -7,13 +7,11 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accompanies a cursor through one span: tells it which dead spans to seek over, and adds the runs
- * of deleted rows that it reports to the cache. The cursor reports every row that it meets.
- *
- * <p>A position is a border between keys. Going forward the keys at or above it are still to be
- * read, in reverse those below it. Confined to one thread.
- */
+/// Tells a cursor which dead spans to seek over within one span, and caches the runs of deleted
+/// rows that the cursor finds. The cursor must report every row that it visits.
+///
+/// A position is a boundary between keys. Going forward, the keys at or above it are still to be
+/// read; in reverse, those below it. Confined to one thread.
 public final class DeadSpanTracker {
   /** What a lookup and a seek cost, in iterator steps. */
   private static final int SEEK_STEPS = 8;
@@ -25,10 +23,10 @@ public final class DeadSpanTracker {
   private final Timestamp unseen;
   private final boolean reverse;
 
-  /** By tier, the run that is growing. */
+  /// The current run of each tier.
   private final @Nullable Run[] runs = new Run[DeadSpanCache.TIER_LAG_MILLIS.size()];
 
-  /** The position behind the last thing reported, unless that is {@link #lastLive}. */
+  /// The position after the last reported row or span, unless that is [#lastLive].
   private Key edge;
 
   private @Nullable Key lastLive;
@@ -38,11 +36,10 @@ public final class DeadSpanTracker {
 
   private Timestamp newestSkipped = Timestamp.ZERO;
 
-  /**
-   * @param watch null when the cursor's view is older than any watch: then nothing is added
-   * @param at the cursor's timestamp
-   * @param unseen the cursor may not see deletions up to this timestamp
-   */
+  /// @param watch null if the cursor's view is older than any watch, in which case nothing is
+  ///   cached
+  /// @param at the cursor's timestamp
+  /// @param unseen deletions up to this timestamp may be missing from the cursor's view
   public DeadSpanTracker(
       DeadSpanCache cache,
       DeadSpanCache.@Nullable Watch watch,
@@ -70,7 +67,7 @@ public final class DeadSpanTracker {
     return nextSpan != null && !precedes(position, nextSpan);
   }
 
-  /** The position behind the dead spans that follow {@code position}; null when none does. */
+  /// Returns the position after the dead spans that follow `position`, or null if there are none.
   public @Nullable Key skip(Key position) {
     Key reached = null;
     for (Key from = position; maySkip(from) && precedes(from, end(span)); from = reached) {
@@ -85,37 +82,38 @@ public final class DeadSpanTracker {
     return reached;
   }
 
-  /** No version that was skipped is newer. */
+  /// Returns an upper bound for the timestamps of all skipped versions.
   public Timestamp newestSkipped() {
     return newestSkipped;
   }
 
-  /** The row's newest version is a deletion at or below the cursor's timestamp. */
+  /// Reports a row whose newest version is a deletion at or below the cursor's timestamp.
   public void deleted(Key row, Timestamp deletedAt, int steps) {
     KeySpan keys = KeySpan.of(row);
     extend(start(keys), end(keys), keys, deletedAt, steps, false);
   }
 
-  /** The row is live, or has a version above the cursor's timestamp. */
+  /// Reports a row that is live, or has a version above the cursor's timestamp.
   public void live(Key row) {
-    // The first tier takes whatever another one takes.
+    // If any tier has a run, the first tier has one.
     if (runs[0] != null) {
       finishAll(reverse ? row.next() : row);
     }
     lastLive = row;
   }
 
-  /** The cursor has met every row of the span. */
+  /// Reports that the cursor has visited every row of the span.
   public void exhausted() {
     finishAll(end(span));
   }
 
-  /** The cursor stops where it is. */
+  /// Reports that the cursor stops before the end of the span.
   public void stopped() {
     finishAll(edge);
   }
 
-  /** The usable span that reaches furthest from the position; else notes where to look next. */
+  /// Returns the usable dead span that reaches furthest from the position. If there is none, notes
+  /// where to look next.
   private @Nullable DeadSpan lookUp(Key position) {
     DeadSpan best = null;
     for (NavigableMap<Key, DeadSpan> tier : cache.tiers()) {
@@ -235,7 +233,7 @@ public final class DeadSpanTracker {
       }
     }
 
-    /** What the next cursor saves when the run is one span. */
+    /// Returns the steps that the next cursor saves if the run is cached as one span.
     long saving() {
       return stepsTaken + SEEK_STEPS * Math.max(0, spansSkipped - 1);
     }

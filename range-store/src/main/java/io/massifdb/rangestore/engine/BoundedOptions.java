@@ -8,11 +8,9 @@ import org.rocksdb.DirectSlice;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.Snapshot;
 
-/**
- * Read options whose bounds can be set again and again: making options and slices costs a tenth of
- * a seek, so that they are pooled. Bounds lie in native memory that RocksDB reads for as long as
- * the iterator lives; hence one object per open iterator.
- */
+/// Read options with reusable bounds. They are pooled, because creating options and slices costs a
+/// tenth of a seek. RocksDB reads the bounds from native memory for as long as the iterator lives,
+/// so each open iterator needs its own object.
 final class BoundedOptions implements AutoCloseable {
   static final int BOUND_BYTES_MAX = 512;
 
@@ -51,7 +49,8 @@ final class BoundedOptions implements AutoCloseable {
     return options;
   }
 
-  /** The open iterator for {@link IteratorCalls}, as long as these options live. */
+  /// Returns the iterator's address for [IteratorCalls], which is valid as long as these options
+  /// live.
   long cell(long iteratorHandle) {
     cell.putLong(0, iteratorHandle);
     return cellAddress;

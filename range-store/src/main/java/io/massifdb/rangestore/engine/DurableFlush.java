@@ -12,13 +12,13 @@ import org.rocksdb.WriteOptions;
 
 /// Flushes all families, and returns only when the files prove that the flush is done. Thread-safe.
 ///
-/// RocksDB's own wait is no proof. It pairs the families of an atomic flush with the ids of their
-/// memtables in two different orders, and so can return when an earlier flush ends. This class
-/// writes a marker before it flushes, and reads it back from the files alone. Every flush covers
-/// all families at one point, so whatever precedes a durable marker is durable too.
+/// RocksDB's own wait is not reliable. It pairs the families of an atomic flush with the ids of
+/// their memtables in two different orders, and so can return when an earlier flush ends. This
+/// class writes a marker before it flushes, and reads it back from the files alone. Every flush
+/// covers all families at one point, so whatever precedes a durable marker is durable too.
 ///
-/// The marker is the only key of RocksDB's default family. Its value is a sequence number that is
-/// no higher than its own.
+/// The marker is the only key of RocksDB's default family. Its value is at most the sequence number
+/// of the write that stored it.
 final class DurableFlush implements AutoCloseable {
   private static final byte[] MARKER = {'f', 'l', 'u', 's', 'h'};
 

@@ -3,23 +3,21 @@ package io.massifdb.rangestore.engine;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/**
- * The engine could not be opened, or cannot go on. After a failed write, read or flush the store
- * stops: what RocksDB says it could not do is never tried again.
- */
+/// The engine could not be opened, or cannot continue. A failed write, read or flush is never
+/// retried; the store stops instead.
 public final class EngineFailure extends RuntimeException {
   EngineFailure(String message, Throwable cause) {
     super(message, cause);
   }
 
-  /** Whether a file does not hold what was written to it. */
   public boolean isCorruption() {
     return getCause() instanceof RocksDBException e
         && e.getStatus() != null
         && e.getStatus().getCode() == Status.Code.Corruption;
   }
 
-  /** Whether a file is corrupt or missing. Other failures, as for lack of memory, may pass. */
+  /// Whether a file is corrupt or missing. Other failures, such as lack of memory, may be
+  /// transient.
   public boolean isLossOfData() {
     // The Java binding has no code for a missing file.
     return isCorruption()

@@ -5,16 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/**
- * The folder {@code engine} of a data directory, and its replacement after damage.
- *
- * <pre>
- * engine/DAMAGED     a checksum has failed: the next start copies what can be read
- * engine.new         the copy while it is made
- * engine.whole       the copy once it is complete; a start that finds it finishes the exchange
- * engine.damaged.N   the old files, until the other nodes have given back what was in them
- * </pre>
- */
+/// Manages the folder `engine` of a data directory, and replaces it after damage.
+///
+/// - `engine/DAMAGED` marks a failed checksum. The next start copies what can be read.
+/// - `engine.new` is the copy while it is being made.
+/// - `engine.whole` is the complete copy. A start that finds it finishes the exchange.
+/// - `engine.damaged.N` keeps the old files until their data is restored from other nodes.
 public final class EngineFolder {
   private static final String KEPT = "engine.damaged.";
 
@@ -52,14 +48,14 @@ public final class EngineFolder {
     return bytes;
   }
 
-  /** Where the copy is to be made; nothing is there. */
+  /// Returns the path for the copy, after deleting anything there.
   public Path emptyCopy() throws IOException {
     Path copy = data.resolve("engine.new");
     Folders.delete(copy);
     return copy;
   }
 
-  /** The copy is closed, and takes the place of the engine. */
+  /// Replaces the engine's folder with the copy, which must be closed.
   public void exchange() throws IOException {
     Folders.move(data.resolve("engine.new"), data.resolve("engine.whole"));
     finishExchange();
@@ -79,10 +75,8 @@ public final class EngineFolder {
     }
   }
 
-  /**
-   * Saves the old files from their deletion. Empty folders stay in their place, by which the node
-   * knows that replicas may be missing. May be repeated.
-   */
+  /// Moves the old files to `target`, so that they are not deleted. Empty folders remain, which
+  /// tell the node that replicas may be missing. Idempotent.
   public void moveKeptTo(Path target) throws IOException {
     for (Path kept : kept()) {
       Path saved = target.resolve(kept.getFileName());

@@ -25,10 +25,11 @@ final class FamilyOptions {
    */
   private static final int DATA_BASE_LEVEL_BYTES = 32 << 20;
 
-  /** A stall stops all ranges, and each flush adds a file to every family, however small. */
+  /// The limit is high, because a stall stops all ranges, and each flush adds a file to every
+  /// family.
   private static final int LEVEL0_FILES_MAX = 100;
 
-  /** The files of a load are small and do not overlap each other. */
+  /// The files of a bulk load are small and do not overlap each other.
   private static final int DATA_LEVEL0_FILES_MAX = 1000;
 
   private FamilyOptions() {}
@@ -71,7 +72,7 @@ final class FamilyOptions {
         "RocksDB does not know the options");
   }
 
-  /** The comparator stays RocksDB's bytewise one: the order of {@code Key}. */
+  /// Keeps RocksDB's bytewise comparator, which matches the order of `Key`.
   private static ColumnFamilyOptions options(
       ColumnFamilyOptions base, Cache cache, int blockBytes) {
     BlockBasedTableConfig table =

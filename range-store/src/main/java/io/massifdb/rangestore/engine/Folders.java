@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Folders {
   private Folders() {}
 
-  /** Sorted; none if the folder is absent. */
+  /// Returns the sorted entries, or none if the folder is absent.
   public static List<Path> list(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -52,7 +52,7 @@ public final class Folders {
     sync(parent(from));
   }
 
-  /** After a crash the file is whole or as it was. */
+  /// Writes the file atomically: after a crash it is either complete or unchanged.
   public static void write(Path file, byte[] content) throws IOException {
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Files.write(temporary, content);
@@ -60,7 +60,7 @@ public final class Folders {
     move(temporary, file);
   }
 
-  /** With everything in it; nothing if it is absent. */
+  /// Deletes the path recursively, if it exists.
   public static void delete(Path path) throws IOException {
     if (!Files.isSymbolicLink(path)) {
       for (Path entry : list(path)) {

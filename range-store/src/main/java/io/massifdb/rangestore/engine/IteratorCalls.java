@@ -11,16 +11,14 @@ import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 
-/**
- * The calls of a scan's inner loop, straight into RocksDB's C interface, which its Java library
- * exports too. The Java interface makes an array within each call for a key or a value, which costs
- * as much as RocksDB's own work.
- *
- * <p>A {@code rocksdb_iterator_t} is a struct of one pointer, to the iterator; eight bytes that
- * hold the handle of the Java object are one. Where a function is missing, {@link #AVAILABLE} is
- * false and the Java interface has to do.
- */
-@SuppressWarnings("restricted") // calls into a library are; the node starts with leave for them
+/// Calls RocksDB's C interface, which its Java library also exports, for the inner loop of scans.
+/// The Java interface creates an array within each call for a key or a value, which costs as much
+/// as RocksDB's own work.
+///
+/// A `rocksdb_iterator_t` is a struct with one pointer to the iterator, so eight bytes that hold
+/// the Java object's handle can stand in for it. If a function is missing, [#AVAILABLE] is false
+/// and callers use the Java interface.
+@SuppressWarnings("restricted") // native calls are restricted; the node starts with native access enabled
 final class IteratorCalls {
   private static final SymbolLookup LIBRARY = SymbolLookup.loaderLookup();
 
@@ -30,7 +28,7 @@ final class IteratorCalls {
           && LIBRARY.find("rocksdb_iter_key").isPresent()
           && LIBRARY.find("rocksdb_iter_value").isPresent();
 
-  /** May read from disk: an ordinary call. The others look at what is there. */
+  /// This may read from disk, so it is not a critical call. The others only read memory.
   private static final MethodHandle NEXT =
       call("rocksdb_iter_next", FunctionDescriptor.ofVoid(JAVA_LONG));
 
@@ -62,11 +60,9 @@ final class IteratorCalls {
         .orElseGet(() -> MethodHandles.empty(signature.toMethodType()));
   }
 
-  /**
-   * Moves on.
-   *
-   * @param cell address of sixteen bytes: the struct, and room for a length
-   */
+  /// Advances the iterator.
+  ///
+  /// @param cell the address of sixteen bytes: the struct, and room for a length
   static void next(long cell) {
     try {
       NEXT.invokeExact(cell);

@@ -36,21 +36,19 @@ import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * RocksDB as the engine of a store.
- *
- * <p>The write-ahead log is off: the Raft log is the log. {@code atomic_flush} makes every flush,
- * RocksDB's own ones included, cover all families at one point, so that a crash loses a suffix of
- * the batches and never half of one. Batches go in as the bytes they are replicated as. The
- * families' ids are checked at opening, because those bytes contain them.
- */
+/// RocksDB as the engine of a store.
+///
+/// The write-ahead log is off, because the Raft log provides durability. `atomic_flush` makes every
+/// flush, including RocksDB's own, cover all families at one point, so that a crash loses a suffix
+/// of the batches and never half of one. Batches are written in their replicated encoding. That
+/// contains the family ids, so they are checked when the engine opens.
 public final class RocksEngine implements Engine {
   private static final Logger LOG = LoggerFactory.getLogger(RocksEngine.class);
 
-  /** A tenth of a second or a little more: calls are short. */
+  /// About a tenth of a second, which is enough for calls in progress to end.
   private static final long CLOSE_SPINS_MAX = 10_000_000;
 
-  /** With a limit RocksDB opens files when it first reads them. */
+  /// With a limit, RocksDB opens files lazily.
   private static final int DAMAGED_FILES_OPEN = 500;
 
   private final Path directory;
@@ -91,7 +89,7 @@ public final class RocksEngine implements Engine {
     return open(directory, settings, false);
   }
 
-  /** For reading only. A file that is corrupt or missing fails only the reads that come to it. */
+  /// Opens the engine read-only. A corrupt or missing file fails only the reads that need it.
   public static RocksEngine openDamaged(Path directory, RocksSettings settings) {
     return open(directory, settings, true);
   }
@@ -216,7 +214,7 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  /** The listener is called by whichever thread meets a corrupt file, each time. */
+  /// Sets the listener, which is called each time by the thread that hits a corrupt file.
   public void onCorruption(Consumer<EngineFailure> listener) {
     corruption = listener;
   }
@@ -235,7 +233,7 @@ public final class RocksEngine implements Engine {
     return users.get() > 0;
   }
 
-  /** Whoever is in here keeps the native side open. */
+  /// Keeps the native objects open until [#exit].
   private void enter() {
     users.incrementAndGet();
     if (closed) {
@@ -392,7 +390,7 @@ public final class RocksEngine implements Engine {
 
   @Override
   public void dropFiles(byte[] lower, byte[] upper) {
-    users.incrementAndGet(); // it comes in the background, perhaps while the store closes
+    users.incrementAndGet(); // runs in the background, possibly while the store closes
     try {
       if (!closed) {
         database.deleteFilesInRanges(handle(Family.DATA), List.of(lower, upper), false);
@@ -405,10 +403,8 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  /**
-   * Flushes and closes. Calls in progress get a moment to end; with a reader still open the native
-   * side stays open instead: taking it away under a reader would end the process.
-   */
+  /// Flushes and closes. Calls in progress get a moment to end. If a reader is still open, the
+  /// native objects stay open, because freeing them under a reader would crash the process.
   @Override
   public void close() {
     if (closed) {
@@ -423,7 +419,7 @@ public final class RocksEngine implements Engine {
     }
   }
 
-  /** Another engine will have this folder's name, and files of the same names. */
+  /// Stops RocksDB from touching its files, because a replacement engine will reuse their names.
   private void abandonFiles() {
     database.cancelAllBackgroundWork(true);
     try {

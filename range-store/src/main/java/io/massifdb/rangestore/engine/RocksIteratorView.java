@@ -4,7 +4,8 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 
-/** One open iterator. An error of RocksDB looks like the end of the data: it is asked for there. */
+/// One open RocksDB iterator. An error looks like the end of the data, so the status is checked
+/// there.
 final class RocksIteratorView implements EngineIterator {
   private final RocksIterator iterator;
   private final BoundedOptions options;

@@ -6,10 +6,8 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/**
- * Reads what RocksDB counts in any case. Its optional statistics stay off, since they would slow
- * every read.
- */
+/// Reads the counters that RocksDB always keeps. Its optional statistics stay off, since they would
+/// slow every read.
 final class RocksProperties {
   private static final double GIB = 1 << 30;
 

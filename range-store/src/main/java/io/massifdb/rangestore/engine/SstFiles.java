@@ -30,7 +30,8 @@ final class SstFiles implements AutoCloseable {
   /** Removes the files that a crash left in the folder. */
   SstFiles(Path folder, DBOptions database, ColumnFamilyOptions family) {
     this.folder = folder;
-    // The writer would take the bottommost compression, which costs a load several times as much.
+    // The writer would use the bottommost compression, which is several times as costly for a bulk
+    // load.
     this.options =
         new Options(database, family)
             .setBottommostCompressionType(CompressionType.DISABLE_COMPRESSION_OPTION);
@@ -68,7 +69,7 @@ final class SstFiles implements AutoCloseable {
     }
   }
 
-  /** RocksDB syncs a file that it takes over. */
+  /// The file needs no sync here, because RocksDB syncs the files that it ingests.
   void ingest(RocksDB database, ColumnFamilyHandle family, byte[] file) {
     Path path = newPath();
     try {

@@ -15,7 +15,7 @@ public final class AnswerPage {
   private long bytes;
   private long visited;
 
-  /** The batch's remaining reads are answered {@link Answer.Partial}, and come again. */
+  /// Whether the batch's remaining reads must be answered with [Answer.Partial] and resent.
   public boolean isFull() {
     return bytes >= BYTES_MAX || visited >= VISITED_MAX;
   }

@@ -17,10 +17,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a batch learnt about the transactions in its way, kept over its evaluations. Confined to the
- * batch's thread.
- */
+/// What one batch has learned about conflicting transactions, kept across its evaluations. Confined
+/// to the batch's thread.
 public final class Attempt {
   private static final int DOUBTED_MAX = 4;
 
@@ -29,10 +27,10 @@ public final class Attempt {
   private final Set<Key> skipped = new HashSet<>();
   private final Set<Key> awaited = new HashSet<>();
 
-  /** Kept here too, since the store may forget a fate between two looks at one intent. */
+  /// A local copy, since the store's cache may evict an outcome between two checks of one intent.
   private final Map<TransactionId, Fate> fates = new HashMap<>();
 
-  /** ZERO for a transaction whose commit had not been announced when this evaluation looked. */
+  /// The announced commit timestamps as this evaluation first saw them; ZERO for none.
   private final Map<TransactionId, Timestamp> announced = new HashMap<>();
 
   private final Map<TransactionId, Integer> passed = new LinkedHashMap<>();
@@ -41,12 +39,13 @@ public final class Attempt {
     this.store = store;
   }
 
-  /** The transaction will commit above {@code floor}: reads at or below it look beneath. */
+  /// Records that the transaction will commit above `floor`, so reads at or below it ignore its
+  /// intents.
   public void pushed(TransactionId transaction, Timestamp floor) {
     floors.merge(transaction, floor, Timestamp::max);
   }
 
-  /** The transaction has ended. The whole store learns it. */
+  /// Records the transaction's outcome, also in the store's cache.
   public void finished(TransactionId transaction, Fate fate) {
     fates.putIfAbsent(transaction, fate);
     store.finished().add(transaction, fate);
@@ -57,10 +56,8 @@ public final class Attempt {
     return fates.computeIfAbsent(transaction, store.finished()::find);
   }
 
-  /**
-   * The timestamp at which the intent's gateway has announced its commit, or null. The answer holds
-   * for the whole evaluation.
-   */
+  /// Returns the commit timestamp that the intent's gateway has announced, or null. The result is
+  /// stable for the whole evaluation.
   @Nullable Timestamp announcedAt(Intent intent) {
     Timestamp at = announced.computeIfAbsent(intent.transaction(), this::lookUpAnnouncement);
     return intent.timestamp().isAfter(at) ? null : at;
@@ -107,10 +104,9 @@ public final class Attempt {
     skipped.add(key);
   }
 
-  /**
-   * Whether SKIP LOCKED asks if the holders of KEY_SHARED still live. A child's commit is answered
-   * before its parent's lock is gone. Each inquiry costs an evaluation, so there are few.
-   */
+  /// Whether SKIP LOCKED should check that the holders of KEY_SHARED are still alive. A child row's
+  /// commit is acknowledged before the lock on its parent is released. Each check costs an
+  /// evaluation, so their number is limited.
   public boolean doubtsKeyShares() {
     return skipped.size() < DOUBTED_MAX;
   }
@@ -140,23 +136,23 @@ public final class Attempt {
     return floor == null || floor.isBefore(at);
   }
 
-  /**
-   * The timestamp of the version that resolving the intent will lay. Null if it will lay none, or
-   * if {@link #isLive} has not found its transaction finished.
-   */
+  /// Returns the timestamp of the version that resolving the intent will write. Returns null if it
+  /// will write none, or if [#isLive] has not found its transaction finished.
   @Nullable Timestamp committedAt(Intent intent) {
     Fate fate = fates.get(intent.transaction());
     Timestamp at = fate == null ? announcedAt(intent) : fate.committedAt();
     return at == null || intent.timestamp().isAfter(at) ? null : at;
   }
 
-  /** What a read at {@code at} sees of a foreign intent; null if it reads the version beneath. */
+  /// Returns the value that a read at `at` sees in a foreign intent, or null if it reads the
+  /// version below.
   Intent.@Nullable Provisional committedValue(Intent intent, Timestamp at) {
     Timestamp committed = committedAt(intent);
     return committed == null || committed.isAfter(at) ? null : intent.newest();
   }
 
-  /** Has the range resolve the finished transactions of which the batch passed many intents. */
+  /// Starts background resolution for the finished transactions of which the batch passed many
+  /// intents.
   public void settlePassed(BiConsumer<TransactionId, @Nullable Timestamp> settler) {
     passed.forEach((transaction, intents) -> {
       Fate fate = fates.get(transaction);

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.WaitPolicy;
 import org.jspecify.annotations.Nullable;
 
-/** Batches that make no sense are refused before they touch anything: a peer may send any bytes. */
+/// Rejects malformed batches before they touch anything, since a peer may send any bytes.
 public final class BatchCheck {
   private BatchCheck() {}
 
@@ -51,7 +51,8 @@ public final class BatchCheck {
         : null;
   }
 
-  /** With plain reads, or one that wants a lock and is ready to wait for it. */
+  /// Whether the batch may begin a transaction: it has only plain reads, or one locking Get that
+  /// waits.
   private static boolean mayBegin(BatchRequest batch) {
     if (batch.requests().size() == 1 && batch.requests().getFirst() instanceof Request.Scan scan) {
       return scan.lock() == LockStrength.NONE;

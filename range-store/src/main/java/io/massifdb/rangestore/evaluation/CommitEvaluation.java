@@ -13,14 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The coordinator's requests to its own record: the five {@link CommitForm}s (R5, R10). A commit
- * that cannot be at S leaves the record PENDING, marked finishing, with a fresh F drawn under the
- * latches: from then on readers wait and cannot push it again. All are idempotent: a repeated
- * request finds what the first one left and answers the same.
- *
- * <p>Lives for one evaluation. The writes of the batch are planned, not laid, when it is asked.
- */
+/// Evaluates the coordinator's requests to its own record, the five [CommitForm]s (R5, R10). A
+/// commit that is impossible at S leaves the record PENDING and finishing, with a fresh F allocated
+/// under the latches. From then on readers wait, and cannot push it again. All forms are
+/// idempotent: a retry finds the first request's result and gets the same answer.
+///
+/// An instance serves one evaluation. The batch's writes are planned but not yet written when it is
+/// called.
 final class CommitEvaluation {
   private final Turn turn;
   private final Key anchor;
@@ -36,7 +35,7 @@ final class CommitEvaluation {
     recordKey = LocalKeys.record(anchor, turn.own());
   }
 
-  /** Null: a conflict was noted. */
+  /// Returns null if a conflict was recorded.
   @Nullable Answer end(CommitForm form) {
     TransactionRecord record = turn.reader.record(anchor, turn.own());
     Answer settled = settled(record, form);
@@ -53,7 +52,8 @@ final class CommitEvaluation {
     };
   }
 
-  /** The answers of a transaction that has ended, or can have no record any more. */
+  /// Returns the answer for a transaction that has ended or can no longer get a record, and
+  /// otherwise null.
   private @Nullable Answer settled(@Nullable TransactionRecord record, CommitForm form) {
     return switch (record) {
       case TransactionRecord.Committed committed ->
@@ -76,7 +76,7 @@ final class CommitEvaluation {
       return null;
     }
     if (own.begin().compareTo(turn.state().gcThreshold()) <= 0) {
-      // It may have committed, and its version be gone since newer ones came.
+      // It may have committed, and its version may have been collected since.
       return turn.discard(
           new Answer.Unknown("transaction is below the garbage collection threshold"));
     }
@@ -109,7 +109,7 @@ final class CommitEvaluation {
     if (expired(fresh, form.expiry())) {
       return refuseExpired();
     }
-    // Spans that a split has taken away since they were collected are elsewhere now.
+    // A split may have moved some of the read spans to another range.
     boolean readsElsewhere =
         form.readsElsewhere() || !form.reads().stream().allMatch(turn.state().span()::contains);
     if (readsElsewhere || !fitOnePage(form.reads())) {
@@ -210,7 +210,8 @@ final class CommitEvaluation {
     return new Answer.Committed(form.at());
   }
 
-  /** What a recovered record keeps: the spans to resolve before it may be removed. */
+  /// Returns the COMMITTED record for a staged one, with the spans to resolve before it may be
+  /// removed.
   static TransactionRecord committed(TransactionRecord.Staging staging) {
     List<KeySpan> spans = new ArrayList<>(staging.flushed());
     for (StagedWrite write : staging.writes()) {
@@ -229,7 +230,8 @@ final class CommitEvaluation {
     return at.isAfter(floor()) && writes.stream().allMatch(write -> write.sitsAtOrBelow(at));
   }
 
-  /** Below it the transaction may not commit: readers were let beneath its intents. */
+  /// The transaction must commit above this, because readers were allowed to ignore its intents up
+  /// to it.
   private Timestamp floor() {
     return turn.tenure.cache().floor(recordKey);
   }

@@ -16,12 +16,10 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Requests in, answers and a write batch out (R8): evaluation happens once, on the leaseholder,
- * under the latches of everything the batch touches. Pure but for the timestamp cache and the
- * record liveness of the lease. A batch is atomic: when one request cannot be done, nothing of the
- * batch is written.
- */
+/// Turns requests into answers and a write batch (R8). Evaluation happens only on the leaseholder,
+/// under the latches of everything that the batch touches. Its only side effects are on the lease's
+/// timestamp cache and record liveness. A batch is atomic: if one request fails, nothing is
+/// written.
 public final class Evaluator {
   /** From this many requests on, a batch looks its versions up with one iterator. */
   private static final int PROBED_MIN = 8;
@@ -39,7 +37,7 @@ public final class Evaluator {
     pointWrites = new PointWriteEvaluation(programs);
   }
 
-  /** The answers, or null when {@link Turn#conflict} is in the way. */
+  /// Returns the answers, or null if the batch hit a [BatchEvaluation#conflict].
   public @Nullable List<Answer> evaluate(Turn turn) {
     List<Request> requests = turn.batch.requests();
     KeySpan hull = requests.getFirst().span();
@@ -131,7 +129,7 @@ public final class Evaluator {
     return anchor;
   }
 
-  /** Answers for what was not done because another request of the batch could not be. */
+  /// Fills in the answers of the requests that were not executed because another one failed.
   private static void notDone(List<PlannedWrite> planned, Answer[] answers, int endIndex) {
     Answer rest = restOf(planned, endIndex < 0 ? null : answers[endIndex]);
     for (PlannedWrite write : planned) {
@@ -147,7 +145,8 @@ public final class Evaluator {
     }
   }
 
-  /** Committed before, or perhaps: then that holds for the whole batch. Else nothing was done. */
+  /// Returns their answer. If any request found the transaction committed or possibly committed,
+  /// that holds for the whole batch. Otherwise nothing was done.
   private static Answer restOf(List<PlannedWrite> planned, @Nullable Answer end) {
     List<Answer> ends = new ArrayList<>();
     if (end != null) {

@@ -2,15 +2,13 @@ package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Timestamp;
 
-/**
- * The one fresh oracle value F of an evaluation, requested after the latches were taken (R4, F6):
- * above every cached read, version and closed timestamp of the latched keys.
- */
+/// The one fresh oracle timestamp F of an evaluation. It is requested after the latches are taken
+/// (R4, scenario F6), so it is above every cached read, version and closed timestamp of the latched
+/// keys.
 public interface FreshTimestamp {
-  /**
-   * The same value at every call within one evaluation.
-   *
-   * @throws io.massifdb.kvapi.port.TimestampUnavailableException when none could be had in time
-   */
+  /// Allocates F on the first call, and returns the same value afterwards.
+  ///
+  /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if the oracle did not answer in
+  ///   time
   Timestamp draw();
 }

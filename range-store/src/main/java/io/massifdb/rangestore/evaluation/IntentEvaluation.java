@@ -50,16 +50,13 @@ public final class IntentEvaluation {
     return turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
   }
 
-  /** Whether the one key of the request still has the intent. */
   public static boolean hasIntent(Turn turn, Request.ResolveIntent resolve) {
     Intent intent = turn.reader.intent(resolve.span().start());
     return intent != null && intent.isOf(resolve.transaction());
   }
 
-  /**
-   * Only who has seen the record COMMITTED asks for a resolution, so no recovery needs the receipt
-   * any more.
-   */
+  /// Resolution is requested only after the record was seen COMMITTED, so no recovery needs the
+  /// receipt any more.
   public static Answer removeReceipt(Turn turn, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
     if (turn.reader.hasReceipt(key, resolve.transaction())) {
@@ -68,10 +65,8 @@ public final class IntentEvaluation {
     return new Answer.Done();
   }
 
-  /**
-   * Makes room for a write: a foreign intent whose commit was announced becomes a version in the
-   * writer's own command. Returns that version, or null if the intent stays.
-   */
+  /// Before a write, resolves a foreign intent whose commit was announced, in the writer's own
+  /// command. Returns the new version, or null if the intent stays.
   static @Nullable Version resolveAnnounced(Turn turn, Key key, @Nullable Intent intent) {
     if (intent == null
         || intent.isOf(turn.own())
@@ -86,10 +81,8 @@ public final class IntentEvaluation {
     return version;
   }
 
-  /**
-   * The record may still say STAGING, and garbage collection may remove the version. A recovery
-   * would then miss the write, and abort a commit that was acknowledged.
-   */
+  /// Leaves proof of the write, because the record may still say STAGING and garbage collection may
+  /// remove the version. A recovery would then miss the write, and abort an acknowledged commit.
   private static void keepProof(Turn turn, Key key, Intent intent) {
     if (!key.equals(intent.anchor())) {
       turn.writer.receipt(key, intent.transaction());

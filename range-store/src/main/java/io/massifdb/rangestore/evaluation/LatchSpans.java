@@ -29,7 +29,8 @@ public final class LatchSpans {
     return spans;
   }
 
-  /** Locks that are being handed over must not be released: they would stay held at the heir. */
+  /// Keeps locks from being released during a handover, since the next leaseholder would still hold
+  /// them.
   public static LatchSpan ofLockRelease(RangeId range) {
     return LatchSpan.read(KeySpan.of(LocalKeys.leftLocks(range)));
   }

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.mvcc.Intent;
 import org.jspecify.annotations.Nullable;
 
-/** A write of the batch and what may become of it, decided before anything is laid. */
+/// A write of the batch and its placement, decided before anything is written.
 record PlannedWrite(
     int index,
     Key key,
@@ -19,23 +19,22 @@ record PlannedWrite(
     this(index, key, sequence, value, placement, null);
   }
 
-  /** The answer when it sits at {@code at}; {@code output}: what a write program tells of it. */
+  /// Returns the answer for a write at `at`, with the program's output if there is one.
   Answer answer(Timestamp at) {
     return output == null ? new Answer.Placed(at) : new Answer.Rewritten(at, 1, output);
   }
 
-  /** Where the write may go. */
   sealed interface Placement {
-    /** An own intent already holds this or a later write: nothing changes (R4). */
+    /// The transaction's own intent already holds this or a later write, so nothing changes (R4).
     record There(Timestamp at) implements Placement {}
 
-    /** It may sit at S. {@code own}: the own intent that it extends. */
+    /// The write can go at S. `own` is the transaction's intent that it extends.
     record Fits(@Nullable Intent own) implements Placement {}
 
-    /** S is not possible: it goes to a fresh F. */
+    /// The write cannot go at S, and goes to a fresh F.
     record NeedsFresh(@Nullable Intent own) implements Placement {}
 
-    /** It is not laid; this is its answer. */
+    /// Nothing is written, and this is the answer.
     record Ended(Answer answer) implements Placement {}
   }
 
@@ -46,7 +45,7 @@ record PlannedWrite(
     };
   }
 
-  /** In place at or below {@code at} when the batch is applied without a fresh timestamp? */
+  /// Whether the write will be in place at or below `at` without a fresh timestamp.
   boolean sitsAtOrBelow(Timestamp at) {
     return switch (placement) {
       case Placement.There there -> !there.at().isAfter(at);

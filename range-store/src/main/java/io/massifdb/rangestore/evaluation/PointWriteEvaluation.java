@@ -19,17 +19,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A row rewritten by a program where it lies. Under the latches the newest version is the newest
- * for S, when the write fits there, and for the fresh F otherwise: so the new row is computed
- * before it is known which of the two it will be, and there is nothing to refresh.
- *
- * <p>A repeated request finds the version that the first one wrote (R9) and runs the program again
- * over the version beneath it: the answer is the first one's. A request that wrote nothing leaves
- * no version; it raises the floor of the record that it does not have, and a copy that comes later,
- * to this lease or to a later one, finds the floor at or above its begin and is refused: the row
- * may look different by then.
- */
+/// Rewrites a row with a program at the leaseholder. Under the latches, the newest version is the
+/// right input whether the write goes at S or at a fresh F. So the new row is computed before that
+/// choice, and nothing needs a refresh.
+///
+/// A retry finds the version that the first request wrote (R9), and reruns the program over the
+/// version below it, which gives the same answer. A request that writes nothing leaves no version,
+/// so it raises the floor at its record's key instead. A late duplicate, under this lease or a
+/// later one, then finds the floor at or above its B and is refused, because the row may have
+/// changed.
 final class PointWriteEvaluation {
   /** A larger row or output is left to the gateway, which enforces the limit on rows. */
   private static final long RESULT_BYTES_MAX = 3_400_000;
@@ -40,10 +38,8 @@ final class PointWriteEvaluation {
     this.programs = programs;
   }
 
-  /**
-   * Adds to {@code planned} what is to be written or keeps it from being; the answer when the row
-   * stays as it is. Null with a conflict, or when something was planned.
-   */
+  /// Adds the write, or its refusal, to `planned`. Returns the answer if the row stays unchanged,
+  /// and null after a conflict or if something was planned.
   @Nullable Answer plan(
       Turn turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
     Key key = write.key();
@@ -106,7 +102,8 @@ final class PointWriteEvaluation {
     return null;
   }
 
-  /** The answer if others are at work on the key, but no row of the snapshot is left to change. */
+  /// Returns the answer if other transactions are changing the key but the snapshot has no row left
+  /// to change, and otherwise null.
   private @Nullable Answer missed(Turn turn, Request.PointWrite write, @Nullable Intent intent) {
     Key key = write.key();
     Timestamp at = turn.readTimestamp();
@@ -163,7 +160,7 @@ final class PointWriteEvaluation {
     return change;
   }
 
-  /** The answers that end it before the program runs; null: go on. */
+  /// Returns an answer that ends the request before the program runs, or null.
   private @Nullable Answer ended(Turn turn, Request.PointWrite write, @Nullable Version newest) {
     Timestamp begin = turn.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
@@ -185,7 +182,7 @@ final class PointWriteEvaluation {
     return LocalKeys.record(anchor, turn.own());
   }
 
-  /** What was answered when it was done. */
+  /// Recomputes the answer that the first request got.
   private Answer again(Turn turn, Request.PointWrite write, Timestamp committed) {
     Version beneath =
         turn.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
@@ -195,15 +192,13 @@ final class PointWriteEvaluation {
         return new Answer.Rewritten(committed, 1, change.output());
       }
     } catch (ScanEvaluator.ProgramFailure _) {
-      // Below: it did not fail the first time.
+      // It did not fail the first time, so the answer is Unknown.
     }
     return new Answer.Unknown("the row that a repeated request rewrote is not there any more");
   }
 
-  /**
-   * The row was read and stays: at S if that shows the newest version, else at F, which shows
-   * everything.
-   */
+  /// Records the read of an unchanged row: at S if that sees the newest version, and otherwise at
+  /// F.
   private static Timestamp noteRead(Turn turn, Key key, @Nullable Version newest) {
     Timestamp wanted = turn.readTimestamp();
     Timestamp at =

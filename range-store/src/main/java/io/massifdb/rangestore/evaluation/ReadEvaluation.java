@@ -36,10 +36,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads (R3), refreshes (R5), the barrier of recovery (R10) and unversioned reads. What was read is
- * noted in the timestamp cache before the answer exists, so under the latch and before it leaves.
- */
+/// Evaluates reads (R3), refreshes (R5), the barrier of recovery (R10) and unversioned reads. A
+/// read is recorded in the timestamp cache under its latch, before its answer is built.
 public final class ReadEvaluation {
   private final ScanEvaluator programs;
   private final RowCache cache;
@@ -69,7 +67,7 @@ public final class ReadEvaluation {
     if (inTheWay != null) {
       return turn.conflict(inTheWay);
     }
-    // Mostly there is nothing newer than S: then one look serves the lock and the value.
+    // Usually nothing is newer than S, and then one lookup serves both the lock and the value.
     boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
     Answer.Value value =
         valueAt(turn, intent, () -> isSeen ? newest : turn.reader.newestAtOrBelow(key, at));
@@ -97,12 +95,12 @@ public final class ReadEvaluation {
     return value;
   }
 
-  /** A lock on the key that had to wait met an update that may have changed a unique key. */
+  /// KEY_SHARED tolerates newer updates, unless it follows rows and had to wait: that update may
+  /// have changed a unique key.
   private static boolean admitsUpdates(Turn turn, Key key, LockStrength lock, boolean follows) {
     return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
   }
 
-  /** Whether the key has a committed row at the timestamp. */
   public static boolean isPresent(MvccReader reader, Key key, Timestamp at) {
     Version version = reader.newestAtOrBelow(key, at);
     return version != null && version.value() != null;
@@ -169,7 +167,7 @@ public final class ReadEvaluation {
     List<Departure> departures = new ArrayList<>();
     boolean outdated = locks && wishRows(turn, scan, index, output.matchedKeys(), departures);
     try {
-      // Rows are computed in batches: the last one fails only here.
+      // Rows are computed in batches, so the last batch may fail only here.
       Answer answer = output.answer(outcome.resume());
       return outdated
           ? new Answer.Outdated(
@@ -183,10 +181,9 @@ public final class ReadEvaluation {
     }
   }
 
-  /**
-   * The lock that a scan wants at a key with a foreign intent. It passes a row that it does not
-   * select as a plain read does, or it would wait for every large transaction in its span.
-   */
+  /// Returns the lock that a scan wants at a key with a foreign intent. A row that the scan does
+  /// not select is passed as by a plain read, or the scan would wait for every large transaction in
+  /// its span.
   private LockStrength lockAt(Turn turn, Request.Scan scan, Key key, Intent intent) {
     boolean wouldWait =
         scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
@@ -214,7 +211,8 @@ public final class ReadEvaluation {
     }
   }
 
-  /** Asks for the locks of a scan. Returns whether it follows rows, and one has changed. */
+  /// Requests the locks of a scan. Returns true if the scan follows rows and one of them has
+  /// changed.
   private static boolean wishRows(
       Turn turn, Request.Scan scan, int index, List<Key> rows, List<Departure> departures) {
     boolean follows = scan.followsRows();
@@ -237,7 +235,7 @@ public final class ReadEvaluation {
     return follows && (changed || !departures.isEmpty());
   }
 
-  /** May look through the whole range: writers should not wait for it. */
+  /// Whether the scan may read the whole range, so that writers should not wait for it.
   private static boolean isLong(Turn turn, Request.Scan scan) {
     return turn.batch.requests().size() == 1
         && scan.lock() == LockStrength.NONE
@@ -246,10 +244,8 @@ public final class ReadEvaluation {
         && !scan.span().isPoint();
   }
 
-  /**
-   * Intents, snapshot and cache are dealt with under the latches; from then on writes in the span
-   * go above S, and the versions at or below it stay as they are in the snapshot.
-   */
+  /// Scans without latches. The intents, the snapshot and the timestamp cache are handled under the
+  /// latches first. After that, writes in the span go above S, so the snapshot stays valid.
   private MvccScan.Outcome scanSnapshot(
       Turn turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
     try (RowCache.Filling filling = cache.begin(scan.span());
@@ -274,7 +270,7 @@ public final class ReadEvaluation {
         && (priority == null || !priority.background());
   }
 
-  /** Notes what was read up to where the scan goes on. */
+  /// Records the read in the timestamp cache, up to the resume key.
   private static void note(Turn turn, Request.Scan scan, @Nullable Key resume) {
     KeySpan covered = covered(scan, resume);
     for (KeySpan span : scan.guarded()) {
@@ -294,7 +290,7 @@ public final class ReadEvaluation {
         : new KeySpan(scan.span().start(), resume);
   }
 
-  /** A locking read wants the newest state: intents above S are in its way too. */
+  /// A locking read needs the newest state, so intents above S block it too.
   private static boolean blocks(Turn turn, Intent intent, LockStrength lock) {
     return waitsFor(intent, lock)
         ? turn.attempt.isLive(intent, turn.own())
@@ -335,7 +331,7 @@ public final class ReadEvaluation {
         intents, turn.readTimestamp(), lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
   }
 
-  /** A lock on the key alone passes an intent that keeps the row, as a plain read does. */
+  /// KEY_SHARED passes an intent that does not delete the row, as a plain read does.
   private static boolean waitsFor(Intent intent, LockStrength lock) {
     return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
   }
@@ -395,7 +391,8 @@ public final class ReadEvaluation {
     return page.equals(span) ? new Answer.Done() : new Answer.Partial(page.end());
   }
 
-  /** Null when a read of the span at {@code from} holds at {@code to}, or a conflict was noted. */
+  /// Returns a refusal if a read of the span at `from` is not valid at `to`. Returns null if it is
+  /// valid, or if a conflict was recorded.
   static @Nullable Answer validate(Turn turn, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
     boolean changed =
@@ -418,10 +415,8 @@ public final class ReadEvaluation {
         Contention.changed(committed.getKey(), committed.getValue().transaction()));
   }
 
-  /**
-   * One intent that is committed in {@code (from, to]}, or else the first of those that may still
-   * commit at or below {@code to} (F26), also if they were laid below {@code from}.
-   */
+  /// Returns one intent that is committed in `(from, to]`, or else the first few that may still
+  /// commit at or below `to`, even if they were written below `from` (scenario F26).
   private static Map<Key, Intent> foreignIntents(
       Turn turn, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> found = new LinkedHashMap<>();
@@ -454,8 +449,9 @@ public final class ReadEvaluation {
         || query.at().equals(turn.reader.ownVersion(key, query.transaction()))) {
       return new Answer.InPlace(true);
     }
-    // Below the garbage collection threshold this is as certain: it passes no intent, no write
-    // comes below it any more, and a version would have a receipt, or a record that says COMMITTED.
+    // This also holds below the garbage collection threshold: the threshold never passes an intent,
+    // no write arrives below it, and a collected version would have left a receipt or a COMMITTED
+    // record.
     turn.tenure.cache().add(KeySpan.of(key), query.at(), null);
     return new Answer.InPlace(false);
   }

@@ -13,11 +13,9 @@ import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.TransactionRecord;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What others do to a transaction's record (R10): push, recover, heartbeat, removal. Its own
- * coordinator's part is {@link CommitEvaluation}. Everything runs under the latch of the record,
- * and every change is a compare-and-set on (status, C).
- */
+/// Evaluates pushes, recoveries, heartbeats and removals of a transaction's record (R10).
+/// [CommitEvaluation] handles the coordinator's commit and abort. Everything runs under the
+/// record's latch, and every change is a compare-and-set on the status and C.
 public final class RecordEvaluation {
   Answer push(Turn turn, Request.PushTransaction push) {
     Key anchor = push.anchor();
@@ -49,9 +47,9 @@ public final class RecordEvaluation {
 
   private static RecordState pending(
       Turn turn, Request.PushTransaction push, Key recordKey, TransactionRecord.Pending pending) {
-    // One that wrote ahead of its commit may still show results for as long as its heartbeats are
-    // trusted (F28): only its gateway's word that it has ended counts. A finishing one reads no
-    // more.
+    // A transaction that flushed writes may still return results while its heartbeats are trusted
+    // (scenario F28), so only its gateway's report that it has ended counts. A finishing one reads
+    // no more.
     boolean gone =
         switch (push.coordinator()) {
           case ALIVE, SILENT -> false;
@@ -65,12 +63,13 @@ public final class RecordEvaluation {
     if (!pending.finishing() && push.pushTo().isAfter(cache.floor(recordKey))) {
       cache.add(KeySpan.of(recordKey), push.pushTo(), null);
     }
-    // A finishing record keeps its F: floors stopped counting for it.
+    // A finishing record keeps its F, so floors no longer apply to it.
     Timestamp floor = pending.finishing() ? Timestamp.ZERO : cache.floor(recordKey);
     return new RecordState.Pending(floor, pending.finishing());
   }
 
-  /** Absent is alive until silent for the timeout since the first inquiry (F10). */
+  /// A transaction without a record is alive until it has been silent for the timeout since the
+  /// first inquiry (scenario F10).
   private static RecordState absent(Turn turn, Request.PushTransaction push, Key recordKey) {
     RecordState trace = trace(turn, push.anchor(), push.pushee());
     if (trace != null) {
@@ -82,7 +81,8 @@ public final class RecordEvaluation {
         : new RecordState.Absent();
   }
 
-  /** What can be said of a transaction without record: committed here, unknowable, or nothing. */
+  /// For a transaction without a record, returns Committed if the anchor has its version, Unknown
+  /// if it is too old to tell, and otherwise null.
   private static @Nullable RecordState trace(Turn turn, Key anchor, TransactionId transaction) {
     Timestamp committed = turn.reader.ownVersion(anchor, transaction);
     if (committed != null) {
@@ -138,10 +138,8 @@ public final class RecordEvaluation {
     };
   }
 
-  /**
-   * Not created yet, or gone: an ABORTED record goes only when it can never be created again, which
-   * a coordinator that was away must learn (F28).
-   */
+  /// The record is not created yet, or was removed. An ABORTED record is removed only when it can
+  /// never be created again, which a returning coordinator must learn (scenario F28).
   private static Answer absentHeartbeat(Turn turn, Request.HeartbeatTransaction heartbeat) {
     return switch (trace(turn, heartbeat.anchor(), heartbeat.transaction())) {
       case RecordState.Committed(Timestamp at) -> new Answer.AlreadyCommitted(at);
@@ -161,10 +159,8 @@ public final class RecordEvaluation {
     return new Answer.Done();
   }
 
-  /**
-   * COMMITTED goes when all its intents are resolved, ABORTED when its begin is below the
-   * threshold.
-   */
+  /// Removes a COMMITTED record, whose intents must be resolved, or an ABORTED one whose B is at or
+  /// below the record threshold.
   public Answer remove(Turn turn, Request.RemoveRecord remove) {
     TransactionRecord record = turn.reader.record(remove.anchor(), remove.transaction());
     return switch (record) {

@@ -16,18 +16,16 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Where a scan's rows go: raw pairs, or through a program; stops at the limits. */
+/// Collects a scan's rows, as raw pairs or through a program, and stops at the scan's limits.
 public abstract sealed class ScanOutput implements MvccScan.Rows {
-  /** Rows that one request looks at, so that whoever waits for it can soon give up. */
+  /// Limits the rows that one request visits, so that its sender can cancel promptly.
   private static final int VISITED_MAX = 50_000;
 
-  /**
-   * The same for programs that take long over a row: their page would outlast the sender's
-   * patience, and be begun again and again.
-   */
+  /// Limits a page's duration for slow programs. Otherwise the sender would time out and restart it
+  /// forever.
   private static final long PAGE_NANOS = Duration.ofMillis(50).toNanos();
 
-  /** The same for a scan with speculative locks, which holds its latches while it looks. */
+  /// The row limit for a scan with speculative locks, which holds its latches throughout.
   private static final int SPECULATIVE_VISITED_MAX = 1_000;
 
   private static final int ROWS_BETWEEN_LOOKS = 64;

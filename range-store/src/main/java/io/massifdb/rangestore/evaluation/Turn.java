@@ -26,10 +26,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One evaluation of a batch under its latches: what it reads from, what it writes to, and what came
- * in its way. Confined to one thread.
- */
+/// The context of one evaluation of a batch under its latches: its reader, its writer, and the
+/// conflicts that it finds. Confined to one thread.
 public final class Turn {
   final BatchRequest batch;
   final Attempt attempt;
@@ -41,10 +39,10 @@ public final class Turn {
   final BiPredicate<Key, LockStrength> lockedByOthers;
   public final List<LockWish> wishes = new ArrayList<>();
 
-  /** The row for whose change the batch is refused. */
+  /// The changed row that caused the batch's refusal.
   public @Nullable Contention changed;
 
-  /** The row that a write program has turned out to delete. */
+  /// The row that a write program deletes.
   public @Nullable Key deletedByProgram;
 
   private final Supplier<RangeState> state;
@@ -79,11 +77,11 @@ public final class Turn {
     this.lockedByOthers = lockedByOthers;
   }
 
-  /** A read that takes long goes on without latches, on a snapshot taken under them. */
+  /// Lets a long read continue without latches, on a snapshot taken under them.
   public interface LongRead {
     Engine.Snapshot snapshot();
 
-    /** After the timestamp cache covers what is read. */
+    /// Call it only after the timestamp cache covers the read.
     void releaseLatches();
   }
 
@@ -95,21 +93,18 @@ public final class Turn {
       int index,
       @Nullable TransactionId newerWriter,
       boolean onlyWaits) {
-    /** Takes no lock, but waits for a transaction that may change the row. */
+    /// Returns a request that takes no lock, but waits for a transaction that may change the row.
     LockWish onlyWaiting() {
       return new LockWish(key, LockStrength.SHARED, waitPolicy, index, newerWriter, true);
     }
   }
 
-  /**
-   * Foreign intents in the way.
-   *
-   * @param intents in the order of the scan; none if a lock is in the way of a write program
-   * @param pushTo how far their transactions must be pushed to get out of it; ZERO: only their end
-   *     helps
-   * @param claim with what strength to stand in the queue; NONE: a reader
-   * @param wish why it is in the way
-   */
+  /// The foreign intents that block the evaluation.
+  ///
+  /// @param intents in scan order; empty if a lock blocks a write program
+  /// @param pushTo how far their transactions must be pushed; ZERO if they must end
+  /// @param claim the strength with which to queue; NONE for a reader
+  /// @param wish the kind of access that is blocked
   public record Conflict(
       Map<Key, Intent> intents,
       Timestamp pushTo,
@@ -138,7 +133,7 @@ public final class Turn {
     }
   }
 
-  /** What met an intent. A refresh does not wait for long: it answers that it failed. */
+  /// The kind of access that is blocked. A refresh waits only briefly, and then fails.
   public enum Wish {
     READ,
     LOCK,
@@ -151,7 +146,8 @@ public final class Turn {
     return longRead;
   }
 
-  /** The present state: after reading, it tells whether garbage collection came first. */
+  /// Returns the current state. Check it after a read, to see whether garbage collection overtook
+  /// the read.
   public RangeState state() {
     return state.get();
   }
@@ -172,7 +168,8 @@ public final class Turn {
     return header().readTimestamp();
   }
 
-  /** How the row at S has left its key; null if it is still there. */
+  /// Returns how the row that was at the key at S was deleted or moved, or null if it is still
+  /// there.
   @Nullable Departure departure(Key key, @Nullable Version newest, @Nullable Intent intent) {
     Timestamp at = readTimestamp();
     Departure first =
@@ -189,7 +186,7 @@ public final class Turn {
         : attempt.rowFates().by(key, new Version(committed, intent.transaction(), last.value()));
   }
 
-  /** Nothing may be written at or below it. */
+  /// Returns the closed timestamp, at or below which nothing may be written.
   Timestamp closed() {
     return closed;
   }
@@ -198,7 +195,7 @@ public final class Turn {
     return at.isBefore(state().gcThreshold());
   }
 
-  /** Notes a conflict; the evaluation is void and ends. */
+  /// Records a conflict, which voids and ends the evaluation.
   @Nullable Answer conflict(Conflict found) {
     conflict = found;
     return null;
@@ -208,7 +205,7 @@ public final class Turn {
     return conflict;
   }
 
-  /** Nothing of the batch is written. */
+  /// Discards all writes of the batch, and returns the answer.
   Answer discard(Answer answer) {
     discarded = true;
     return answer;
@@ -218,7 +215,7 @@ public final class Turn {
     return discard(new Answer.Refused(reason, message));
   }
 
-  /** Returns null unless the request relies on a lock that has not lasted. */
+  /// Returns a refusal if the request relies on a lock that was lost, and otherwise null.
   @Nullable Answer refuseLostLock(Request request) {
     Timestamp since = request.lockedSince();
     return since == null || lockedSince.test(request.span().start(), since)

@@ -14,16 +14,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where writes may sit (R4, R9). First every write of the batch is planned against what is there;
- * then, when none is in a foreign transaction's way, the record's evaluation or {@link #lay} puts
- * them.
- */
+/// Decides at which timestamp each write goes (R4, R9). All writes of the batch are planned first.
+/// If none conflicts with another transaction, [CommitEvaluation] or [#writeIntents] then writes
+/// them.
 public final class WriteEvaluation {
-  /** The sequence of a lock, which lies before those of all values. */
+  /// The sequence of a lock intent, which is below those of all values.
   private static final int NO_VALUE = 0;
 
-  /** Plans one write; null when a foreign intent is in its way. */
+  /// Plans one write. Returns null if a foreign intent blocks it.
   @Nullable PlannedWrite plan(Turn turn, Request request, int index) {
     return switch (request) {
       case Request.Put put ->
@@ -102,10 +100,8 @@ public final class WriteEvaluation {
     return new PlannedWrite(index, key, sequence, value, placement);
   }
 
-  /**
-   * The intent and, if its transaction has ended, that transaction's intents under the later writes
-   * of the batch. Resolving them together keeps a large batch from starting over for each.
-   */
+  /// Returns the intent and, if its transaction has ended, its intents at the keys of the batch's
+  /// later writes. Resolving them together keeps a large batch from starting over for each.
   private static Map<Key, Intent> inTheWay(Turn turn, int index, Key key, Intent intent) {
     Map<Key, Intent> found = new LinkedHashMap<>();
     found.put(key, intent);
@@ -123,16 +119,15 @@ public final class WriteEvaluation {
     return found;
   }
 
-  /**
-   * No version is at or above the attempt's begin or above what it read: none need be looked for.
-   */
+  /// Whether the key certainly has no version from B or the read timestamp on, so that no lookup is
+  /// needed.
   private static boolean isUnwritten(Turn turn, Key key, @Nullable Timestamp readAt) {
     Timestamp begin = turn.own().begin();
     Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
     return turn.tenure.written().isUnwrittenSince(key, since);
   }
 
-  /** The definite answers that make a write impossible, in the order in which they count. */
+  /// Returns the answer that rules out the write, or null. The checks are in order of precedence.
   private static @Nullable Answer refusal(
       Turn turn, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
     Timestamp begin = turn.own().begin();
@@ -152,7 +147,8 @@ public final class WriteEvaluation {
     return null;
   }
 
-  /** Traces of the attempt, or what it reads, may be gone; null when not. */
+  /// Returns an answer if garbage collection may have removed the attempt's traces or what it
+  /// reads, and otherwise null.
   static @Nullable Answer tooOld(Turn turn) {
     Timestamp threshold = turn.state().gcThreshold();
     if (turn.own().begin().compareTo(threshold) <= 0 && threshold.isAfter(Timestamp.ZERO)) {
@@ -164,7 +160,7 @@ public final class WriteEvaluation {
         : null;
   }
 
-  /** A failed condition is a read at S. */
+  /// Returns ConditionFailed if a live value exists, which counts as a read at S.
   private static @Nullable Answer failedCondition(
       Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
     Intent.Provisional above = own == null ? null : own.newest();
@@ -173,7 +169,8 @@ public final class WriteEvaluation {
       return null;
     }
     turn.tenure.cache().add(KeySpan.of(key), turn.readTimestamp(), turn.own());
-    // One value at most: many small inserts may meet as many large rows.
+    // Only the first failure carries its value, because many small inserts may hit as many large
+    // rows.
     return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
   }
 
@@ -187,7 +184,7 @@ public final class WriteEvaluation {
     return fits ? new Placement.Fits(own) : new Placement.NeedsFresh(own);
   }
 
-  /** Lays the writes as intents: at S where that is possible, else at F. */
+  /// Writes intents, at S where possible and otherwise at F.
   static void lay(Turn turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
     for (PlannedWrite write : writes) {
       answers[write.index()] =

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The closed timestamp of a tenure (R8): no command proposed from now on writes at or below it. An
- * evaluation that may write enters first: from then on it is bound by what was promised before it,
- * and holds back what would be promised above the place where it may lay something. It leaves when
- * its command has its place in the order of proposals, or when it came to nothing. A command
- * carries the promise of that moment, so closed timestamps reach every replica in log order.
- *
- * <p>What earlier tenures promised needs no memory here: their promises were at or below issued
- * values, and the low-water mark M was drawn after them. Guarded by {@code lock}.
- */
+/// Tracks the closed timestamp of a lease (R8): no command proposed from now on writes at or below
+/// it.
+///
+/// An evaluation that may write calls [#enter] first. It must then write above the current closed
+/// timestamp, and keeps that from reaching the timestamp at which it may write. It ends its hold
+/// when its command is ordered among the proposals, or when it writes nothing. Each command carries
+/// the closed timestamp of that moment, so closed timestamps reach every replica in log order.
+///
+/// Earlier leases need no tracking: their closed timestamps were at or below issued ones, and the
+/// low-water mark M was allocated later. Guarded by `lock`.
 public final class ClosingTracker {
   private final ReentrantLock lock = new ReentrantLock();
   private final TreeMap<Timestamp, Integer> holds = new TreeMap<>();
@@ -54,11 +54,12 @@ public final class ClosingTracker {
     }
   }
 
-  /** An evaluation begins that writes at {@code wanted}, or at a fresh timestamp. */
+  /// Registers an evaluation that writes at `wanted`, or at a fresh timestamp.
   public Hold enter(Timestamp wanted) {
     lock.lock();
     try {
-      // At or below the promise it must go to a fresh timestamp, about which nothing is known yet.
+      // A write at or below the closed timestamp moves to a fresh timestamp, which is not known
+      // yet.
       Timestamp held = wanted.isAfter(promised) ? new Timestamp(wanted.value() - 1) : promised;
       holds.merge(held, 1, Integer::sum);
       return new Hold(promised, held);
@@ -67,7 +68,8 @@ public final class ClosingTracker {
     }
   }
 
-  /** Promises up to {@code target} as far as evaluations allow; the promise that stands now. */
+  /// Raises the closed timestamp towards `target` as far as running evaluations allow, and returns
+  /// it.
   public Timestamp raise(Timestamp target) {
     lock.lock();
     try {

@@ -6,11 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** Who should lead next. */
+/// Chooses the replica to transfer a lease to.
 public final class Heirs {
   private Heirs() {}
 
-  /** The one that was heard of and has most of the log; of at least one. */
+  /// Prefers recently active replicas, then the highest match index. `candidates` must not be
+  /// empty.
   public static ReplicaDescriptor best(
       List<ReplicaDescriptor> candidates, Map<Long, PeerProgress> progress) {
     return candidates.stream()

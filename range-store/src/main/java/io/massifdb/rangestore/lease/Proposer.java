@@ -13,10 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Hands evaluated commands to the group, numbered in the order of their proposals. A number is used
- * once per term, so that an entry that somehow appears twice applies once (R8).
- */
+/// Numbers evaluated commands and proposes them in that order. A number is used once per term, so
+/// an entry that appears twice applies once (R8).
 public final class Proposer {
   private final ReentrantLock lock = new ReentrantLock();
   private final ReplicaGroup group;
@@ -34,7 +32,7 @@ public final class Proposer {
     return propose(tenure, epoch, writer, effects, null);
   }
 
-  /** {@code hold}: the evaluation, which ends when the command has its place. */
+  /// @param hold the evaluation's hold, which ends when the command gets its sequence
   public CompletableFuture<ProposalOutcome> propose(
       Tenure tenure,
       RangeEpoch epoch,

@@ -11,13 +11,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An upper bound of the newest version of each key, known without a look into the engine: most rows
- * that a transaction writes were not written since it began, and then there is neither a newer
- * version (R4) nor one of its own (R9) to be searched for. Keys share places, so a bound may be too
- * high, which costs a look; it is never too low: every command that lays versions notes them before
- * it is proposed, while their keys are latched. Thread-safe.
- */
+/// An upper bound for the newest version of each key, kept in memory. Most rows that a transaction
+/// writes were not written since it began. Then the engine need not be searched for a newer version
+/// (R4) or for one of its own (R9).
+///
+/// Keys share slots, so a bound may be too high, which costs a lookup. It is never too low, because
+/// every command records its versions before it is proposed, while their keys are latched.
+/// Thread-safe.
 public final class RecentWrites {
   private static final int PLACES = 512;
 
@@ -26,12 +26,12 @@ public final class RecentWrites {
   private final AtomicReference<@Nullable ChangeLog> log = new AtomicReference<>();
   private final ReentrantLock opening = new ReentrantLock();
 
-  /** {@code before}: no version is above it when the tenure begins. */
+  /// @param before an upper bound for all versions at the start of the lease
   public RecentWrites(Timestamp before) {
     raiseAll(before);
   }
 
-  /** Versions of other ranges came in. */
+  /// Raises the bound of all keys, as after a merge or an ingestion.
   public void raiseAll(Timestamp to) {
     for (int i = 0; i < PLACES; i++) {
       newest.accumulateAndGet(i, to.value(), Math::max);
@@ -42,7 +42,7 @@ public final class RecentWrites {
     }
   }
 
-  /** Versions of the keys are laid at or below {@code at}. */
+  /// Records that the keys get versions at or below `at`.
   public void note(List<Key> keys, Timestamp at) {
     for (Key key : keys) {
       newest.accumulateAndGet(place(key), at.value(), Math::max);
@@ -53,7 +53,7 @@ public final class RecentWrites {
     }
   }
 
-  /** The batch writes or removes intents. */
+  /// Called for a batch that writes or removes intents.
   void noteIntents(WriteBatch batch) {
     ChangeLog open = log.get();
     if (open != null) {
@@ -61,7 +61,7 @@ public final class RecentWrites {
     }
   }
 
-  /** No version of the range is newer. */
+  /// Returns an upper bound for all versions of the range.
   public Timestamp newest() {
     long max = 0;
     for (int i = 0; i < PLACES; i++) {
@@ -70,9 +70,8 @@ public final class RecentWrites {
     return new Timestamp(max);
   }
 
-  /**
-   * The log of written keys, if there is one; with {@code follower}, it is opened and kept open.
-   */
+  /// Returns the log of written keys, if there is one. If `follower` is given, opens the log and
+  /// keeps it open.
   public @Nullable ChangeLog log(@Nullable ChangeLogs follower) {
     opening.lock();
     try {
@@ -82,7 +81,7 @@ public final class RecentWrites {
       }
       if (open == null || open.isClosed()) {
         open = follower.open();
-        // In this order: a write that misses the log has raised its place before.
+        // The order matters: a write that misses the log has already raised its slot.
         log.set(open);
         open.missesUpTo(newest());
       }
@@ -93,7 +92,7 @@ public final class RecentWrites {
     }
   }
 
-  /** True: every version of the key lies below {@code at}. */
+  /// Whether every version of the key is certainly below `at`.
   public boolean isUnwrittenSince(Key key, Timestamp at) {
     return newest.get(place(key)) < at.value();
   }

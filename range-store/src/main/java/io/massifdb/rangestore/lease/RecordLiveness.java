@@ -7,12 +7,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * When a record's leaseholder last heard of each transaction, on its own monotonic clock (R10).
- * Kept per lease and in memory only: after a change of the lease every silence counts anew, and an
- * absent record counts from the first inquiry. Forgetting the oldest entry is safe for the same
- * reason. Guarded by {@code lock}.
- */
+/// Tracks when a record's leaseholder last heard from each coordinator, on its own monotonic clock
+/// (R10). It is kept in memory per lease, so all timeouts restart with a new lease. An unknown
+/// record counts from the first inquiry, which also makes it safe to evict the oldest entry.
+/// Guarded by `lock`.
 public final class RecordLiveness {
   private static final int ENTRIES_MAX = 100_000;
 
@@ -26,7 +24,7 @@ public final class RecordLiveness {
     timeoutNanos = timeout.toNanos();
   }
 
-  /** The coordinator spoke: a heartbeat, or a request that concerns the record. */
+  /// Records a heartbeat, or another request of the coordinator that concerns the record.
   public void heard(Key record) {
     lock.lock();
     try {
@@ -74,7 +72,7 @@ public final class RecordLiveness {
     }
   }
 
-  /** Every silence counts anew. */
+  /// Restarts all timeouts.
   public void forgetAll() {
     lock.lock();
     try {

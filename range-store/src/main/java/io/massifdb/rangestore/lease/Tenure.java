@@ -2,10 +2,8 @@ package io.massifdb.rangestore.lease;
 
 import io.massifdb.rangestore.changes.HoldFence;
 
-/**
- * What a leaseholder keeps in memory for one lease (one term is one lease, R7): it starts with the
- * low-water mark M over everything and ends with the lease.
- */
+/// The in-memory state of one lease. Each term has one lease (R7). It starts with every key counted
+/// as read at the low-water mark M, and is discarded with the lease.
 public record Tenure(
     long term,
     TimestampCache cache,

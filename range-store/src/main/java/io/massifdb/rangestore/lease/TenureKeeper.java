@@ -21,12 +21,10 @@ import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the {@link Tenure} of each lease (R7): after an entry of the own term was applied and the
- * older leases have ended (the group says so by showing its lease term), draws the low-water mark M
- * from the oracle. The system range, above which the oracle lives, takes the durable end of the
- * oracle's window instead: no cycle.
- */
+/// Creates the [LeaseState] of each lease (R7). The group shows its lease term once an entry of
+/// that term is applied and older leases have ended. Then the low-water mark M is allocated from
+/// the oracle. The oracle depends on the system range, so that range uses the durable end of the
+/// oracle's window instead.
 public final class TenureKeeper {
   private final ReentrantLock lock = new ReentrantLock();
   private final StoreServices services;
@@ -49,11 +47,10 @@ public final class TenureKeeper {
     this.concurrency = concurrency;
   }
 
-  /**
-   * The tenure of the lease that is valid now, or null when this replica holds none.
-   *
-   * @throws io.massifdb.kvapi.port.TimestampUnavailableException when M could not be drawn
-   */
+  /// Returns the state of the valid lease, creating it if needed, or null if this replica has no
+  /// lease.
+  ///
+  /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if M could not be allocated
   public @Nullable Tenure current(Duration budget) {
     OptionalLong term = group.leaseTerm();
     if (term.isEmpty()) {
@@ -63,13 +60,13 @@ public final class TenureKeeper {
     return present != null && present.term() == term.getAsLong() ? present : begin(budget);
   }
 
-  /** The same if it has begun already; draws nothing. */
+  /// Like [#current], but returns null instead of creating the state.
   public @Nullable Tenure present() {
     Tenure present = tenure;
     return present != null && holds(present) ? present : null;
   }
 
-  /** Locks go with the lease, unless the next one has begun here already. */
+  /// Drops the locks of a lost lease, unless a new one has already begun here.
   public void forgetLocks() {
     lock.lock();
     try {

@@ -12,16 +12,14 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What was read, and up to which timestamp: a write may not slip beneath it (R3, R4). Per key the
- * largest read timestamp and the one transaction that read at it; a mark without owner (a barrier
- * of recovery, a floor of a record, two readers at once) excludes everybody. Everything not noted
- * counts as read at the low-water mark, which rises when a leaseholder starts (R7) and when marks
- * are evicted.
- *
- * <p>Points and spans are kept apart, since points are most and cost one hash operation. Spans are
- * a step function: the mark at a key holds up to the next key. Guarded by {@code lock}.
- */
+/// Records the highest read timestamp of each key, so that no write goes below it (R3, R4). An
+/// entry's owner, the only transaction that read at that timestamp, may still write at it. An entry
+/// without an owner (a barrier of recovery, a record's floor, or two readers) excludes every
+/// writer. All other keys count as read at the low-water mark, which is set when a lease starts
+/// (R7) and rises when entries are evicted.
+///
+/// Single keys are the common case, and are kept in a hash map. Spans are a step function: the
+/// entry at a key holds up to the next key. Guarded by `lock`.
 public final class TimestampCache {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<Key, Mark> points = new HashMap<>();
@@ -52,7 +50,7 @@ public final class TimestampCache {
     }
   }
 
-  /** Notes a read; {@code owner} null is a barrier that excludes the reader's own writes too. */
+  /// Records a read. A null `owner` makes it a barrier, which excludes the reader's own writes too.
   public void add(KeySpan span, Timestamp at, @Nullable TransactionId owner) {
     Mark mark = new Mark(at, owner);
     lock.lock();
@@ -73,7 +71,7 @@ public final class TimestampCache {
     }
   }
 
-  /** May a write of the transaction sit at {@code at}, as far as reads of the key are concerned? */
+  /// Whether the reads of the key allow the transaction to write at `at`.
   public boolean allows(Key key, Timestamp at, @Nullable TransactionId writer) {
     lock.lock();
     try {
@@ -88,7 +86,7 @@ public final class TimestampCache {
     }
   }
 
-  /** The largest timestamp at or below which nobody may write at the key. */
+  /// Returns the highest read timestamp of the key, whoever owns it.
   public Timestamp floor(Key key) {
     lock.lock();
     try {

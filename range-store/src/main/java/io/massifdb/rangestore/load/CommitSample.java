@@ -4,11 +4,12 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import java.util.List;
 
-/// Some recent commits that one range has decided.
+/// A sample of a range's recent commits.
 ///
-/// @param spans from the first to the last key of each, which may lie in other ranges
+/// @param spans each commit's span from its first to its last key, which may reach into other
+///   ranges
 public record CommitSample(List<KeySpan> spans) {
-  /// The commits that have keys on both sides of a border.
+  /// Returns the commits that have keys on both sides of the split point.
   public List<KeySpan> crossing(Key border) {
     return spans.stream().filter(it -> it.contains(border) && !it.start().equals(border)).toList();
   }

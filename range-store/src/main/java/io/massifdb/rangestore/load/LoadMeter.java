@@ -16,26 +16,25 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Measures a replica's load as a moving average. Requests only count; the arithmetic is done for
- * whoever asks, so an idle replica costs nothing. Safe for all threads.
- */
+/// Measures a replica's load as a moving average. Requests only increment counters, and the average
+/// is computed on demand, so an idle replica costs nothing. Thread-safe.
 public final class LoadMeter {
-  /** After so long, a burst has about a third of its weight left. */
+  /// After this time, a burst has about a third of its weight left.
   private static final double MEMORY_SECONDS = 5;
 
   private static final double STEP_SECONDS_MIN = 0.1;
   private static final double RATE_MIN = 0.05;
 
-  /** A prime, so that a client's repeating pattern is not always met at the same place. */
+  /// A prime, so that a client's repeating pattern is not always sampled at the same point.
   private static final int SAMPLE_EVERY = 17;
 
   private static final int SAMPLE_KEYS = 16;
 
-  /** Two ranges below this part of the load that splits are together still far from a split. */
+  /// A range is busy from the split load divided by this. Two ranges below that are together still
+  /// far from a split.
   private static final int BUSY_PART = 8;
 
-  /** A batch with more keys is bulk work, for which a hop between nodes counts little. */
+  /// A batch with more requests is bulk work, for which a hop between nodes matters little.
   private static final int SHORT_REQUESTS_MAX = 16;
 
   private final ClusterSettings settings;
@@ -64,7 +63,7 @@ public final class LoadMeter {
     this.finder = finder;
   }
 
-  /** The lease has come or the range was split: what was counted before would mislead. */
+  /// Discards the measurements, which would mislead after a new lease or a split.
   public void restart(long nowNanos) {
     lock.lock();
     try {
@@ -79,7 +78,7 @@ public final class LoadMeter {
     }
   }
 
-  /** Whether it has had much load lately, as far as anybody looked. */
+  /// Whether any reading within the merge delay found the range busy.
   public boolean wasBusy(long nowNanos) {
     lock.lock();
     try {
@@ -123,7 +122,8 @@ public final class LoadMeter {
     }
   }
 
-  /** Scans and loads are left out: they gain more from many nodes than from a near one. */
+  /// Counts a batch for its gateway. Scans and bulk loads are left out, because they gain more from
+  /// many nodes than from a near one.
   public void noteGateway(NodeId gateway, List<Request> batch) {
     if (batch.getLast() instanceof Request.EndTransaction
         || (batch.size() <= SHORT_REQUESTS_MAX && batch.getFirst().span().isPoint())) {

@@ -7,15 +7,13 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * From which gateways a replica's requests come: if nearly all come from one other node, the lease
- * would serve them there without messages. Safe for all threads.
- */
+/// Counts a replica's requests by gateway. If nearly all come from one other node, a lease there
+/// would serve them without messages. Thread-safe.
 public final class RequestOrigins {
-  /** Counted at least so long before it means anything. */
+  /// The minimum time over which requests are counted.
   private static final long WINDOW_NANOS = 3_000_000_000L;
 
-  /** Fewer requests are not worth a lease's move, nor an uneven number of leases. */
+  /// Fewer requests do not justify a lease transfer or an uneven number of leases.
   private static final long PER_SECOND_MIN = 100;
 
   private final Map<NodeId, LongAdder> counts = new ConcurrentHashMap<>();
@@ -35,10 +33,8 @@ public final class RequestOrigins {
     count.increment();
   }
 
-  /**
-   * The node that nine of ten requests came from since this was last found out; null when there is
-   * none, or there were few. Asked more often than every three seconds it repeats itself.
-   */
+  /// Returns the node that sent nine in ten requests of the last window, or null if there is none
+  /// or the load was low. The result is recomputed at most every three seconds.
   public @Nullable NodeId most(long nowNanos) {
     lock.lock();
     try {

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the key that divides the load of a hot range. It chooses a key from one window of sampled
- * batches and offers it only if the next window confirms it. So it offers none for a single hot
- * key, for a tail that moves on, or where many batches would reach across the border: those would
- * become commits in two phases. While the range is not hot, it keeps only a few commits, by which
- * borders are chosen. Not thread-safe.
- */
+/// Finds the key that divides the load of a hot range. It chooses a key from one window of sampled
+/// batches and offers it only if the next window confirms it. So it offers none for a single hot
+/// key, for sequential writes, or if many batches would cross the split point and become two-phase
+/// commits. While the range is not hot, it samples only a few commits, which help to choose other
+/// split points. Not thread-safe.
 public final class SplitFinder {
   private static final long WINDOW_NANOS = Duration.ofSeconds(2).toNanos();
   private static final int SAMPLES_MIN = 64;
@@ -25,10 +23,10 @@ public final class SplitFinder {
   private static final int CANDIDATES = 8;
   private static final int COMMITS_MAX = 32;
 
-  /** Each side gets at least one batch in so many. */
+  /// Each side must get at least one in this many batches.
   private static final int SIDE_PART = 4;
 
-  /** At most one batch, and one write, in so many may have keys on both sides. */
+  /// At most one in this many batches, and one in this many writes, may have keys on both sides.
   private static final int CROSSING_PART = 10;
 
   private record Sample(Key start, Key end, boolean writes) {}
@@ -86,7 +84,6 @@ public final class SplitFinder {
     return new CommitSample(List.copyOf(commits));
   }
 
-  /** Returns the confirmed key, or null. */
   public @Nullable Key look(boolean isHot, long nowNanos) {
     if (isHot != hot) {
       hot = isHot;
@@ -121,7 +118,7 @@ public final class SplitFinder {
     return best == null ? null : rowFrom.apply(best);
   }
 
-  /** How many samples the smaller side gets; 0 if the key is of no use. */
+  /// Returns how many samples the smaller side gets, or 0 if the key is unsuitable.
   private int smallerSide(Key key) {
     int left = 0;
     int right = 0;

@@ -1,7 +1,5 @@
-/**
- * Where the load of a range divides, and when a range counts as busy. The allocator decides whether
- * to split.
- */
+/// Finds the key that divides a range's load, and defines when a range is busy. The allocator
+/// decides whether to split.
 @NullMarked
 package io.massifdb.rangestore.load;
 

@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads entries that the cache does not hold any more. Those that lie near each other are read at
- * once: each call of the disk opens a file, and a follower that catches up asks for thousands of
- * small entries while the log's writer waits for the same lock.
- */
+/// Reads log entries, from disk if they are no longer cached. Nearby entries are read in one call,
+/// because each call opens a file, and a follower that catches up asks for thousands of small
+/// entries while the log writer waits for the same lock.
 final class EntryReader {
   private static final int AT_ONCE_BYTES = 256 << 10;
 
@@ -26,7 +24,6 @@ final class EntryReader {
     this.slots = slots;
   }
 
-  /** The entries of all slots, in their order. */
   List<Entry> read() throws IOException {
     List<Entry> entries = new ArrayList<>(slots.size());
     for (int i = 0; i < slots.size(); i++) {
@@ -64,7 +61,7 @@ final class EntryReader {
         && slot.offset + slot.sizeBytes <= begin + bytes.length;
   }
 
-  /** Where the last of the following slots ends that one read takes in. */
+  /// Returns the end offset of the last following slot that one read can include.
   private int endOfNeighbours(int place) {
     Slot first = slots.get(place);
     int end = first.offset + first.sizeBytes;

@@ -21,10 +21,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * The files below one directory of the operating system. Preallocation writes zeroes, so that a
- * later sync of appended data has no file size to make durable.
- */
+/// A [Disk] backed by a directory. Preallocation writes zeroes, so that syncing appended data does
+/// not also have to sync a new file size.
 public final class FileDisk implements Disk {
   private static final int ZEROES_BYTES = 1 << 20;
 
@@ -159,7 +157,7 @@ public final class FileDisk implements Disk {
       return FileVisitResult.CONTINUE;
     }
 
-    /** A compaction has just deleted it, or it is somebody else's, as lost+found is. */
+    /// Skips a file that a compaction has just deleted, or that is unreadable, such as lost+found.
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException failure) {
       return FileVisitResult.CONTINUE;

@@ -17,7 +17,7 @@ final class FoundEntries {
     this.base = base;
   }
 
-  /** Above the base only. */
+  /// Ignores an entry at or below the base.
   void put(FoundEntry entry) {
     long place = entry.index - base - 1;
     if (place < 0) {
@@ -35,7 +35,7 @@ final class FoundEntries {
     }
   }
 
-  /** Drops the entries up to the index, which is the new base, be it above or below the old one. */
+  /// Makes the index the new base and drops the entries up to it. It may be below the old base.
   void rebase(long index) {
     if (index < base) {
       List<FoundEntry> kept = entries.stream().filter(Objects::nonNull).toList();

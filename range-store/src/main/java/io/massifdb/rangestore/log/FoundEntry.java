@@ -3,7 +3,7 @@ package io.massifdb.rangestore.log;
 import io.massifdb.raft.Entry;
 import org.jspecify.annotations.Nullable;
 
-/** Where an entry was found; the entry itself only if it is one of the latest. */
+/// The location of an entry found during recovery. Only the latest entries also keep their content.
 final class FoundEntry {
   final long index;
   final long term;

@@ -7,11 +7,8 @@ import io.massifdb.raft.LogStorage;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * One group's part of the log as it is on disk: what was appended but is not durable yet does not
- * show. May be read from any thread; changes come from the log's writer, and with them the first
- * index may move at any time.
- */
+/// One group's part of the log. It shows only what is durable. Any thread may read it, but the log
+/// writer changes it concurrently, so the first index may move at any time.
 public final class GroupLog {
   private final RaftLogStore store;
   private final RangeId range;
@@ -62,12 +59,11 @@ public final class GroupLog {
     return store.locked(() -> termOf(index));
   }
 
-  /** See {@link LogStorage#entries}. */
   public List<Entry> entries(long low, long high, long bytesMax) {
     return store.read(this, low, high, bytesMax);
   }
 
-  /** What the live entries take on disk. */
+  /// Returns the size of the live entries on disk.
   public long bytes() {
     return store.locked(() -> bytes);
   }
@@ -138,9 +134,7 @@ public final class GroupLog {
     slot.cached = null;
   }
 
-  /**
-   * The mark is durable; the entries stay until {@link #truncate}, which the core's thread calls.
-   */
+  /// Records a durable truncation point. The entries stay until the Raft loop calls [#truncate].
   void mark(long index, long term) {
     if (index > last()) {
       throw new AssertionError(range + " truncated at " + index + " with last index " + last());
@@ -185,7 +179,7 @@ public final class GroupLog {
     installTerm = term;
   }
 
-  /** Moves a live entry; false when it is not live any more. */
+  /// Whether the slot still belongs to the group's log.
   boolean isLive(Slot slot) {
     return slot.index > baseIndex && slot.index <= last() && slot(slot.index) == slot;
   }

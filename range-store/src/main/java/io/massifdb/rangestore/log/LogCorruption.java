@@ -1,10 +1,7 @@
 package io.massifdb.rangestore.log;
 
-/**
- * The log on disk is not what was made durable: a record that a sync covered is damaged, or a file
- * is missing. The store does not start: it would have forgotten votes or acknowledged entries. The
- * operator wipes it and lets it join as a new node.
- */
+/// Durable log data is damaged or missing. The store does not start, because it may have forgotten
+/// votes or acknowledged entries. The operator must wipe it and let it join as a new node.
 public final class LogCorruption extends RuntimeException {
   LogCorruption(String message) {
     super(message);

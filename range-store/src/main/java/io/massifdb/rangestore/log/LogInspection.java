@@ -9,22 +9,18 @@ import java.util.Locale;
 
 /** Reads the log of a stopped store for a human, and changes nothing. */
 public final class LogInspection {
-  /** Is told what is found, in the order of the log. */
+  /// Receives segments and records in log order.
   public interface Listener {
-    /** A segment begins. */
     void segment(String file, long number, long fileBytes);
 
-    /** One record of it. */
     void record(Item item);
   }
 
-  /**
-   * A record. What a kind does not have is 0.
-   *
-   * @param kind as in {@code docs/formats/raft-log.md}
-   * @param range 0 for records of the log itself
-   * @param bytes with frame and padding
-   */
+  /// A record. Fields that its kind does not have are 0.
+  ///
+  /// @param kind as in docs/formats/raft-log.md
+  /// @param range 0 for records of the log itself
+  /// @param bytes the size including frame and padding
   public record Item(int offset, String kind, long range, long term, long index, int bytes) {}
 
   private final Disk disk;

@@ -3,15 +3,14 @@ package io.massifdb.rangestore.log;
 import io.massifdb.raft.Entry;
 import io.massifdb.raft.HardState;
 
-/** What one record of the log says; see {@code docs/formats/raft-log.md}. */
+/// One record of the log; see docs/formats/raft-log.md.
 sealed interface LogRecord {
-  /** In place of a range in records of the log itself. */
+  /// The range id of records that belong to no range.
   long NO_RANGE = 0;
 
-  /** The range it is about, or {@link #NO_RANGE}. */
   long range();
 
-  /** First record of each gather write: by the time it is written, all before is durable. */
+  /// The first record of each batch. It is written only after everything before it is durable.
   record BatchStart(long batch) implements LogRecord {
     @Override
     public long range() {
@@ -19,10 +18,10 @@ sealed interface LogRecord {
     }
   }
 
-  /** An entry; everything from its index on is replaced. */
+  /// An entry that replaces all entries from its index on.
   record Append(long range, Entry entry) implements LogRecord {}
 
-  /** A live entry copied forward from a segment that is to go; replaces nothing else. */
+  /// A live entry copied from a segment that will be deleted. It replaces no other entries.
   record Rewrite(long range, Entry entry) implements LogRecord {}
 
   /** Term, vote and commit index. */
@@ -31,13 +30,13 @@ sealed interface LogRecord {
   /** The entries up to the index are not needed any more. */
   record Truncate(long range, long index, long term) implements LogRecord {}
 
-  /** A snapshot took the place of the whole log and is durable in the engine. */
+  /// A snapshot that is durable in the engine has replaced the whole log.
   record Reset(long range, long index, long term) implements LogRecord {}
 
   /** From here on the engine may hold the snapshot although the log was not reset yet. */
   record BeginInstall(long range, long index, long term) implements LogRecord {}
 
-  /** Creation of a member, or its state repeated at the begin of a segment. */
+  /// Creates a replica's log, or repeats its state at the start of a segment.
   record Group(
       long range,
       long replicaId,
@@ -48,10 +47,10 @@ sealed interface LogRecord {
       long installTerm)
       implements LogRecord {}
 
-  /** The member is gone, and with it every one with a lower or the same id. */
+  /// Destroys the range's replicas with this or a lower id.
   record Destroy(long range, long replicaId) implements LogRecord {}
 
-  /** The segment ends here, properly. */
+  /// Marks the clean end of a segment.
   record Seal() implements LogRecord {
     @Override
     public long range() {

@@ -8,12 +8,10 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bytes of records: length (4), CRC32C (4) over the segment's number and the body, body (kind
- * 1, range 8, the rest by kind), zeroes up to a multiple of 8. All numbers are big-endian. The
- * segment's number in the checksum keeps what a recycled file held before from being taken for
- * records of this one.
- */
+/// Encodes records as a length (4 bytes), a CRC32C (4) of the segment number and the body, the
+/// body, and zero padding to a multiple of 8. The body has the kind (1), the range (8) and the
+/// kind's fields. All numbers are big-endian. Because the checksum covers the segment number, old
+/// content of a recycled file is never mistaken for records.
 final class LogRecordCodec {
   static final int FRAME_BYTES = 8;
   static final int ALIGNMENT = 8;
@@ -35,7 +33,7 @@ final class LogRecordCodec {
 
   private LogRecordCodec() {}
 
-  /** What a record takes with frame and padding. */
+  /// Returns the record's size including frame and padding.
   static int sizeBytes(LogRecord record) {
     return align(FRAME_BYTES + bodyBytes(record));
   }
@@ -57,7 +55,7 @@ final class LogRecordCodec {
         };
   }
 
-  /** Appends the record; the buffer has room. */
+  /// Appends the record. The buffer must have room.
   static void encode(LogRecord record, long segment, ByteBuffer into) {
     int start = into.position();
     int bodyBytes = bodyBytes(record);
@@ -118,7 +116,7 @@ final class LogRecordCodec {
     into.putLong(state.term()).putLong(state.vote()).putLong(state.commit());
   }
 
-  /** The record at the offset, or null when there is no sound one. */
+  /// Returns the record at the offset, or null if there is no valid one.
   static @Nullable LogRecord decode(byte[] bytes, int offset, long segment) {
     int length = bodyLength(bytes, offset);
     if (length < 0) {
@@ -131,7 +129,7 @@ final class LogRecordCodec {
     return body(ByteBuffer.wrap(bytes, offset + FRAME_BYTES, length));
   }
 
-  /** Length of the body that the frame at the offset announces, or -1 when it cannot be one. */
+  /// Returns the body length in the frame at the offset, or -1 if it is impossible.
   static int bodyLength(byte[] bytes, int offset) {
     if (offset + FRAME_BYTES + BODY_HEADER_BYTES > bytes.length) {
       return -1;
@@ -141,12 +139,10 @@ final class LogRecordCodec {
     return fits ? length : -1;
   }
 
-  /** Whether the kind byte of the frame at the offset says {@link LogRecord.BatchStart}. */
   static boolean looksLikeBatch(byte[] bytes, int offset) {
     return bodyLength(bytes, offset) == BATCH_BODY_BYTES && bytes[offset + FRAME_BYTES] == BATCH;
   }
 
-  /** Whether the kind byte of the frame at the offset says {@link LogRecord.Seal}. */
   static boolean looksLikeSeal(byte[] bytes, int offset) {
     return bodyLength(bytes, offset) == BODY_HEADER_BYTES && bytes[offset + FRAME_BYTES] == SEAL;
   }

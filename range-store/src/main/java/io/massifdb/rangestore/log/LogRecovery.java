@@ -11,16 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Reads all segments at start.
- *
- * <p>Damage is legal in one place only: in the last gather write of the last segment, which a crash
- * may have torn before its sync. It is told from corruption by the batch records: a batch is
- * written after the one before it was synced, thus damage that has a sound, later batch behind it
- * hit what was durable, and so does damage in a segment that has a successor.
- */
+/// Reads all segments at startup.
+///
+/// Damage is expected only in the last batch of the last segment, which a crash may have torn
+/// before its sync. Any other damage is corruption. A batch is written only after the previous one
+/// was synced, so damaged data was durable if a valid later batch or a later segment follows it.
 final class LogRecovery {
-  /** One group while replaying. */
+  /// The state of one group during replay.
   static final class FoundGroup {
     final long replicaId;
     long baseIndex;
@@ -49,7 +46,6 @@ final class LogRecovery {
 
   final Map<Long, FoundGroup> groups = new TreeMap<>();
 
-  /** Highest destroyed replica id by range. */
   final Map<Long, Long> destroyed = new TreeMap<>();
 
   final List<Segment> segments = new ArrayList<>();
@@ -66,11 +62,8 @@ final class LogRecovery {
   private final Deque<FoundEntry> latest = new ArrayDeque<>();
   private long latestBytes;
 
-  /**
-   * Prepares.
-   *
-   * @param cacheBytes entries kept in memory, the latest ones; of the others only where they are
-   */
+  /// @param cacheBytes how much of the latest entries to keep in memory; of the others, only the
+  ///   location is kept
   LogRecovery(Disk disk, String directory, long cacheBytes) {
     this.disk = disk;
     this.directory = directory;
@@ -129,10 +122,8 @@ final class LogRecovery {
             .formatted(segment.name, offset));
   }
 
-  /**
-   * Whether something lies behind the offset that was written after all before it was durable: a
-   * sound batch later than the last one seen, or the seal.
-   */
+  /// Whether a valid later batch or a seal follows the offset. Either proves that the data at the
+  /// offset was durable.
   private boolean laterProof(byte[] bytes, int offset, long segment) {
     int from = LogRecordCodec.align(offset);
     for (int at = from; at < bytes.length; at += LogRecordCodec.ALIGNMENT) {

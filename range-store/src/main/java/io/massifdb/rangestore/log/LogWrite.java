@@ -2,10 +2,8 @@ package io.massifdb.rangestore.log;
 
 import java.util.List;
 
-/**
- * Records that become durable together.
- *
- * @param urgent somebody waits for it: a write and a sync follow at once; otherwise it rides along
- *     with the next urgent one
- */
+/// Records that become durable together.
+///
+/// @param urgent write and sync at once, because a caller waits; otherwise the records wait for the
+///   next urgent write
 record LogWrite(List<LogRecord> records, boolean urgent, Runnable onDurable) {}

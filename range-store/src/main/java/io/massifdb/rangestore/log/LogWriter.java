@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the log: which segments there are, and how a batch gets into the last one. */
+/// Manages the log's segment files and appends batches to the last one.
 final class LogWriter {
   private static final int RECYCLED_BYTES_FACTOR = 2;
 
@@ -41,7 +41,7 @@ final class LogWriter {
     return segments.getLast();
   }
 
-  /** Approximate: spares and preallocated room not counted. */
+  /// Returns the approximate size, without spare files and preallocated space.
   long bytes() {
     long bytes = 0;
     for (Segment segment : segments) {
@@ -50,10 +50,8 @@ final class LogWriter {
     return bytes;
   }
 
-  /**
-   * Ends the last segment of an earlier life behind its last sound record. Durable afterwards, also
-   * a seal that is there already: a process that was killed may have left it in the page cache.
-   */
+  /// Durably seals the previous run's last segment after its last valid record. An existing seal is
+  /// synced too, because a killed process may have left it in the page cache.
   void endFound(boolean sealed) throws IOException {
     if (segments.isEmpty()) {
       return;
@@ -73,7 +71,7 @@ final class LogWriter {
     return active().end + bytes > settings.segmentBytes() && active().end > SegmentHeader.BYTES;
   }
 
-  /** Ends the active segment; durable before the next one is begun. */
+  /// Seals the active segment. The seal is durable before the next segment is started.
   void seal() throws IOException {
     buffer.clear();
     LogRecordCodec.encode(new LogRecord.Seal(), active().number, buffer);
@@ -82,10 +80,8 @@ final class LogWriter {
     file = null;
   }
 
-  /**
-   * Begins a segment with the states of all groups. Its header is durable before anything else is
-   * written into it: a sound batch behind a damaged header is corruption, not a torn write.
-   */
+  /// Starts a segment with the states of all groups. Its header is synced first, so a valid batch
+  /// after a damaged header means corruption and not a torn write.
   void roll(List<LogRecord> checkpoint) throws IOException {
     Segment segment =
         new Segment(segments.isEmpty() ? 0 : segments.getLast().number + 1, directory);
@@ -104,7 +100,7 @@ final class LogWriter {
     write(checkpoint);
   }
 
-  /** One batch, durable when the call returns; answers where each record went. */
+  /// Writes and syncs one batch, and returns the offset of each record.
   int[] write(List<LogRecord> records) throws IOException {
     Segment segment = active();
     int[] offsets = new int[records.size()];
@@ -152,7 +148,7 @@ final class LogWriter {
     return segments.size() > settings.segmentsKept() && few ? oldest : null;
   }
 
-  /** Takes out the oldest segments as long as nothing in them is live; in order, always. */
+  /// Removes and returns the oldest segments, stopping at the first that has live entries.
   List<Segment> takeDead() {
     List<Segment> dead = new ArrayList<>();
     while (segments.size() > 1 && segments.getFirst().liveBytes == 0) {
@@ -161,7 +157,7 @@ final class LogWriter {
     return dead;
   }
 
-  /** Deletes a dead segment, or keeps its file for use as a later one. */
+  /// Deletes a dead segment, or keeps its file for reuse.
   void discard(Segment dead) throws IOException {
     if (spares.size() < settings.spareSegments() && disk.size(dead.name) >= dead.end) {
       String spare = directory + "/spare-" + spareNumber++;
@@ -173,7 +169,8 @@ final class LogWriter {
     disk.syncDirectory(directory); // else a crash might bring back one segment and not the next
   }
 
-  /** After a proper end nothing may be taken for torn. */
+  /// Seals the last segment, so that damage after a clean shutdown is not mistaken for a torn
+  /// write.
   void close() throws IOException {
     if (file != null) {
       seal();

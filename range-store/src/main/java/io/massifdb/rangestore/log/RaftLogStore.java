@@ -20,31 +20,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The log of all Raft groups of a store.
- *
- * <pre>
- * append(r1) append(r7) append(r3)         any thread: encode nothing, queue
- *      \         |         /
- *       [ queue of writes ]
- *               |                          one writer thread:
- *     batch record + all records           one buffer, one write,
- *        of everything waiting             one sync,
- *               |
- *     indexes of the groups                then the callbacks, in order
- * </pre>
- *
- * While one sync runs the next batch gathers: the slower the disk, the larger the batch. Segments
- * are preallocated; each begins with the state of all groups, so that old segments die in order as
- * soon as none of their entries is live; the few live entries of a lagging group are copied
- * forward. An index (range -> entry -> segment and offset) and the latest entries are in memory.
- *
- * <p>A failed write or sync is final: callbacks of that and all later writes never run, and the
- * failure callback does once. What a crash may leave behind, and how it is told from damage, is in
- * {@link LogRecovery}.
- */
+/// The log of all Raft groups of a store.
+///
+/// Any thread may queue writes. One writer thread takes all that are queued, writes them as one
+/// batch, syncs once, updates the groups' indexes, and runs the callbacks in order. The next batch
+/// gathers during the sync, so a slower disk gets larger batches.
+///
+/// Segments are preallocated. Each starts with the state of all groups, so old segments can be
+/// deleted in order once none of their entries is live. The few live entries of a lagging group are
+/// copied forward. The location of every entry, and the latest entries, are kept in memory.
+///
+/// A failed write or sync is fatal: its callbacks and all later ones never run, and the failure
+/// callback runs once. [LogRecovery] explains how a torn write is told from corruption.
 public final class RaftLogStore implements AutoCloseable {
-  /** Is told that the store cannot go on. */
+  /// Receives a fatal error of the log.
   @FunctionalInterface
   public interface Failure {
     void failed(String message, Throwable cause);
@@ -62,13 +51,11 @@ public final class RaftLogStore implements AutoCloseable {
   private final Map<Long, GroupLog> groups = new TreeMap<>();
   private final Map<Long, Long> destroyed = new TreeMap<>();
 
-  /**
-   * Ranges whose member is being destroyed. What it still wants to write would come behind its end,
-   * and could get into the log of its successor.
-   */
+  /// Ranges whose replica is being destroyed. Its remaining writes are dropped, because they would
+  /// follow its Destroy record and could end up in its successor's log.
   private final Set<Long> ending = new HashSet<>();
 
-  /** For what is ending and what is queued; never held while the disk is read. */
+  /// Guards `ending` and the order of queued writes. It is never held while the disk is read.
   private final ReentrantLock order = new ReentrantLock();
 
   private final Deque<Slot> cache = new ArrayDeque<>();
@@ -95,7 +82,7 @@ public final class RaftLogStore implements AutoCloseable {
     this.task = scheduler.spawnLoop("raft-log", scheduler.vital(this::run));
   }
 
-  /** Reads what is there and starts the writer; {@link LogCorruption} when it is damaged. */
+  /// Recovers the log and starts the writer. Throws [LogCorruption] if the log is damaged.
   public static RaftLogStore open(
       Disk disk, String directory, LogSettings settings, Scheduler scheduler, Failure failure)
       throws IOException {
@@ -135,12 +122,10 @@ public final class RaftLogStore implements AutoCloseable {
     return group;
   }
 
-  /** The log of a range's member, if there is one. */
   public Optional<GroupLog> group(RangeId range) {
     return locked(() -> Optional.ofNullable(groups.get(range.value())));
   }
 
-  /** All members, ordered by range. */
   public List<GroupLog> groups() {
     return locked(() -> List.copyOf(groups.values()));
   }
@@ -150,10 +135,8 @@ public final class RaftLogStore implements AutoCloseable {
     return locked(() -> destroyed.getOrDefault(range.value(), 0L));
   }
 
-  /**
-   * Begins the log of a new member, whose state machine stands at the given index. It is durable
-   * with the next write of the group.
-   */
+  /// Creates the log of a new replica whose state machine is at the given index. It becomes durable
+  /// with the group's next write.
   public GroupLog create(RangeId range, long replicaId, long baseIndex, long baseTerm) {
     HardState state = new HardState(baseTerm, 0, baseIndex);
     LogRecord.Group record =
@@ -180,12 +163,10 @@ public final class RaftLogStore implements AutoCloseable {
     return group;
   }
 
-  /**
-   * One group's work: hard state and entries, which replace everything from the first one's index
-   * on.
-   *
-   * @param urgent false when nobody waits: then it becomes durable with a later write
-   */
+  /// One group's hard state and entries. The entries replace everything from the first one's index
+  /// on.
+  ///
+  /// @param urgent false if no caller waits; the append then becomes durable with a later write
   public record Append(
       RangeId range,
       @Nullable HardState state,
@@ -193,17 +174,16 @@ public final class RaftLogStore implements AutoCloseable {
       boolean urgent,
       Runnable onDurable) {}
 
-  /**
-   * Stores the work of several groups, together if there is room. That of a member that is being
-   * destroyed is dropped, without callback: what it acknowledged might count.
-   */
+  /// Stores the appends of several groups, in one batch if they fit. An append of a replica that is
+  /// being destroyed is dropped without its callback, because its acknowledgement could count
+  /// towards a quorum.
   public void append(List<Append> appends) {
     List<LogWrite> writes = new ArrayList<>(appends.size());
     for (Append append : appends) {
       long range = append.range().value();
       List<LogRecord> records = new ArrayList<>(append.entries().size() + 1);
-      // Of a write that was not synced the beginning may be there after a crash: a commit index
-      // comes after the entries that it covers.
+      // A crash may keep just the start of an unsynced write, so a commit index must follow the
+      // entries that it covers.
       for (Entry entry : append.entries()) {
         records.add(new LogRecord.Append(range, entry));
       }
@@ -225,7 +205,7 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** Of a member that is being destroyed only the callback runs. */
+  /// Queues a write. If the replica is being destroyed, only the callback runs.
   private void submit(RangeId range, LogWrite write) {
     order.lock();
     try {
@@ -238,11 +218,9 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /**
-   * Notes that the entries up to the index, whose effects the engine holds durably, are not needed.
-   * They go when {@link #finishTruncation} is called, at a moment that suits the core's thread, not
-   * before the callback. Nobody waits: the mark rides along with the next urgent write.
-   */
+  /// Marks the entries up to the index as unneeded. Their effects must be durable in the engine.
+  /// The mark is written with the next urgent write. After the callback, the Raft loop drops the
+  /// entries with [#finishTruncation].
   public void truncate(RangeId range, long index, long term, Runnable onDurable) {
     LogRecord record = new LogRecord.Truncate(range.value(), index, term);
     submit(range, new LogWrite(List.of(record), false, onDurable));
@@ -261,13 +239,14 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** To be durable before the engine is touched by a snapshot. */
+  /// Records the start of a snapshot installation. It must be durable before the snapshot changes
+  /// the engine.
   public void beginInstall(RangeId range, long index, long term, Runnable onDurable) {
     LogRecord record = new LogRecord.BeginInstall(range.value(), index, term);
     submit(range, new LogWrite(List.of(record), true, onDurable));
   }
 
-  /** The engine holds the snapshot durably: it replaces the log. */
+  /// Replaces the log with a snapshot that is already durable in the engine.
   public void reset(
       RangeId range, @Nullable HardState state, long index, long term, Runnable onDurable) {
     List<LogRecord> records = new ArrayList<>();
@@ -278,7 +257,7 @@ public final class RaftLogStore implements AutoCloseable {
     submit(range, new LogWrite(records, true, onDurable));
   }
 
-  /** Forgets a member for good. */
+  /// Permanently removes a replica's log.
   public void destroy(RangeId range, long replicaId, Runnable onDurable) {
     LogRecord record = new LogRecord.Destroy(range.value(), replicaId);
     boolean present = group(range).filter(group -> group.replicaId() <= replicaId).isPresent();
@@ -298,7 +277,6 @@ public final class RaftLogStore implements AutoCloseable {
     return steps;
   }
 
-  /** What the files take. */
   public long bytes() {
     return locked(writer::bytes);
   }
@@ -424,7 +402,7 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** A successor may have a log here already: that stays. */
+  /// Keeps the log of a successor replica, which may already exist.
   private void publish(LogRecord.Destroy destroy) {
     GroupLog group = groups.get(destroy.range());
     if (group != null && group.replicaId() <= destroy.replicaId()) {
@@ -457,7 +435,7 @@ public final class RaftLogStore implements AutoCloseable {
   List<Entry> read(GroupLog group, long low, long high, long bytesMax) {
     lock.lock();
     try {
-      // A file may go as soon as the lock is free: what is not cached is read under it.
+      // A file may be deleted as soon as the lock is free, so uncached entries are read under it.
       return new EntryReader(disk, group.slots(low, high, bytesMax)).read();
     } catch (IOException e) {
       throw new UncheckedIOException("reading the Raft log failed: " + e.getMessage(), e);
@@ -475,7 +453,7 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** Writes what waits, then ends the writer. */
+  /// Writes everything that is queued, then stops the writer.
   @Override
   public void close() {
     queue.close();

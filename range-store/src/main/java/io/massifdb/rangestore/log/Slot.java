@@ -3,7 +3,7 @@ package io.massifdb.rangestore.log;
 import io.massifdb.raft.Entry;
 import org.jspecify.annotations.Nullable;
 
-/** Where a live entry lies, and the entry itself as long as the cache has room. */
+/// The location of a live entry, and the entry itself while it is cached.
 final class Slot {
   final GroupLog group;
   final long index;

@@ -5,7 +5,6 @@ package io.massifdb.rangestore.log;
  * from one that is stuck. Only the worker calls {@link #begin} and {@link #end}.
  */
 public final class Steps {
-  /** What {@link #current} returns between two steps. */
   public static final long IDLE = 0;
 
   private long begun;

@@ -5,15 +5,12 @@ import java.util.List;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * What waits to be written: added by any thread, taken by the writer, all of it at once. It has a
- * lock of its own, so that who appends never waits for who reads the log from the disk.
- *
- * <p>The writer takes what is there and does not wait for more, although about half of the
- * appenders that it has just served miss the next sync by a little. Giving its turn away until they
- * are back made each batch twice as large and all of them slower: on a busy machine the processor
- * comes back after milliseconds.
- */
+/// The writes that wait for the log writer. Any thread adds, and the writer takes all at once. The
+/// queue has its own lock, so that appenders never wait for a thread that reads the log from disk.
+///
+/// The writer does not wait for more writes, although about half of the appenders that it has just
+/// served narrowly miss the next sync. Yielding until they return doubled the batch size but slowed
+/// everything, because a busy machine gives the processor back only after milliseconds.
 final class WriteQueue {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition work = lock.newCondition();
@@ -46,10 +43,8 @@ final class WriteQueue {
     }
   }
 
-  /**
-   * Everything that waits, as soon as something urgent does; the rest, then nothing, after the
-   * queue was closed.
-   */
+  /// Waits for an urgent write and returns all queued writes. After the queue is closed, returns
+  /// what is left, and then an empty list.
   List<LogWrite> take() {
     lock.lock();
     try {

@@ -12,29 +12,26 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * Votes for replicas that this store is to have and does not have yet. A new range has all the
- * members of the one that it was cut from, also those that have not got as far in the log; when one
- * of the others is gone for good, the rest may need this vote for a leader, who alone sends what is
- * missing here.
- *
- * <p>Such a replica has an empty log, so that it may vote for anybody, once in a term. Its log
- * begins with the vote; whatever brings its state later keeps that. The vote rests on it that this
- * store was never more of a member than it knows: a store that lost its disk comes back under
- * another id.
- *
- * <p>It keeps silent for a while, since most splits are applied here a moment later: a leader that
- * is elected before would send a snapshot of what is on its way anyhow.
- *
- * <p>Confined to the loop's thread.
- */
+/// Votes on behalf of replicas that this store should have but does not have yet. A range created
+/// by a split has all members of its parent, including those that have not applied the split. If
+/// another member is lost for good, the rest may need this vote to elect a leader, and only a
+/// leader can send the missing state.
+///
+/// Such a replica has an empty log, so it may vote for any candidate, once per term. The vote
+/// starts its log, and is kept when the state arrives. This is safe because a store never forgets a
+/// replica that it had: one that lost its disk returns under a new id.
+///
+/// It waits a while before it votes, since most splits are applied here a moment later, and a
+/// leader elected before that would send a needless snapshot.
+///
+/// Confined to the loop's thread.
 final class AbsentVoter {
   private final RaftLoop loop;
 
-  /** When somebody first wanted to lead these ranges. */
+  /// When each range's first vote request arrived.
   private final Map<RangeId, Long> askedSince = new TreeMap<>();
 
-  /** Replicas with a vote on its way to the disk: the log shows it only when it is durable. */
+  /// Replicas whose vote is being written. The log shows a vote only once it is durable.
   private final Map<RangeId, Long> underWay = new TreeMap<>();
 
   AbsentVoter(RaftLoop loop) {
@@ -74,7 +71,7 @@ final class AbsentVoter {
     }
   }
 
-  /** A group that came meanwhile may have begun without this vote, and given another one. */
+  /// Grants the vote only if no group was opened meanwhile, which might have voted differently.
   private void voted(NodeId from, RangeId range, Message.VoteRequest request) {
     underWay.remove(range, request.to());
     if (request.to() > loop.goneReplica(range)) {
@@ -109,7 +106,8 @@ final class AbsentVoter {
         .orElse(HardState.EMPTY);
   }
 
-  /** False when the log of an earlier member has to go first: the candidate will ask again. */
+  /// Creates the log if needed. Returns false if an earlier replica's log must be destroyed first;
+  /// the candidate will ask again.
   private boolean hasLog(RangeId range, long replicaId) {
     Optional<GroupLog> present = loop.log().group(range);
     if (present.isEmpty()) {

@@ -14,21 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/**
- * Ranges whose state another range took over on this store (merge). Their ids are never used again,
- * so a mark in the engine, written in the batch that takes the state over, keeps them away for
- * good: no late snapshot, message or restart brings one back.
- *
- * <pre>
- * take or replace: the group applies nothing any more, the batch drops its applied state, sets the mark
- * (the batch is written)
- * finish:          the group ends, its log goes when the engine was flushed
- * </pre>
- *
- * A crash in between leaves a log without a group; {@link #load} deletes it at the next start. The
- * mark lies in family {@code META} under {@code 0xEE, range id (8)}; its value is the last
- * descriptor.
- */
+/// The ranges that were merged into another range on this store. Range ids are never reused, so a
+/// marker written in the merge's batch keeps a late snapshot, message or restart from reviving one.
+///
+/// - [#take] or [#replace] stops the group from applying, and adds the deletion of its applied
+///   state and the marker to the batch.
+/// - After the batch is written, [#finish] ends the group. Its log is deleted once the engine has
+///   flushed.
+///
+/// A crash in between leaves a log without a group, which [#load] deletes. The marker is in family
+/// `META` under `0xEE, range id (8)`, and its value is the last descriptor.
 public final class Absorptions {
   private static final byte[] FIRST_KEY = {(byte) 0xEE};
   private static final byte[] END_KEY = {(byte) 0xEF};
@@ -43,7 +38,7 @@ public final class Absorptions {
     this.engine = engine;
   }
 
-  /** At the start, before the groups are opened. */
+  /// Must be called at startup, before the groups are opened.
   void load() {
     try (EngineIterator it = engine.iterator(Family.META, FIRST_KEY, END_KEY)) {
       for (it.seekToFirst(); it.isValid(); it.next()) {
@@ -60,15 +55,13 @@ public final class Absorptions {
 
   private void nothing() {}
 
-  /** What the range was when it was taken over here; empty when it was not. */
+  /// Returns the range's last descriptor if it was merged away on this store.
   public Optional<RangeDescriptor> of(RangeId range) {
     return Optional.ofNullable(absorbed.get(range));
   }
 
-  /**
-   * The state of a range whose replica is here belongs to another range with the given batch. On
-   * the worker of the other range. When this returns the engine holds everything that was applied.
-   */
+  /// Adds to the batch the takeover of a local replica's state by the merging range, on whose
+  /// worker it runs. When it returns, the engine holds everything that the replica applied.
   public void take(RangeDescriptor range, WriteBatch into) {
     Group group = loop.present(range.id());
     if (group == null) {
@@ -80,10 +73,8 @@ public final class Absorptions {
     absorbed.put(range.id(), range);
   }
 
-  /**
-   * The same by a snapshot, which brings all data of the other range: what is here of the one that
-   * was taken over goes, if there is something.
-   */
+  /// Like [#take], for a snapshot that brings all data of the merged range. Any local data of the
+  /// absorbed range is deleted.
   void replace(RangeId range, WriteBatch into) {
     Group group = loop.present(range);
     if (group == null || absorbed.containsKey(range)) {
@@ -104,7 +95,7 @@ public final class Absorptions {
     into.delete(Family.META, AppliedState.key(range));
   }
 
-  /** The engine holds the batch. */
+  /// Ends the absorbed group. The engine must already hold the batch.
   public void finish(RangeId range) {
     Group group = loop.present(range);
     if (group != null) {

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/**
- * Runs the work on one group's state in order. A group that applies large entries moves to a bulk
- * worker, so that the short writes of other ranges do not wait behind a load. It moves only while
- * none of its work is under way.
- */
+/// Runs the work on one group's state in order. A group that applies large entries moves to a bulk
+/// worker, so that short writes of other ranges do not wait behind a bulk load. It moves only while
+/// it has no pending work.
 final class ApplyQueue {
-  /** A load has small entries between its large ones, and must not move back for each of them. */
+  /// A bulk load has small entries between its large ones, and must not move back for each of them.
   private static final int SMALL_RUNS_TO_RETURN = 16;
 
   private final RaftLoop loop;
@@ -34,7 +32,7 @@ final class ApplyQueue {
     this.backlog = new AtomicReference<>(new Backlog(loop.workers().usualFor(range), 0));
   }
 
-  /** On the loop's thread: the work applies these entries. */
+  /// Posts work that applies these entries. Runs on the loop's thread.
   void postEntries(List<Entry> entries, Runnable work) {
     long bytes = 0;
     for (Entry entry : entries) {

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.rangestore.log.Steps;
 import java.util.function.Function;
 
-/** A thread of the loop that does work in order: applies the entries of some groups, say. */
+/// A helper thread of the loop that runs tasks in order, such as applying entries.
 final class ApplyWorker {
   private final Mailbox mailbox = new Mailbox();
   private final Steps steps = new Steps();
@@ -28,7 +28,7 @@ final class ApplyWorker {
     this.task = spawn.apply(loop.scheduler().vital(this::run));
   }
 
-  /** False when the store is closing: then the work is never done. */
+  /// Returns false if the store is closing, in which case the work never runs.
   boolean post(Runnable work) {
     return mailbox.post(work);
   }

@@ -26,7 +26,8 @@ final class ApplyWorkers {
     }
   }
 
-  /** A node may lag seconds behind a load, and the oracle cannot wait that long for its window. */
+  /// Reserved ranges have their own worker, because a node may lag seconds behind a bulk load, and
+  /// the oracle cannot wait that long for its window.
   ApplyWorker usualFor(RangeId range) {
     return range.isReserved() ? all.getFirst() : all.get(1 + number(range));
   }
@@ -55,7 +56,8 @@ final class ApplyWorkers {
     }
   }
 
-  /** On the loop's thread. Short writes of other ranges shall not wait behind a large snapshot. */
+  /// Chooses a worker so that short writes of other ranges do not wait behind a large snapshot.
+  /// Runs on the loop's thread.
   ApplyWorker installerOf(StagedSnapshot staged) {
     RangeId range = staged.begin().range();
     return staged.chunks() > 1 ? bulkFor(range) : usualFor(range);

@@ -8,24 +8,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Decides for all groups of a store when appends are batched, and which nodes get theirs at once.
- * The groups must agree, because they share frames and syncs. If a fast node falls behind, commits
- * wait for two periods at most, and then another has overtaken it. Confined to the loop's thread.
- */
+/// Decides for all groups of a store when appends are batched, and which nodes get theirs at once.
+/// The groups must agree, because they share frames and syncs. If a fast node falls behind, commits
+/// wait at most two periods before another node takes its place. Confined to the loop's thread.
 final class FollowerPace {
   private static final Duration PERIOD = Duration.ofMillis(8);
 
-  /** In one of so many periods nothing is held, so that the nodes race on equal terms. */
+  /// In one of this many periods nothing is held back, so that the nodes' speeds can be compared
+  /// fairly.
   private static final int RACE_EVERY = 64;
 
-  /** Proposals that are more periods apart are no load. */
+  /// Appends are not batched if proposals are more than this many periods apart.
   private static final int GAP_MAX = 2;
 
   private final RaftLoop loop;
   private final Set<HeldAppends> due = new LinkedHashSet<>();
 
-  /** The node that has overtaken another last has the highest rank. */
+  /// The node that most recently overtook another has the highest rank.
   private final Map<NodeId, Long> ranks = new HashMap<>();
 
   private long highestRank;
@@ -36,7 +35,7 @@ final class FollowerPace {
     this.loop = loop;
   }
 
-  /** A group proposes a command. The store is under load if another came shortly before. */
+  /// Notes a proposal. Batching is on if another one came shortly before.
   void noteProposal() {
     long present = Math.floorDiv(loop.nowNanos(), PERIOD.toNanos());
     if (present != period) {

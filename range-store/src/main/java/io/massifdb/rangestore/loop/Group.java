@@ -35,16 +35,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * One group of the loop: its core and everything that the core wants done. Confined to the loop's
- * thread, except {@link Applier}, which belongs to the apply worker; {@link GroupHandle} is what
- * other threads have of it.
- */
+/// One Raft group of the loop. It feeds the core and carries out the core's output. Confined to the
+/// loop's thread, except for its [Applier], which belongs to the apply worker. Other threads use
+/// the [GroupHandle].
 final class Group {
-  /** How long a fresh group insists on being elected. */
+  /// For how many ticks a new group keeps campaigning until it has a leader.
   private static final int EAGER_TICKS = 20;
 
-  /** Applying this part of what may be under way at once is nothing to hurry for. */
+  /// Applied entries smaller than the apply limit divided by this need not wake the loop.
   private static final int ROUTINE_PART = 64;
 
   private final RaftLoop loop;
@@ -129,7 +127,7 @@ final class Group {
 
   // Input, on the loop's thread
 
-  /** Starts: a group of one elects itself at once. */
+  /// Starts the group. A sole voter elects itself at once.
   void start() {
     if (isAlone(node.configuration())) {
       node.campaign();
@@ -156,7 +154,7 @@ final class Group {
     loop.dirty(this);
   }
 
-  /** Whether nothing is under way here that would need a tick. */
+  /// Whether the group has no pending work that needs ticks.
   boolean isIdle() {
     return node.commitIndex() == node.lastIndex()
         && node.appliedIndex() == node.lastIndex()
@@ -171,14 +169,12 @@ final class Group {
         && !destroyed;
   }
 
-  /**
-   * A message of another member arrived.
-   *
-   * @param sign see {@link RaftMessageCodec.Envelope}
-   */
+  /// Handles a message from another member.
+  ///
+  /// @param sign the message's sleep episode; see [RaftMessageCodec.Envelope]
   void step(NodeId from, Message message, long sign) {
     if (message.to() > replicaId) {
-      leave(); // the leader speaks to a successor: this one was removed
+      leave(); // the message is for a newer replica, so this one was removed
     }
     if (message.to() != replicaId || destroyed) {
       return;
@@ -206,12 +202,12 @@ final class Group {
     loop.dirty(this);
   }
 
-  /** This member was removed: nothing of it stays. */
+  /// Destroys this replica and its data after its removal from the range.
   void leave() {
     destroy(true, new CompletableFuture<>());
   }
 
-  /** This store may have promised its vote before it restarted, without a trace on disk. */
+  /// Refuses votes after a restart, because a promise made before it is not recorded on disk.
   private boolean isRefusedVote(Message message) {
     if (!promiseForgotten) {
       return false;
@@ -231,13 +227,13 @@ final class Group {
             || (message instanceof Message.PreVoteRequest && message.from() == replicaId));
   }
 
-  /** A snapshot has arrived completely. */
+  /// Offers a completely received snapshot for installation.
   void offer(StagedSnapshot staged) {
     sleep.wake();
     installation.offer(staged);
   }
 
-  /** What the range is in a snapshot that is not in the engine yet. */
+  /// Returns the descriptor of a received snapshot that is not installed yet.
   Optional<RangeDescriptor> arriving() {
     return installation.arriving();
   }
@@ -253,7 +249,7 @@ final class Group {
 
   // Output, on the loop's thread
 
-  /** Does everything that the core wants done. */
+  /// Carries out all pending output of the core.
   void drain() {
     if (destroyed) {
       return;
@@ -309,7 +305,8 @@ final class Group {
     }
   }
 
-  /** A member has lost its state, though not its log: whatever the core knows of that holds. */
+  /// Sends a snapshot to a member that lost its state but kept its log, so the core's view of its
+  /// progress stays valid.
   void sendState(NodeId to, long peer) {
     boolean member = to.equals(addresses.of(peer)) && node.configuration().contains(peer);
     if (member && node.role() == Role.LEADER && !loop.snapshots().isUnderWay(this, peer)) {
@@ -323,7 +320,7 @@ final class Group {
     }
     switch (durability.add(append)) {
       case DurabilityOrder.Decision.Sync sync -> {
-        // A follower's leader is told by the log's thread, and nobody else waits.
+        // On a follower nothing waits for the loop, because the log's thread answers the leader.
         boolean awaited = node.role() != Role.FOLLOWER || append.entries().isEmpty();
         loop.append(range, append.hardState(), append.entries(), true, () -> synced(sync, awaited));
       }
@@ -371,7 +368,8 @@ final class Group {
 
   // Applying
 
-  /** On the worker; proposers are told from here, so that they do not wait for the loop's turn. */
+  /// Runs on the apply worker. Proposers are notified from here, so that they do not wait for the
+  /// loop.
   private void apply(Message.StorageApply work, List<PendingProposals.Pending> proposals) {
     Applier.Applied applied = applier.apply(work.entries());
     handle.publishApplied(applied.state().index());
@@ -384,10 +382,9 @@ final class Group {
     }
   }
 
-  /**
-   * Whether nobody waits for the loop to know: only the applied index moves on, by too little to
-   * hold others up. A leader's first entry, which is empty, brings its lease into force.
-   */
+  /// Whether the loop may learn of these applied entries later: they only advance the applied
+  /// index, and by too little to delay others. A leader's first entry, which is empty, is urgent
+  /// because it starts the lease.
   private boolean isRoutine(List<Entry> entries) {
     long bytes = 0;
     for (Entry entry : entries) {
@@ -429,19 +426,20 @@ final class Group {
     });
   }
 
-  /** Another range's worker takes the state over: see {@link Applier#end}. */
+  /// Called by the worker of a range that absorbs this one; see [Applier#end].
   void endApplying() {
     applier.end();
   }
 
   // Snapshots
 
-  /** On the worker: puts a snapshot's state into the engine; false when the state is not ours. */
+  /// Writes a snapshot's state to the engine, on the worker. Returns false if the range was
+  /// absorbed.
   boolean replaceState(Runnable work) {
     return applier.unlessEnded(work);
   }
 
-  /** On the worker: the engine holds a snapshot's state. */
+  /// Called on the worker once the engine holds a snapshot's state.
   void installedInEngine(AppliedState state) {
     applier.installed(state);
     machine.installed(state.index(), state.term());
@@ -456,13 +454,12 @@ final class Group {
     deliver(responses);
   }
 
-  /** The outcome of sending a snapshot. */
   void snapshotSent(long peer, boolean succeeded) {
     node.reportSnapshot(peer, succeeded);
     loop.dirty(this);
   }
 
-  /** Runs on the group's worker, between two applications. */
+  /// Runs work on the group's worker, between two batches of entries.
   void onWorker(Runnable work) {
     applyQueue.post(work);
   }
@@ -471,7 +468,7 @@ final class Group {
     applyQueue.post(ifIdle, work);
   }
 
-  // Wishes, posted by the handle
+  // Requests, posted by the handle
 
   void propose(
       long term,
@@ -546,7 +543,7 @@ final class Group {
     sleep.end();
     publication.end();
     loop.leaves(this);
-    // Without deletion another range took the data over: that must be durable before the tombstone.
+    // If the data stays, another range absorbed it. That must be durable before the tombstone.
     applyQueue.post(() -> {
       if (!deleteData) {
         loop.engine().flush();
@@ -605,7 +602,8 @@ final class Group {
     return log;
   }
 
-  /** Entries from here on may be needed by a live member; the applied index elsewhere. */
+  /// Returns the index up to which no live follower needs the log. On a follower, that is the
+  /// applied index.
   long neededByFollowers() {
     long needed = storage.applied().index();
     if (node.role() == Role.LEADER) {

@@ -22,19 +22,17 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/**
- * A group as other threads see it: answers come from volatile copies that the loop publishes after
- * each turn, wishes are posted to the loop.
- */
+/// A group as other threads see it. Queries read volatile copies that the loop publishes after each
+/// turn, and requests are posted to the loop.
 final class GroupHandle implements ReplicaGroup {
-  /** The moment's answers about the group. */
+  /// The group's state as last published.
   record View(
       long term,
       boolean leading,
       Optional<NodeId> leader,
       ConfigurationState members,
       SortedMap<Long, PeerProgress> progress) {
-    /** Of a member that does not lead. */
+    /// Returns the view of a member that does not lead.
     static View idle(long term, ConfigurationState members) {
       return new View(term, false, Optional.empty(), members, Collections.emptySortedMap());
     }

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** The lease of a group's leader: extended by the loop, read by everybody. */
+/// The lease of a group's leader. The loop extends it, and any thread may read it.
 final class GroupLease {
-  /** Told apart by identity: see {@link #termAt}. */
+  /// Compared by identity; see [#termAt].
   private abstract static sealed class Lease {
     final long term;
 
@@ -55,8 +55,8 @@ final class GroupLease {
       if (held == null || suspended || nowNanos - endNanos(held, nowNanos) >= 0) {
         return OptionalLong.empty();
       }
-      // The loop wakes a group before it publishes what no longer counts for that group. So what
-      // was counted here did count if the lease is still the one that was asked.
+      // The loop wakes a group, which replaces its lease, before it publishes a beat that no longer
+      // counts for that group. So the end computed above is valid if the lease object is unchanged.
       if (held instanceof Until || held == lease) {
         return OptionalLong.of(held.term);
       }
@@ -70,12 +70,12 @@ final class GroupLease {
     };
   }
 
-  /** A lease that nobody acknowledged is over. */
+  /// Without an acknowledged quorum, the lease has already ended.
   private long endAfter(long quorumNanos, long nowNanos) {
     return quorumNanos == LeaseTracker.NEVER ? nowNanos : quorumNanos + length.toNanos();
   }
 
-  /** From now on, until {@link #resume}, there is no lease to be seen. Any thread. */
+  /// Hides the lease until [#resume]. Any thread may call it.
   void suspend() {
     suspended = true;
   }
@@ -88,7 +88,7 @@ final class GroupLease {
     lease = null;
   }
 
-  /** A member's answer tells when it was last known to follow. */
+  /// Records the stamp in a member's response as the last time that it was known to follow.
   void acknowledge(Message message, RaftNode node) {
     if (message.term() != node.term() || node.role() != Role.LEADER) {
       return;
@@ -129,12 +129,12 @@ final class GroupLease {
     return true;
   }
 
-  /** From now on the beats between stores extend the lease. */
+  /// Lets the beats between stores extend the lease.
   void sleep(long term, SleepingLease consents) {
     lease = new WhileAsleep(term, consents);
   }
 
-  /** From now on it is the group's own messages again; what was acknowledged counts. */
+  /// Lets the group's own messages extend the lease again. Beats acknowledged so far still count.
   void wake(RaftNode node, SleepingLease consents, long nowNanos) {
     if (node.role() != Role.LEADER) {
       lease = null;

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Makes groups of what engine and log hold, and makes sure that the two agree. */
+/// Opens groups from the engine and the log, and reconciles the two.
 final class GroupOpening {
   private final RaftLoop loop;
   private final Engine engine;
@@ -32,7 +32,7 @@ final class GroupOpening {
   private final ReplicaFactory replicas;
   private final LostState lostState;
 
-  /** Ranges of which somebody makes a group, or a log, right now: one thread at a time. */
+  /// Ranges whose group or log is being created, which only one thread at a time may do.
   private final Set<RangeId> claimed = ConcurrentHashMap.newKeySet();
 
   GroupOpening(RaftLoop loop, Engine engine, RaftLogStore log, ReplicaFactory replicas) {
@@ -47,7 +47,6 @@ final class GroupOpening {
     return lostState;
   }
 
-  /** Opens all groups that the engine knows. */
   void openAll() {
     loop.absorptions().load();
     for (RangeId range : persisted()) {
@@ -68,7 +67,7 @@ final class GroupOpening {
     return ranges;
   }
 
-  /** A crash came between the tombstone of a replica and the deletion of its data. */
+  /// Deletes the data of a replica after a crash between its tombstone and that deletion.
   private void deleteRemains(RangeId range) {
     AppliedState state = AppliedState.read(engine, range).orElseThrow();
     RangeStateMachine machine = replicas.open(new RemovedReplica(range, state.replicaId()));
@@ -82,7 +81,7 @@ final class GroupOpening {
    */
   Optional<ReplicaGroup> open(RangeId range) {
     while (!claimed.add(range)) {
-      Thread.onSpinWait(); // the loop's thread, which does not wait for anything meanwhile
+      Thread.onSpinWait(); // the loop's thread holds the claim, and never blocks while it does
     }
     try {
       return openClaimed(range);
@@ -105,7 +104,7 @@ final class GroupOpening {
     return Optional.of(loop.add(new Group(loop, logOf(range, applied), applied)).handle());
   }
 
-  /** Runs the action unless the range has a group, or somebody is about to open one. */
+  /// Runs the action unless the range has a group, or another thread is opening one.
   void ifAbsent(RangeId range, Runnable action) {
     if (claimed.add(range)) {
       try {
@@ -147,7 +146,7 @@ final class GroupOpening {
     return group;
   }
 
-  /** A crash came between the installation of a snapshot and the reset of the log. */
+  /// Resets the log after a crash between the installation of a snapshot and that reset.
   private void resetNow(RangeId range, GroupLog group, AppliedState applied) {
     HardState state = begunAt(group.hardState(), applied.index(), applied.term());
     CompletableFuture<Boolean> done = new CompletableFuture<>();
@@ -155,7 +154,7 @@ final class GroupOpening {
     await(done);
   }
 
-  /** The hard state beside a log that begins anew behind a snapshot: term and vote stay. */
+  /// Returns the hard state for a log that restarts after a snapshot. The term and vote are kept.
   static HardState begunAt(HardState stored, long index, long term) {
     long current = Math.max(stored.term(), term);
     return new HardState(current, current == stored.term() ? stored.vote() : RaftNode.NONE, index);
@@ -174,7 +173,7 @@ final class GroupOpening {
     }
   }
 
-  /** Whether a snapshot may come in. */
+  /// Whether this store accepts the snapshot.
   boolean admits(SnapshotPart.Begin begin) {
     if (lostState.isUnderWay(begin.range())
         || begin.to() <= loop.goneReplica(begin.range())
@@ -193,10 +192,8 @@ final class GroupOpening {
     return group.replicaId() == begin.to();
   }
 
-  /**
-   * A snapshot of another range that was cut or merged meanwhile may still cover a part of the
-   * span; its replica does not know that before it is installed.
-   */
+  /// Whether a pending snapshot of another range overlaps the span, as can happen around a split or
+  /// merge. That range's replica does not show its new span until the snapshot is installed.
   private boolean isTakenByAnArrival(SnapshotPart.Begin begin) {
     return loop.anyGroup(group ->
         !group.range().equals(begin.range())
@@ -206,11 +203,11 @@ final class GroupOpening {
                 .isPresent());
   }
 
-  /** Hands a snapshot to its group, which may begin with it. */
+  /// Hands a snapshot to its group, and creates the group if needed.
   boolean receive(NodeId from, StagedSnapshot staged) {
     RangeId range = staged.begin().range();
     if (!claimed.add(range)) {
-      return false; // a split gives this store its replica; the next attempt meets that
+      return false; // a split is creating the replica; the next attempt will find it
     }
     try {
       return admits(staged.begin()) && receiveClaimed(from, staged);

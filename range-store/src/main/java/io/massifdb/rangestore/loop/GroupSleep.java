@@ -11,34 +11,26 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The sleep of a group that has nothing to do: no ticks, no heartbeats, no memory of its own. Its
- * leader's lease and its followers' patience live on the beats between the stores ({@link
- * NodeLink}).
- *
- * <pre>
- *            idle for a while            all that live consent
- *   AWAKE -------------------> ASKING ------------------------> LEADING
- *     ^  heartbeat that asks     |                                 |
- *     |  ------------------------|------------> FOLLOWING          |
- *     +---- anything to do ------+-----------------+---------------+
- * </pre>
- *
- * <p>An episode is one try, numbered by the leader. The follower consents by the number when its
- * log is the leader's, committed and applied. From then on an answered beat means for this group
- * what an answered heartbeat meant. Each member wakes by itself, whenever it has a reason. A
- * follower that does so, even at its leader's word, is named in its store's answers until the
- * leader's store has taken note, so that nobody counts on who is awake. A woken follower has
- * ticked, as far as its core can tell, since the last beat: neither its promise nor its patience is
- * shortened or prolonged by sleep.
- */
+/// Puts an idle group to sleep (quiescence), so that it needs no ticks or heartbeats. The beats
+/// between stores ([NodeLink]) then extend the leader's lease and keep the followers from
+/// campaigning.
+///
+/// After some idle time, the leader goes from `Awake` to `Asking`, and sends heartbeats that carry
+/// a new episode number. A follower consents and becomes `Following` if its log equals the leader's
+/// and is committed and applied. When all live followers have consented, the leader becomes
+/// `Leading`. From then on, an answered beat counts as an answered heartbeat of this group.
+///
+/// Each member wakes by itself when it has work. A woken follower, even one that its leader woke,
+/// is listed in its store's answers until the leader's store confirms, so that the leader never
+/// counts on it. Its core is given the ticks since the last beat, so sleep neither shortens nor
+/// extends its promise or its election timeout.
 final class GroupSleep {
   private sealed interface State {}
 
   /** In use, or idle for too short a time. */
   private record Awake(long sinceTick) implements State {}
 
-  /** The leader waits for its followers' consent; which must be all of {@code wanted}. */
+  /// The leader waits for the consent of all followers in `wanted`.
   private record Asking(
       long episode,
       long sinceTick,
@@ -79,12 +71,12 @@ final class GroupSleep {
     };
   }
 
-  /** Whether beats extend the lease, so that nobody else needs to. */
+  /// Whether beats extend the lease, instead of the group's own messages.
   boolean extendsLease() {
     return state instanceof Leading;
   }
 
-  /** What an outgoing heartbeat, or the answer to one, says about sleep. */
+  /// Returns the episode to put on an outgoing heartbeat or heartbeat response, or 0.
   long sign(Message message) {
     return switch (state) {
       case Asking asking when message instanceof Message.Heartbeat -> asking.episode;
@@ -95,10 +87,8 @@ final class GroupSleep {
     };
   }
 
-  /**
-   * A message leaves. Whom an append reaches does not sleep on, nor tell: so the leader must not
-   * count on it, even if all it does is to answer something late.
-   */
+  /// Wakes a leader that sends an append, even in reply to a late message. The append wakes its
+  /// follower, so the leader must stop counting on that follower's sleep.
   void sending(Message message) {
     if (message instanceof Message.AppendEntries) {
       switch (state) {
@@ -151,8 +141,8 @@ final class GroupSleep {
         return;
       }
       NodeLink link = loop.links().to(address);
-      // The link wakes us when a silent voter is back. A learner is on its way in, so we stay
-      // awake.
+      // The link wakes the group when a silent voter returns. A silent learner is still being
+      // added, so the group stays awake.
       if (link.isSilent() && members.voters().contains(id)) {
         silent.put(id, link);
       } else if (!link.isSilent() && member.getValue().match() == node.lastIndex()) {
@@ -231,11 +221,9 @@ final class GroupSleep {
 
   // Waking up
 
-  /**
-   * Before the core is stepped with a message: wakes the group if the message is a reason.
-   *
-   * @return whether the message is of any use; not so if it was sent before the sleep began
-   */
+  /// Wakes the group if the message requires it. Called before the core is stepped.
+  ///
+  /// @return false if the message must be dropped, because it was sent before the sleep began
   boolean admits(Message message, long sleep) {
     switch (state) {
       case Awake _, Asking _ -> {
@@ -282,7 +270,7 @@ final class GroupSleep {
     return true;
   }
 
-  /** Late answers to what was sent before the sleep. */
+  /// Whether the message is only a late response to one sent before the sleep.
   private boolean isQuietAnswer(Message message) {
     boolean present = message.term() <= node.term();
     return switch (message) {
@@ -292,7 +280,7 @@ final class GroupSleep {
     };
   }
 
-  /** There is a reason to be awake, whatever it is. Does nothing to who is. */
+  /// Wakes the group. If it is already awake, restarts its idle time.
   void wake() {
     switch (state) {
       case Awake _, Asking _ -> state = new Awake(loop.ticks());
@@ -321,7 +309,7 @@ final class GroupSleep {
     loop.awake(group);
   }
 
-  /** The core hears its leader as of the last beat, and the ticks that passed since. */
+  /// Replays to the core a heartbeat as of the last beat, and the ticks since.
   private void catchUp(long ticks) {
     if (node.leader() != RaftNode.NONE && node.role() == Role.FOLLOWER) {
       node.step(new Message.Heartbeat(node.leader(), node.id(), node.term(), 0, 0, 0));
@@ -332,17 +320,15 @@ final class GroupSleep {
     loop.dirty(group);
   }
 
-  /** A follower says that it ended the episode by itself. */
+  /// Handles a follower's report that it has left the episode.
   void wokenElsewhere(long episode) {
     if (mayCountOn(episode)) {
       wake();
     }
   }
 
-  /**
-   * Whether the followers of this episode count, or will when all have consented. As long as that
-   * may come about, the episode is not over and nobody may be told that it is.
-   */
+  /// Whether the leader relies on this episode's followers, or will once all have consented. Until
+  /// that is ruled out, the episode must not be reported as ended.
   boolean mayCountOn(long episode) {
     return leads(episode) || (state instanceof Asking asking && asking.episode == episode);
   }
@@ -351,7 +337,7 @@ final class GroupSleep {
     return state instanceof Leading leading && leading.agreed.episode == episode;
   }
 
-  /** The leader's store says that nobody there leads in this episode. */
+  /// Handles the report of the leader's store that the episode has ended.
   void endedElsewhere(long episode) {
     if (state instanceof Following following && following.episode == episode) {
       wake();
@@ -362,7 +348,7 @@ final class GroupSleep {
     return state instanceof Following following ? following.episode : 0;
   }
 
-  /** The group leaves the store. */
+  /// Unregisters a group that is removed from the store.
   void end() {
     switch (state) {
       case Awake _, Asking _ -> {}

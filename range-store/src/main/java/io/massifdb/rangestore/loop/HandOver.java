@@ -6,10 +6,8 @@ import io.massifdb.raft.Role;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The hand-over of leadership. From its begin there is no lease in the leader's term any more,
- * since voters follow the chosen one despite their promise.
- */
+/// A transfer of leadership. Once it starts, the leader has no lease for the rest of its term,
+/// because voters elect the target despite their promise.
 final class HandOver {
   private record Attempt(long term, long peer, CompletableFuture<Boolean> outcome) {}
 
@@ -26,7 +24,8 @@ final class HandOver {
     return attempt != null;
   }
 
-  /** Refused without leadership, without such a voter, or while another one is under way. */
+  /// Fails if this member does not lead, the peer is not a voter, or another transfer is in
+  /// progress.
   void begin(long peer, CompletableFuture<Boolean> outcome) {
     if (attempt != null) {
       outcome.complete(false);
@@ -40,13 +39,11 @@ final class HandOver {
     }
   }
 
-  /**
-   * When a hand-over came to nothing the lease of this term must not come back: the message that
-   * asks the other to stand may still be under way. So this leader gives up the term, as if a
-   * candidate with an old log had asked it.
-   *
-   * @return whether the core was stepped
-   */
+  /// Checks whether the transfer has ended. After a failure the lease of this term must not return,
+  /// because the message that tells the target to campaign may still be in flight. So the leader
+  /// gives up the term, by stepping a vote request from a candidate with an empty log.
+  ///
+  /// @return whether the core was stepped
   boolean watch() {
     Attempt current = attempt;
     if (current == null) {

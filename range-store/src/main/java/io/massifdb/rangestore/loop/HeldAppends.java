@@ -15,21 +15,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/**
- * Holds back a leader's appends for which no commit waits. To the core they are messages that took
- * longer.
- *
- * <ul>
- *   <li>An append without entries only tells of a commit index. It waits until the next entries
- *       replace it, or for the next tick.
- *   <li>Under load, a follower that the quorum can spare gets the entries of a tick in one append,
- *       and so syncs once for all. It gets them earlier if they fail to commit without it.
- *   <li>Under load, the other followers hear of commits once in a tick, and so apply in batches.
- * </ul>
- *
- * <p>Nothing is held for a follower that is being probed: to it an append is a question. Confined
- * to the loop's thread.
- */
+/// Delays a leader's appends for which no commit waits. To the core they look like slow messages.
+///
+/// - An append without entries only carries a commit index. It waits until the next entries replace
+///   it, or for the next tick.
+/// - Under load, a follower that the quorum does not need gets a tick's entries in one append, and
+///   so syncs once. It gets them earlier if they fail to commit without it.
+/// - Under load, the other followers learn of commits once per tick, and so apply in batches.
+///
+/// Nothing is delayed for a follower that is being probed, because the leader awaits its answer.
+/// Confined to the loop's thread.
 final class HeldAppends {
   private static final int ENTRIES_MAX = 64;
   private static final int BYTES_MAX = 64 << 10;
@@ -54,7 +49,6 @@ final class HeldAppends {
     this.sender = sender;
   }
 
-  /** Sends the append now or later. */
   void add(AppendEntries next) {
     AppendEntries append = afterHeld(next);
     if (!isReplicating(append.to())) {
@@ -101,7 +95,8 @@ final class HeldAppends {
         append.stamp());
   }
 
-  /** A change of members must tell that the one before it is committed. */
+  /// A membership change is never delayed or altered, because it must show that the previous one is
+  /// committed.
   private static boolean isRoutine(List<Entry> entries) {
     long bytes = 0;
     for (Entry entry : entries) {

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.raft.Message;
 import io.massifdb.rangestore.wire.RaftMessageCodec;
 
-/** Frames from other stores on their way to the groups. */
+/// Dispatches frames from other stores to the groups.
 final class Incoming {
   private final RaftLoop loop;
   private final AbsentVoter voter;
@@ -44,11 +44,9 @@ final class Incoming {
     }
   }
 
-  /**
-   * A replica whose state was lost, but not its log, must not reject entries: the leader knows that
-   * the log has them, and takes the rejection for an old one. So the state is asked for beside
-   * Raft. Votes and entries have to wait.
-   */
+  /// Answers for a replica that lost its state but not its log. It must not reject entries: the
+  /// leader knows that the log has them, and would ignore the rejection as stale. So it requests
+  /// its state outside of Raft, and ignores votes and entries until then.
   private void answerForStateless(NodeId from, RangeId range, Message message) {
     if (message instanceof Message.Heartbeat beat) {
       answerForAbsent(from, range, beat);
@@ -58,7 +56,7 @@ final class Incoming {
     }
   }
 
-  /** A member needs its state again. */
+  /// Handles a member's request for its lost state.
   private void wished(NodeId from, RaftMessageCodec.Notice wish) {
     Group group = loop.present(wish.range());
     if (group != null) {
@@ -74,14 +72,12 @@ final class Incoming {
     }
   }
 
-  /**
-   * A replica that does not exist yet tells the leader that it has nothing, so that it sends a
-   * snapshot. This promises nothing, thus needs no state; without stamp it counts for no lease.
-   * Where there is no leader, it helps to elect one.
-   */
+  /// Answers for a replica that does not exist yet, so that the leader sends a snapshot. The answer
+  /// promises nothing and so needs no state. It has no stamp, so it extends no lease. If there is
+  /// no leader, [AbsentVoter] helps to elect one.
   private void answerForAbsent(NodeId from, RangeId range, Message message) {
     if (message.to() <= loop.goneReplica(range) || loop.absorptions().of(range).isPresent()) {
-      return; // who removed it does not ask it any more; who does is out of date
+      return; // the replica is gone, so the sender is out of date
     }
     switch (message) {
       case Message.AppendEntries append ->

@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The way of a snapshot that has arrived into engine and log: begin record, engine, reset record;
- * see {@code docs/formats/raft-log.md}. Whatever the core wants stored in the meantime waits.
- * Confined to the loop's thread, except where it says so.
- */
+/// Installs a received snapshot: it logs a begin record, writes the engine, and logs a reset record
+/// (docs/formats/raft-log.md). The core's other writes wait meanwhile. Confined to the loop's
+/// thread, except where noted.
 final class Installation {
   private final RaftLoop loop;
   private final Group group;
@@ -39,20 +37,21 @@ final class Installation {
     return offered == null && !underWay;
   }
 
-  /** What the range is in a snapshot that is not in the engine yet. */
+  /// Returns the descriptor of a received snapshot that is not installed yet.
   Optional<RangeDescriptor> arriving() {
     StagedSnapshot staged = offered == null ? installing : offered;
     return Optional.ofNullable(staged).map(each -> each.begin().descriptor());
   }
 
-  /** A snapshot has arrived completely; the core decides whether it is wanted. */
+  /// Offers a completely received snapshot. The core decides whether to install it.
   void offer(StagedSnapshot staged) {
     discardOffer();
     offered = staged;
     proceed();
   }
 
-  /** The core ignores snapshots while entries are being applied: so wait for that. */
+  /// Passes the offered snapshot to the core once no entries are being applied, since the core
+  /// would ignore it before.
   void proceed() {
     StagedSnapshot staged = offered;
     if (staged == null || underWay || !group.takesSnapshots()) {
@@ -71,12 +70,11 @@ final class Installation {
     }
   }
 
-  /** The group leaves the store. */
   void end() {
     discardOffer();
   }
 
-  /** Stores for the core; behind an installation, if there is one. */
+  /// Stores a write of the core, after any installation in progress.
   void store(Message.StorageAppend append) {
     Snapshot snapshot = append.snapshot();
     if (underWay) {
@@ -121,7 +119,7 @@ final class Installation {
           staged.install(loop.engine(), presentSpans(), state, all, steps);
         });
     if (!replaced) {
-      return; // another range took this one over: the group ends
+      return; // another range absorbed this one, so the group ends
     }
     absorbed.ifPresent(loop.absorptions()::finish);
     group.installedInEngine(state);

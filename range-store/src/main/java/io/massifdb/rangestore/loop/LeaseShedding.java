@@ -5,11 +5,9 @@ import io.massifdb.raft.PeerProgress;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stalled store hands its leases to voters that can serve. This runs on the loop, since no other
- * thread can be counted on, and so takes no latches: the locks stay behind, as after a crash. A
- * lease that no other voter can use stays where it is.
- */
+/// Transfers a stalled store's leases to voters that can serve. It runs on the loop, since other
+/// threads may be stuck. So it takes no latches, and locks are lost as after a crash. A lease stays
+/// if no other voter can take it.
 final class LeaseShedding {
   private LeaseShedding() {}
 
@@ -21,7 +19,7 @@ final class LeaseShedding {
     }
   }
 
-  /** Of the voters that answer and are not stalled, the one with most of the log. */
+  /// Returns the responsive, unstalled voter with the highest match index, or null.
   private static @Nullable NodeId successor(RaftLoop loop, Group group) {
     NodeId best = null;
     long bestMatch = 0;

@@ -4,23 +4,19 @@ import io.massifdb.kvapi.RangeId;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Keeps the log short. What the log may forget must be durable in the engine: so from time to time
- * the engine is flushed, and what was applied before the flush may go afterwards, unless a live
- * follower still needs it. A follower cuts only what was durable a flush earlier, so that it can
- * still serve others when it becomes leader. A log above its limit is cut in any case; who needed
- * it gets a snapshot.
- *
- * <p>What is durable belongs to a group and not to its range: a replica that left and came back
- * begins anew.
- */
+/// Truncates the Raft log. Entries may be dropped only when their effects are durable, so the
+/// engine is flushed periodically. Entries applied before a flush are then dropped, unless a live
+/// follower still needs them. A follower stays one flush behind, so that it can serve others if it
+/// becomes leader. A log above its limit is truncated regardless, and lagging followers get a
+/// snapshot.
+///
+/// Durable indexes are tracked per group and not per range, because a replica that is removed and
+/// added again starts anew.
 final class LogKeeper {
   private static final long MILLI = 1_000_000;
 
-  /**
-   * A log may reach this many times its limit for a snapshot in transit. Cut earlier, the receiver
-   * of a busy range would need the next snapshot as soon as it has this one.
-   */
+  /// While a snapshot is in transit, a log may reach this many times its limit. If it were
+  /// truncated earlier, the receiver of a busy range would need another snapshot right away.
   private static final int SNAPSHOT_ALLOWANCE = 16;
 
   private final RaftLoop loop;
@@ -39,7 +35,6 @@ final class LogKeeper {
     bytesSinceFlush += bytes;
   }
 
-  /** Called once per tick. */
   void tick() {
     if (flushing || bytesSinceFlush == 0) {
       return;

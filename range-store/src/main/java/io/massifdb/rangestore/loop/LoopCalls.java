@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** Threads that wait for an answer of the loop; who waits when the loop fails is told. */
+/// Blocking calls into the loop from other threads. They throw [LoopEnded] if the loop fails.
 final class LoopCalls {
   private final RaftLoop loop;
   private final ConcurrentSkipListMap<Long, CompletableFuture<?>> open =

@@ -1,6 +1,6 @@
 package io.massifdb.rangestore.loop;
 
-/** Unwinds a worker that waits for the loop when the loop is no more. */
+/// Thrown in a worker that waits for the loop after the loop has stopped.
 final class LoopEnded extends RuntimeException {
   LoopEnded() {
     super("the store is closing");

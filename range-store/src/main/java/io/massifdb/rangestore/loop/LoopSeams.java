@@ -6,10 +6,8 @@ import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 
-/**
- * What the loop touches the world by.
- *
- * @param disk for snapshots that arrive
- */
+/// The loop's access to the outside world.
+///
+/// @param disk holds incoming snapshots
 public record LoopSeams(
     Clock clock, RandomSource random, Scheduler scheduler, Transport transport, Disk disk) {}

@@ -3,29 +3,23 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.rangestore.replication.LeaseSettings;
 import java.time.Duration;
 
-/**
- * Times and limits of a store's Raft groups.
- *
- * @param tick unit of the Raft core's time
- * @param electionTicks a follower's least silence before it stands for election; no voter that
- *     heard the leader votes before. One tick more than the promise, because the first may be cut
- *     short
- * @param heartbeatTicks between two heartbeats
- * @param sleepAfterTicks a group with nothing to do for this long sleeps; 0: never
- * @param promise how long a voter keeps silent after hearing a leader, or after starting
- * @param lease how much of the promise a leader counts on
- * @param applyWorkers threads that apply the ranges of tables; as many more take bulk work
- * @param messageBytes entries in one append
- * @param inflightBytes appends sent to one follower ahead of its acknowledgements
- * @param uncommittedBytes proposals a leader takes on before some of them commit
- * @param applyBytes entries handed out for being applied and not acknowledged
- * @param groupLogBytes above this a group's log is cut even if a follower still needs it
- * @param flushLogBytes this much written to the log since the last flush of the engine causes one
- * @param flushInterval so does this time, if anything was written
- * @param snapshotChunkBytes content of one message of a snapshot
- * @param snapshotBytesPerSecond what a store sends of snapshots at most, to all others together
- * @param snapshotTimeout for one call of a transfer
- */
+/// The timing and limits of a store's Raft groups.
+///
+/// @param electionTicks the minimum silence before a follower campaigns or votes for another
+///   candidate. It is one tick longer than the promise, because the first tick may be short
+/// @param sleepAfterTicks a group that is idle for this long sleeps; 0 means never
+/// @param promise how long a voter refuses to vote after hearing from a leader, or after starting
+/// @param lease how much of the promise a leader relies on
+/// @param applyWorkers threads that apply the ranges of tables; as many again take bulk work
+/// @param messageBytes the most entry bytes in one append
+/// @param inflightBytes the most unacknowledged bytes sent to one follower
+/// @param uncommittedBytes the most uncommitted proposal bytes that a leader accepts
+/// @param applyBytes the most entry bytes being applied at once
+/// @param groupLogBytes above this, a group's log is truncated even if a follower still needs it
+/// @param flushLogBytes the engine is flushed after this much was written to the log
+/// @param flushInterval the engine is also flushed after this time, if anything was written
+/// @param snapshotBytesPerSecond the limit for all snapshots that a store sends
+/// @param snapshotTimeout the timeout of one call of a transfer
 public record LoopSettings(
     Duration tick,
     int electionTicks,
@@ -64,12 +58,12 @@ public record LoopSettings(
           32L << 20,
           Duration.ofSeconds(10));
 
-  /** Entries of this size together are applied apart from short writes. */
+  /// Entries of at least this total size are applied on a bulk worker.
   int bulkApplyBytes() {
     return snapshotChunkBytes / 4;
   }
 
-  /** For tests: other limits of log and snapshots. */
+  /// For tests.
   public LoopSettings withLimits(long groupLog, long flushLog, Duration flushEvery, int chunk) {
     return new LoopSettings(
         tick,
@@ -91,7 +85,7 @@ public record LoopSettings(
         snapshotTimeout);
   }
 
-  /** For tests: another time until idle groups sleep. */
+  /// For tests.
   public LoopSettings withSleepAfterTicks(int after) {
     return with(after, lease);
   }
@@ -121,7 +115,7 @@ public record LoopSettings(
         snapshotTimeout);
   }
 
-  /** For tests: another rate of snapshots. */
+  /// For tests.
   public LoopSettings withSnapshotRate(long bytesPerSecond) {
     return new LoopSettings(
         tick,

@@ -13,22 +13,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Gives a replica its state back that has nothing but its Raft log. A new range's state is durable
- * before its log begins, so this is left for stores whose engine lost what it had flushed, and for
- * splits of versions that did it the other way round; nothing applies the split here once more. The
- * leader, which knows how far the log goes, sees no need for a snapshot: so it is asked for one, in
- * answer to its heartbeats ({@link RaftMessageCodec.Frame#wishes}).
- *
- * <p>The log is what this member has promised: a term, a vote, and entries that may be committed by
- * its word. An {@link Installation} replaces the log because the core has found that it lacks the
- * snapshot's entry. Here the core cannot be asked, since it would apply what follows a state that
- * is not there; so this decides. If the log has the snapshot's entry, the state is put beneath it
- * and the log stays, with all that it has beyond. If it has not, what it has is a part of the
- * snapshot or never was committed: then it is replaced, apart from term and vote.
- *
- * <p>Meanwhile the range has no group. Confined to the loop's thread, except where it says so.
- */
+/// Restores the state of a replica that has only its Raft log. A new range's state is durable
+/// before its log starts, so this happens only if the engine lost flushed data, or after a split by
+/// a release that used the opposite order. The split is not applied again, and the leader sees no
+/// need for a snapshot because the log is up to date. So the replica requests one in reply to
+/// heartbeats ([RaftMessageCodec.Frame#wishes]).
+///
+/// The log must be kept if possible: it holds the term, the vote, and entries that may have
+/// committed on this replica's acknowledgement. In a [SnapshotInstallation] the core decides
+/// whether to replace the log. Here the core cannot run, since it would apply entries to a missing
+/// state. If the log contains the snapshot's entry, it is kept whole. Otherwise its entries are
+/// covered by the snapshot or were never committed, and it is replaced except for the term and
+/// vote.
+///
+/// The range has no group meanwhile. Confined to the loop's thread, except where noted.
 final class LostState {
   private final RaftLoop loop;
   private final Set<RangeId> underWay = new TreeSet<>();
@@ -37,7 +35,7 @@ final class LostState {
     this.loop = loop;
   }
 
-  /** Whether this store has a log of a replica that has no group, with something in it. */
+  /// Whether the replica, which has no group, has a non-empty log here or is being restored.
   boolean lacksOnlyState(RangeId range, long replicaId) {
     return isUnderWay(range)
         || loop.log()
@@ -53,11 +51,11 @@ final class LostState {
     return underWay.contains(range);
   }
 
-  /** Begins; false when the snapshot is of no use. */
+  /// Starts the restore. Returns false if the snapshot is too old.
   boolean restore(NodeId from, StagedSnapshot staged, GroupLog log) {
     SnapshotPart.Begin begin = staged.begin();
     if (begin.snapshotIndex() < log.firstIndex() - 1) {
-      return false; // an old one: the log was cut further on
+      return false; // the log was truncated beyond the snapshot
     }
     underWay.add(begin.range());
     if (log.term(begin.snapshotIndex()) == begin.snapshotTerm()) {
@@ -81,7 +79,7 @@ final class LostState {
     });
   }
 
-  /** On the apply worker: the engine holds the state durably afterwards. */
+  /// Durably writes the snapshot to the engine, on the apply worker.
   private void install(StagedSnapshot staged, Steps steps) {
     SnapshotPart.Begin begin = staged.begin();
     WriteBatch all = new WriteBatch();

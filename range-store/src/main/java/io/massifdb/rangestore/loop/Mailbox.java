@@ -6,18 +6,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Work for one thread, taken out by the batch. Posting waits for nobody, and wakes the reader only
- * when nothing before has done so: who posts next finds it awake. What nobody waits for is left for
- * the reader's next turn, whatever that is made for.
- */
+/// A work queue for one reader thread, which takes all items at once. Posting never blocks, and
+/// unparks the reader only if no earlier post has. Work that is not urgent waits until the reader
+/// wakes for another reason.
 final class Mailbox {
-  /**
-   * The latest post first.
-   *
-   * @param work null: closed
-   * @param wakes this post or one before it is reason enough for a turn
-   */
+  /// A node of the stack of posts, newest first.
+  ///
+  /// @param work null marks the mailbox as closed
+  /// @param wakes this post or an earlier one wakes the reader
   private record Post(@Nullable Runnable work, @Nullable Post before, boolean wakes) {
     boolean isClosed() {
       return work == null;
@@ -29,12 +25,12 @@ final class Mailbox {
   private final AtomicReference<@Nullable Post> latest = new AtomicReference<>();
   private volatile @Nullable Thread reader;
 
-  /** False when the mailbox is closed: then the work is never done. */
+  /// Returns false if the mailbox is closed, in which case the work never runs.
   boolean post(Runnable work) {
     return post(work, true);
   }
 
-  /** For the next turn, without making one: somebody must see to it that there is one in time. */
+  /// Posts without waking the reader. The caller must know that something else wakes it in time.
   boolean postForLater(Runnable work) {
     return post(work, false);
   }
@@ -62,9 +58,11 @@ final class Mailbox {
     return true;
   }
 
-  /** Everything that waits, at least one piece; empty once the mailbox is closed and drained. */
+  /// Waits for work and returns all of it. Returns an empty list once the mailbox is closed and
+  /// drained.
   List<Runnable> take() {
-    reader = Thread.currentThread(); // before looking: who posts later sees it
+    // set before the check, so that later posts can unpark this thread
+    reader = Thread.currentThread();
     boolean interrupted = false;
     Post taken = latest.get();
     while (taken == null
@@ -72,7 +70,7 @@ final class Mailbox {
         || !latest.compareAndSet(taken, taken.isClosed() ? CLOSED : null)) {
       if (taken == null || !taken.wakes) {
         LockSupport.park(this);
-        interrupted |= Thread.interrupted(); // else parking would not wait any more
+        interrupted |= Thread.interrupted(); // otherwise park would return at once
       }
       taken = latest.get();
     }

@@ -11,24 +11,22 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * What this store knows of another one's life, and the groups that sleep because of it.
- *
- * <p>As the leaders' side: {@code led} are the groups led here whose follower over there sleeps;
- * every answer to a beat counts as an answer of all of them, except those it names as woken. As the
- * followers' side: {@code followers} are the groups led over there whose follower here sleeps;
- * {@code woken} are those that woke, named in every answer until the leader's store has said that
- * the episode is over. An episode that is over is never counted on again, so that messages may be
- * lost, doubled and reordered.
- *
- * <p>{@code ledWithout} are the groups led here that fell asleep while the other store was silent.
- * Any frame from there wakes them, and a slow beat asks for one: a voter that missed its promotion,
- * or that has no state, never campaigns, and the two stores may have nothing else to say.
- *
- * <p>Confined to the loop's thread, except {@link #acknowledged}.
- */
+/// Tracks the liveness of another store, and the sleeping groups that depend on it.
+///
+/// `led` are the groups led here whose follower on the other store sleeps. An answer to a beat
+/// counts for all of them, except those that it lists as woken.
+///
+/// `followers` are the groups led there whose follower here sleeps. `woken` are those that woke;
+/// every answer lists them until the leader's store confirms that the episode has ended. An ended
+/// episode never counts again, so messages may be lost, duplicated and reordered.
+///
+/// `ledWithout` are the groups led here that fell asleep while the other store was silent. Any
+/// frame from it wakes them, and a slow beat solicits one. That is needed because a voter that
+/// missed its promotion or has no state never campaigns, and the stores may have no other traffic.
+///
+/// Confined to the loop's thread, except [#acknowledged].
 final class NodeLink {
-  /** The latest beat that was answered, and by which life of the other store. */
+  /// The latest beat that was answered, and the incarnation of the other store that answered it.
   record Acknowledged(long incarnation, long stamp) {}
 
   /** How many sleeping groups an answer names for comparison. */
@@ -73,7 +71,7 @@ final class NodeLink {
     return loop.ticks() - heardTick;
   }
 
-  /** As the other store said in its latest frame. */
+  /// Whether the other store reported a stall in its latest frame.
   boolean isStalled() {
     return stalled;
   }
@@ -82,12 +80,12 @@ final class NodeLink {
     stalled = said;
   }
 
-  /** Ticks since the other store last spoke for the leaders of the followers that sleep here. */
+  /// Returns the ticks since the last beat from the other store.
   long ticksSinceBeat() {
     return loop.ticks() - beatTick;
   }
 
-  /** A frame arrived. */
+  /// Notes a frame from the given incarnation of the other store.
   void heard(long sender) {
     // Silent or not: the silence may have ended while a group was still asking for consent.
     if (!ledWithout.isEmpty()) {
@@ -98,7 +96,7 @@ final class NodeLink {
       boolean anotherLife = incarnation != UNKNOWN;
       incarnation = sender;
       if (anotherLife) {
-        woken.clear(); // the life that may have counted on them is over
+        woken.clear(); // the incarnation that may have counted on them is gone
         wakeAll(led);
         wakeAll(ledWithout);
         wakeAll(followers);
@@ -150,10 +148,11 @@ final class NodeLink {
     ledWithout.remove(group.range(), group);
   }
 
-  /** First what does not count any more, then what the answer counts for. */
+  /// Wakes the groups that the answer excludes before it records the acknowledgement for the rest.
   void answered(StoreBeat.Answer answer) {
     if (answer.beaten() != loop.frames().incarnation()) {
-      return; // to an earlier life of this store, whose stamps are of another clock
+      // it answers an earlier incarnation of this store, whose stamps came from another clock
+      return;
     }
     for (StoreBeat.Episode episode : answer.woken()) {
       loop.sleepOf(episode.range()).ifPresent(group -> group.wokenElsewhere(episode.number()));
@@ -183,17 +182,18 @@ final class NodeLink {
     beatTick = loop.ticks();
   }
 
-  /** Whether the follower is known as woken, and thus not to be counted on. */
+  /// Whether this store lists the follower as woken, so that its leader does not count on it.
   boolean names(RangeId range) {
     return woken.containsKey(range);
   }
 
-  /** The follower leaves the store: it votes no more. */
+  /// Forgets a sleeping follower, for example one that is removed from the store and no longer
+  /// votes.
   void removeFollower(GroupSleep group) {
     followers.remove(group.range(), group);
   }
 
-  /** The follower is awake; whatever woke it, the leader may not know. */
+  /// Lists a follower as woken, since its leader may not know.
   void woke(GroupSleep group, long episode) {
     removeFollower(group);
     woken.put(group.range(), episode);
@@ -214,7 +214,7 @@ final class NodeLink {
         .addAnswer(node, new StoreBeat.Answer(incarnation, beat.stamp(), exceptions, someAsleep()));
   }
 
-  /** In turn, so that a follower that sleeps under a leader that does not lead is found. */
+  /// Lists sleeping followers round robin, so that one whose leader no longer leads is detected.
   private List<StoreBeat.Episode> someAsleep() {
     List<StoreBeat.Episode> some = new ArrayList<>();
     for (GroupSleep group : followers.tailMap(compared, false).values()) {

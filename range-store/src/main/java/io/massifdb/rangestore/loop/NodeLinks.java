@@ -5,7 +5,7 @@ import io.massifdb.rangestore.wire.RaftMessageCodec;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The other stores that this one has to do with. Confined to the loop's thread. */
+/// The [NodeLink]s to all other stores. Confined to the loop's thread.
 final class NodeLinks {
   private final RaftLoop loop;
   private final Map<NodeId, NodeLink> links = new TreeMap<>();
@@ -22,7 +22,7 @@ final class NodeLinks {
     links.values().forEach(NodeLink::tick);
   }
 
-  /** What a frame says besides messages to groups. */
+  /// Handles the parts of a frame that are not addressed to a group.
   void received(NodeId from, RaftMessageCodec.Frame frame) {
     NodeLink link = to(from);
     link.heard(frame.incarnation());

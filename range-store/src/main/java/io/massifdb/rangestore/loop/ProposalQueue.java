@@ -7,11 +7,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/**
- * The proposals of one group on their way to the loop. Those of a {@link Bundle} reach it in one
- * turn, so their entries share a frame and a sync. Commands are numbered before they come here and
- * must keep their order, so a proposal takes all earlier ones along. Thread-safe.
- */
+/// Passes one group's proposals to the loop. Those of a [Bundle] arrive in one turn, so their
+/// entries share a frame and a sync. Commands are already numbered and must stay in order, so
+/// delivering one proposal also delivers all earlier ones. Thread-safe.
 final class ProposalQueue {
   private record Proposal(Runnable step, CompletableFuture<ProposalOutcome> outcome) {}
 
@@ -31,7 +29,7 @@ final class ProposalQueue {
     nextTurn = new NextTurn(loop);
   }
 
-  /** The loop runs the step. If it has closed, the outcome says so instead. */
+  /// Has the loop run the step. If the loop has closed, the outcome is Dropped.
   void add(Runnable step, CompletableFuture<ProposalOutcome> outcome) {
     waiting.add(new Proposal(step, outcome));
     Bundle.add(nextTurn, this);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells others what became of a group in a turn: its handle, its state machine, its lease. */
+/// Publishes a group's state after each turn to its handle, its state machine and its lease.
 final class Publication {
   private static final Logger LOG = LoggerFactory.getLogger(Publication.class);
 
@@ -31,11 +31,8 @@ final class Publication {
     this.pending = pending;
   }
 
-  /**
-   * Publishes the present state.
-   *
-   * @param mayHoldLease false for a leader that hands over or has not applied an entry of its term
-   */
+  /// @param mayHoldLease false for a leader that is transferring leadership or has not applied an
+  ///   entry of its term
   void publish(boolean mayHoldLease) {
     boolean leading = node.role() == Role.LEADER;
     GroupHandle.View before = group.handle().view();
@@ -76,7 +73,7 @@ final class Publication {
     }
   }
 
-  /** The group is no more. */
+  /// Publishes that the group was removed.
   void end() {
     lease.drop();
     GroupHandle.View before = group.handle().view();

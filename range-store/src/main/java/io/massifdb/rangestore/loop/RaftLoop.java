@@ -42,36 +42,28 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All Raft groups of a store, driven by one thread.
- *
- * <pre>
- *   messages   proposals   ticks   log written   applied
- *       \          \         |         /           /
- *        +----------- [ mailbox ] ----------------+
- *                         |  one turn: take everything, step the groups concerned
- *                         v
- *     dirty groups: what their cores want done
- *       |                 |                     |
- *   frames, one per    one submission to the   apply workers, a group
- *   node (channel      log: entries of all     with one at a time;
- *   RAFT)              groups, one sync;       proposers are told from here
- *                      answers leave from here
- * </pre>
- *
- * <p>Nothing in the loop waits. Log, workers and transfers answer by posting to the mailbox; the
- * order of a group's storage work is the order in which its core handed it out.
- *
- * <p>Durability: entries and votes in the shared log before anything that depends on them leaves;
- * effects of applied entries in the engine together with the applied index, not flushed; at start
- * every group goes on from the applied index that survived. Leases: {@link LeaseTracker} and {@link
- * GroupLease}; a voter that restarted does not vote until its promises must have ended.
- */
+/// Drives all Raft groups of a store on one thread.
+///
+/// Messages, proposals, ticks and finished storage work arrive in the mailbox. Each turn takes them
+/// all, steps the affected groups, and carries out their cores' output:
+///
+/// - one frame per node, on the channel RAFT;
+/// - one submission to the log for all groups, with one sync, after which the log's thread sends
+///   the responses;
+/// - committed entries for the apply workers, which notify the proposers. A group uses one worker
+///   at a time.
+///
+/// The loop never blocks. The log, the workers and snapshot transfers reply by posting to the
+/// mailbox. A group's storage work runs in the order in which its core issued it.
+///
+/// Entries and votes are durable in the log before any message that depends on them is sent. The
+/// effects of entries go to the engine with the applied index, unflushed, and after a restart each
+/// group continues from the applied index that survived. For leases see [LeaseTracker] and
+/// [GroupLease]. A restarted voter does not vote until its earlier promises must have expired.
 public final class RaftLoop implements LeaseView, AutoCloseable {
   /** The log index that every replica of a new range starts from. */
   public static final long FIRST_INDEX = 10;
 
-  /** The term of {@link #FIRST_INDEX}. */
   public static final long FIRST_TERM = 5;
 
   private final LoopSettings settings;
@@ -111,7 +103,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private volatile boolean neverPromised;
   private volatile Set<RangeId> paused = Set.of();
 
-  /** Prepares; {@link #start} brings it to life. Engine and log are closed by the caller, later. */
+  /// Creates a loop that runs after [#start]. The caller closes the engine and the log after the
+  /// loop.
   public RaftLoop(
       LoopSettings settings,
       LoopSeams seams,
@@ -143,10 +136,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     seams.transport().register(Transport.Channel.SNAPSHOT, this::snapshotCall);
   }
 
-  /**
-   * Adds to {@code into} what makes this store's replica of a new range: to be written together
-   * with the range's own first state (bootstrap, or the right side of a split), then {@link #open}.
-   */
+  /// Adds the Raft state of a new range's replica to `into`. The caller writes it with the range's
+  /// own first state, at bootstrap or for the right side of a split, and then calls [#open].
   public static void writeFirstState(RangeDescriptor descriptor, long replicaId, WriteBatch into) {
     List<Long> voters = new ArrayList<>();
     List<Long> learners = new ArrayList<>();
@@ -157,7 +148,6 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
         .write(descriptor.id(), into);
   }
 
-  /** The ranges that others took over on this store. */
   public Absorptions absorptions() {
     return absorptions;
   }
@@ -181,12 +171,13 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return opening.open(range);
   }
 
-  /** This is the store's first run, so it has no forgotten promise to wait out before it votes. */
+  /// Declares this the store's first run, so it may vote without waiting for earlier promises to
+  /// expire.
   public void firstRun() {
     neverPromised = true;
   }
 
-  /** From now on these ranges alone take no entries and no snapshots, as if they were lost. */
+  /// Sets the ranges that ignore incoming entries and snapshots, as if those were lost.
   public void pause(Set<RangeId> ranges) {
     paused = Set.copyOf(ranges);
   }
@@ -208,7 +199,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return found;
   }
 
-  /** Destroys the log of such a replica, which its range has removed. */
+  /// Destroys the log of a replica without state that its range has removed.
   public void forgetWithoutState(RangeId range, long replicaId) {
     post(() -> {
       if (present(range) == null && !opening.lostState().isUnderWay(range)) {
@@ -223,10 +214,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return replicaId <= goneReplica(range);
   }
 
-  /**
-   * The highest replica id that left this store, 0 if none. Until its tombstone is durable its log
-   * and its state are there still, and must not be taken for those of a replica to be revived.
-   */
+  /// Returns the highest replica id that was removed from this store, or 0. Until its tombstone is
+  /// durable, its log and state still exist and must not be used to revive it.
   long goneReplica(RangeId range) {
     return Math.max(log.destroyedReplica(range), leaving.getOrDefault(range, 0L));
   }
@@ -256,7 +245,6 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return Optional.ofNullable(groups.get(range)).map(Group::handle);
   }
 
-  /** All groups, ordered by range. */
   public List<ReplicaGroup> groups() {
     return groups.values().stream().<ReplicaGroup>map(Group::handle).toList();
   }
@@ -280,7 +268,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return Optional.ofNullable(stalls.cause());
   }
 
-  /** Other stores then treat this one as stalled, when they look for a successor. Any thread. */
+  /// While set, other stores treat this one as stalled when they choose a lease target. Any thread.
   public void declineLeases(boolean declines) {
     declinesLeases = declines;
   }
@@ -328,7 +316,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
       dirty.clear();
       concerned.forEach(Group::drain);
     }
-    frames.flush(); // first, since what they ask of others takes longer than the own log
+    frames.flush(); // sent first, because replication takes longer than the local log write
     if (!appends.isEmpty()) {
       log.append(appends);
       appends = new ArrayList<>();
@@ -341,7 +329,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     }
   }
 
-  /** The next tick is timed from this one: after a pause time does not rush. */
+  /// The next tick is scheduled from this one, so ticks do not bunch up after a pause.
   private void tick() {
     ticks++;
     List.copyOf(awake.values()).forEach(Group::tick);
@@ -360,7 +348,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return mailbox.post(work);
   }
 
-  /** Nobody waits for it: it is done in the next turn, at the latest in that of the next tick. */
+  /// Posts work without waking the loop. It runs in the next turn, at the latest with the next
+  /// tick.
   void postForLater(Runnable work) {
     mailbox.postForLater(work);
   }
@@ -419,7 +408,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return seams.random().split("raft-" + range + "-" + replicaId);
   }
 
-  /** In ticks, which no step of a clock can shorten. */
+  /// Whether promises from before a restart have expired. It counts ticks, which a clock jump
+  /// cannot shorten.
   boolean promisesOver() {
     return neverPromised || ticks >= settings.electionTicks();
   }
@@ -432,7 +422,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return ticks;
   }
 
-  /** The present moment, but never the same twice: later stamps are larger. */
+  /// Returns the current time, made strictly increasing.
   long stamp() {
     lastStamp = Math.max(nowNanos(), lastStamp + 1);
     return lastStamp;
@@ -450,14 +440,14 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return links;
   }
 
-  /** The group, which slept, is ticked from now on. */
+  /// Resumes ticking a group that has woken.
   void awake(Group group) {
     asleep.decrementAndGet();
     awake.put(group.range(), group);
     dirty(group);
   }
 
-  /** The group, which was awake, is not ticked any more. */
+  /// Stops ticking a group that has fallen asleep.
   void asleep(Group group) {
     asleep.incrementAndGet();
     awake.remove(group.range(), group);
@@ -467,7 +457,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return Optional.ofNullable(groups.get(range)).map(Group::sleep);
   }
 
-  /** Groups that cost nothing at the moment; any thread. */
+  /// Returns the number of sleeping groups. Any thread.
   int sleepers() {
     return asleep.get();
   }
@@ -504,7 +494,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return frames;
   }
 
-  /** What may leave because a write is durable; belongs to the log's thread. */
+  /// Returns the frames for responses that follow a sync. Only the log's thread may use them.
   OutgoingFrames answers() {
     return answers;
   }
@@ -513,7 +503,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return snapshots;
   }
 
-  /** A snapshot that arrived is not needed any more. */
+  /// Deletes a received snapshot that is no longer needed.
   void discard(StagedSnapshot staged) {
     SnapshotReceiver present = receiver;
     if (present != null) {
@@ -525,7 +515,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return seams.scheduler();
   }
 
-  /** The store cannot go on; only the first reason is told. */
+  /// Stops the store with a fatal error. Only the first one is reported.
   void fail(String message, Throwable cause) {
     if (!failed.compareAndSet(false, true)) {
       return;

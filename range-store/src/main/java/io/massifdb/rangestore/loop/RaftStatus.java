@@ -13,7 +13,7 @@ import java.util.Collection;
  */
 public record RaftStatus(
     int leaders, int leaderless, int sleeping, long lagEntries, long logBytes) {
-  /** From what the groups have published, so it wakes none and does not wait for the loop. */
+  /// Reads the groups' published state, so it wakes none of them and does not wait for the loop.
   static RaftStatus of(Collection<Group> groups, int sleeping, long logBytes) {
     int leaders = 0;
     int leaderless = 0;

@@ -4,24 +4,20 @@ import io.massifdb.raft.ConfigurationState;
 import io.massifdb.rangestore.replication.LeaseTracker;
 import java.util.SortedMap;
 
-/**
- * The lease of a leader whose group sleeps: what extends it are the beats between stores. Any
- * thread may ask.
- *
- * @param consents of the members that sleep
- * @param sinceStamp beats sent from then on count: whoever answers them sleeps in this episode
- */
+/// The lease of a sleeping group's leader, which the beats between stores extend. Thread-safe.
+///
+/// @param consents the consent of each sleeping member
+/// @param sinceStamp only beats sent from then on count, because the followers were asleep by then
 record SleepingLease(
     long self,
     ConfigurationState configuration,
     SortedMap<Long, Consent> consents,
     long sinceStamp) {
-  /**
-   * A follower's word that it sleeps.
-   *
-   * @param incarnation of the follower's store: another one knows nothing of the promise
-   * @param stamp the leader's moment that the consent answered
-   */
+  /// A follower's confirmation that it sleeps.
+  ///
+  /// @param incarnation the incarnation of the follower's store; a later one knows nothing of the
+  ///   promise
+  /// @param stamp the stamp of the heartbeat that the follower answered
   record Consent(NodeLink link, long incarnation, long stamp) {
     long latestStamp(long sinceStamp) {
       NodeLink.Acknowledged heard = link.acknowledged();
@@ -30,7 +26,6 @@ record SleepingLease(
     }
   }
 
-  /** The latest moment that a quorum acknowledged. */
   long quorumNanos(long nowNanos) {
     return LeaseTracker.quorumNanos(
         configuration, member -> member == self ? nowNanos : acknowledgedBy(member));

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class SnapshotFailures {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFailures.class);
 
-  /** A peer that has yet to apply a split or a merge turns snapshots down for a moment. */
+  /// A peer that has not yet applied a split or a merge refuses snapshots for a moment.
   private static final long REFUSAL_GRACE_NANOS = Duration.ofSeconds(10).toNanos();
 
   private record Target(RangeId range, NodeId peer) {}

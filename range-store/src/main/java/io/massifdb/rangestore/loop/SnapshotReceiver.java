@@ -16,20 +16,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes snapshots of other stores: chunks go to a file, whole snapshots to their group. A node
- * sends one at a time: what it began before and did not end is given up. All work is done by one
- * thread, so that the loop waits for no file.
- */
+/// Receives snapshots from other stores. It stages the chunks in a file, and hands complete
+/// snapshots to their group. A node sends one at a time, so a new transfer abandons that node's
+/// unfinished one. The work runs on its own thread, so that the loop never waits for a file.
 final class SnapshotReceiver {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceiver.class);
 
-  /** Begins the refusal of a snapshot that does not fit the replicas of this store, or not yet. */
+  /// The prefix of the refusal of a snapshot that conflicts with this store's replicas, perhaps
+  /// only for now.
   static final String NOT_ADMITTED = "not admitted";
 
   private static final String DIRECTORY = "snapshots";
 
-  /** So many times the patience of a call without one, and the sender is taken for dead. */
+  /// The sender counts as dead after this many call timeouts without a call.
   private static final int PATIENCE = 3;
 
   private record Arriving(long transfer, StagedSnapshot staged, AtomicLong calls) {}
@@ -67,7 +66,7 @@ final class SnapshotReceiver {
     try {
       call = SnapshotCodec.decode(payload);
     } catch (IllegalArgumentException e) {
-      reply.error(String.valueOf(e.getMessage())); // damaged on the way: it is sent again
+      reply.error(String.valueOf(e.getMessage())); // damaged in transit; the sender retries
       return;
     }
     if (!worker.post(() -> reply.ok(SnapshotCodec.encode(answer(from, call))))) {
@@ -119,7 +118,7 @@ final class SnapshotReceiver {
     return new SnapshotAnswer.Staged(0);
   }
 
-  /** A sender that died says no more. */
+  /// Abandons the transfer if its sender stops calling.
   @SuppressWarnings("ReferenceEquality") // another arrival may be equal
   private void watch(NodeId from, Arriving begun) {
     long calls = begun.calls.get();
@@ -183,7 +182,7 @@ final class SnapshotReceiver {
     }
   }
 
-  /** What was handed to a group is installed, or was not wanted. Any thread. */
+  /// Deletes a snapshot that its group has installed or rejected. Any thread.
   void discard(StagedSnapshot staged) {
     worker.post(() -> delete(staged));
   }

@@ -18,11 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
-/**
- * One snapshot on its way, on a thread of its own. When a call is lost, or the receiver misses or
- * rejects a chunk, the transfer asks how far it is and goes on from there; the engine snapshot
- * stays open until the end, so that the same chunks come again.
- */
+/// Sends one snapshot, on its own thread. If a call is lost, or the receiver misses or rejects a
+/// chunk, the transfer asks for the receiver's position and resumes there. The engine snapshot
+/// stays open until the end, so the chunks are reproducible.
 final class SnapshotTransfer {
   private static final int UNANSWERED_MAX = 2;
   private static final int FRUITLESS_ATTEMPTS_MAX = 5;
@@ -31,14 +29,14 @@ final class SnapshotTransfer {
       Backoff.constant("snapshot-transfer", Duration.ofMillis(300));
   private static final Duration LOOK = Duration.ofMillis(200);
 
-  /** The transfer cannot go on from where it is. */
+  /// The current attempt failed, and the transfer must resume.
   private static final class Broken extends RuntimeException {
     Broken(String reason) {
       super(reason);
     }
   }
 
-  /** The transfer is of no use. */
+  /// The transfer is abandoned.
   static final class GivenUp extends RuntimeException {
     GivenUp(String reason) {
       super(reason);
@@ -54,12 +52,8 @@ final class SnapshotTransfer {
   private final BooleanSupplier wanted;
   private int confirmed;
 
-  /**
-   * Prepares.
-   *
-   * @param number different for each transfer of this store
-   * @param wanted false when it is not worth going on
-   */
+  /// @param number unique among this store's transfers
+  /// @param wanted returns false when the transfer should stop
   SnapshotTransfer(
       RaftLoop loop,
       Transport transport,
@@ -77,7 +71,7 @@ final class SnapshotTransfer {
     this.wanted = wanted;
   }
 
-  /** Returns when all has arrived, else throws {@link GivenUp}. */
+  /// Returns when the whole snapshot has arrived, or throws [GivenUp].
   void run(Engine.Snapshot snapshot) throws InterruptedException {
     int fruitless = 0;
     while (true) {

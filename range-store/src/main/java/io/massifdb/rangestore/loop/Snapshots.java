@@ -17,21 +17,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends the state of ranges to replicas whose log is too far behind.
- *
- * <pre>
- * sender: core asks -> queue, one transfer at a time -> engine snapshot between two applications
- *         begin -> chunk, chunk (two unanswered at most, throttled) ... -> end -> report to the core
- * receiver ({@link SnapshotReceiver}): stage in a file -> whole: offer to the group's core
- * </pre>
- *
- * What is sent is the state at the moment of sending, at or above the index that the core asked
- * for. All fields belong to the loop's thread; the sending itself runs on a thread of its own.
- */
+/// Sends the state of ranges to replicas whose log is too far behind.
+///
+/// The core's requests are queued and run one at a time. A transfer takes an engine snapshot
+/// between two applied batches, and sends a begin call, throttled chunks (at most two unanswered)
+/// and an end call. Then it reports to the core. [SnapshotReceiver] is the other side.
+///
+/// The snapshot has the state at the time of sending, at or above the index that the core asked
+/// for. All fields belong to the loop's thread; the sending runs on its own thread.
 final class Snapshots {
   private record Job(Group group, NodeId node, long peer, long term) {
-    @SuppressWarnings("ReferenceEquality") // a group is one object
+    @SuppressWarnings("ReferenceEquality") // groups are compared by identity
     boolean isFor(Group other, long member) {
       return group == other && peer == member;
     }
@@ -61,7 +57,7 @@ final class Snapshots {
     next();
   }
 
-  /** Whether one is being sent to the member, or waits for its turn. */
+  /// Whether a snapshot for the member is being sent or is queued.
   boolean isUnderWay(Group group, long peer) {
     Job present = current;
     return (present != null && present.isFor(group, peer))
@@ -69,7 +65,7 @@ final class Snapshots {
   }
 
   /** The receiver of the group's snapshot in transit needs the log after this index. */
-  @SuppressWarnings("ReferenceEquality") // a group is one object
+  @SuppressWarnings("ReferenceEquality") // groups are compared by identity
   OptionalLong indexInTransit(Group group) {
     Job present = current;
     return present != null && present.group == group
@@ -94,7 +90,7 @@ final class Snapshots {
     job.group.onWorker(() -> open(job, transfer));
   }
 
-  /** On the group's apply worker: state machine and engine agree there. */
+  /// Runs on the group's apply worker, where the state machine and the engine are consistent.
   private void open(Job job, long transfer) {
     RangeStateMachine machine = job.group.machine();
     Optional<RangeDescriptor> descriptor = machine.descriptor();
@@ -162,7 +158,7 @@ final class Snapshots {
     next();
   }
 
-  /** For a group that leaves. */
+  /// Drops the queued snapshots of a removed group.
   void forget(Group group) {
     List<Job> gone = waiting.stream().filter(job -> job.group == group).toList();
     waiting.removeAll(gone);
@@ -170,7 +166,8 @@ final class Snapshots {
     failures.forget(group.range());
   }
 
-  /** After the loop and its workers have ended: nobody reads the engine afterwards. */
+  /// Waits for the running transfer, so that nothing reads the engine afterwards. Call it after the
+  /// loop and its workers have ended.
   void close() throws InterruptedException {
     closed = true;
     Scheduler.Task task = running;

@@ -1,9 +1,7 @@
 package io.massifdb.rangestore.loop;
 
-/**
- * The store cannot go on (failed fsync, corrupt log, broken invariant): the node stops. Called
- * once.
- */
+/// Stops the node after a fatal error of the store (failed fsync, corrupt log, broken invariant).
+/// Called once.
 @FunctionalInterface
 public interface StoreFailure {
   void failed(String message, Throwable cause);

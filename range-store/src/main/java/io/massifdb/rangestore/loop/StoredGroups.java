@@ -23,7 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What an engine holds of Raft groups, for the repair of a store whose loop does not run. */
+/// Accesses the Raft state in an engine, for repairing a store whose loop is not running.
 public final class StoredGroups {
   private static final long APPLY_BYTES = 4 << 20;
 
@@ -52,13 +52,13 @@ public final class StoredGroups {
     into.delete(Family.META, AppliedState.key(range));
   }
 
-  /** Another range takes this one over with the batch. */
+  /// Adds to the batch that another range absorbs this one.
   public static void absorb(RangeDescriptor range, WriteBatch into) {
     delete(range.id(), into);
     into.put(Family.META, Absorptions.key(range.id()), DescriptorCodec.encode(range));
   }
 
-  /** Ranges whose state the next start writes anew, from a snapshot's file. */
+  /// Returns the ranges with an interrupted snapshot installation, which the next start completes.
   public static List<RangeId> installing(Engine engine, Disk disk) {
     return InstallMark.findAll(engine, disk).stream().map(InstallMark::range).toList();
   }
@@ -72,7 +72,7 @@ public final class StoredGroups {
   /** Applies the log up to an index, whether that is committed or not. */
   public static void apply(Engine engine, GroupLog log, RangeStateMachine machine, long upTo) {
     AppliedState state = AppliedState.read(engine, log.range()).orElseThrow();
-    // The core only does the arithmetic of changes of members.
+    // The core is used only to compute membership changes.
     RaftNode core =
         new RaftNode(
             RaftConfiguration.builder(state.replicaId(), _ -> 0).applied(state.index()).build(),

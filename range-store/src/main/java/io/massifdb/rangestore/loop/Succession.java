@@ -7,11 +7,10 @@ import io.massifdb.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * When the leader's whole store has fallen silent, its followers stand for election in turn, as
- * soon as their promises have run out. Raft's random timeouts take up to twice as long, and a
- * transaction waits for the slowest of its ranges. They still apply if these attempts fail.
- */
+/// Speeds up failover. When the leader's whole store is silent, the followers campaign one after
+/// another as soon as their promises have expired. Raft's random timeouts take up to twice as long,
+/// and a transaction waits for the slowest of its ranges. Those timeouts still apply if these
+/// attempts fail.
 final class Succession {
   /** The ticks of two stores are not aligned, and the other voters' promises must be over too. */
   private static final int TICKS_PER_TURN = 2;
@@ -30,15 +29,13 @@ final class Succession {
     List<Long> heirs = new ArrayList<>(member.configuration().voters());
     heirs.remove(Long.valueOf(member.leader()));
     int place = heirs.indexOf(group.replicaId());
-    // Each range begins with another voter, so the leases of the lost store spread.
+    // Each range starts with a different voter, so that the lost store's leases are spread out.
     return place >= 0
         && overdue >= TICKS_PER_TURN * (1 + (place + group.range().value()) % heirs.size());
   }
 
-  /**
-   * Whether a follower that got its entries late stands in vain. The member then need not wait for
-   * its own timeout, only for its promise.
-   */
+  /// Whether the candidate's log is behind this member's, so that it campaigns in vain. The member
+  /// then waits only for its promise, not for its own timeout.
   static boolean isAheadOfCandidate(RaftNode member, Message message) {
     return message instanceof Message.PreVoteRequest request
         && request.lastIndex() < member.lastIndex()

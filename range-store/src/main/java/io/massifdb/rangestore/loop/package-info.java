@@ -1,14 +1,12 @@
-/**
- * The multi-Raft loop: one thread that steps all Raft groups of a store, together with what it
- * drives: the store's shared log, the apply workers, the snapshot transfer.
- *
- * <p>The upper half of the store (replicas: lease check, evaluation, latches) sees five types: it
- * gives a {@link io.massifdb.rangestore.replication.RangeStateMachine} per range, made by its
- * {@link io.massifdb.rangestore.replication.ReplicaFactory}, and gets a {@link
- * io.massifdb.rangestore.replication.ReplicaGroup} from the {@link
- * io.massifdb.rangestore.loop.RaftLoop}. A proposal ends in a {@link
- * io.massifdb.rangestore.replication.ProposalOutcome}.
- */
+/// The multi-Raft loop: one thread steps all Raft groups of a store, and drives the shared log, the
+/// apply workers and snapshot transfers.
+///
+/// The `replica` layer above supplies a [RangeStateMachine] per range through its [ReplicaFactory],
+/// and gets a [ReplicaGroup] from the [RaftLoop]. A proposal ends in a [ProposalOutcome].
+///
+/// In these comments, the core is a group's `RaftNode`, and a turn is one iteration of the loop. A
+/// voter's promise is the time after hearing from a leader during which it votes for no other
+/// candidate. A stamp is the time at which a leader sent a message, by its own clock.
 @NullMarked
 package io.massifdb.rangestore.loop;
 

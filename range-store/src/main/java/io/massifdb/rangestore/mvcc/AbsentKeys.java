@@ -10,20 +10,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells without the engine that a key of a range has no version, which is what an insert asks.
- * RocksDB's own filters cannot: they hold whole engine keys, and those end in a timestamp.
- *
- * <p>Lookups that search the engine in vain build a {@link KeyBloom}, each a share that costs about
- * as much as the lookup did. So a range that gets few inserts is never read for it. A filter is in
- * place before the engine is read for it, and the applier adds a key after the engine holds it: one
- * of the two sees every key. Safe for all threads.
- */
+/// Tells an insert, without an engine lookup, that a key has no version. RocksDB's own filters
+/// cannot, because they hold whole engine keys, which end in a timestamp.
+///
+/// Lookups that miss build a [KeyBloom] incrementally, each spending about as much as the lookup
+/// cost. So a range with few inserts is never scanned for it. The filter is installed before the
+/// engine is scanned, and the applier adds a key after the engine holds it, so one of the two sees
+/// every key. Thread-safe.
 public final class AbsentKeys {
   /** Iterator steps that cost about as much as one lookup. */
   private static final int STEPS_PER_LOOKUP = 16;
 
-  /** Of wide rows fewer are read at a time: the reader holds latches. */
+  /// Limits how much is scanned at a time, because the reader holds latches.
   private static final long PIECE_BYTES = 256 << 10;
 
   private final Memory memory;
@@ -35,7 +33,7 @@ public final class AbsentKeys {
   /** Guarded by {@code building}. */
   private long capacityMin;
 
-  /** The range as it is now. */
+  /// The current span and statistics of the range.
   public interface Extent {
     KeySpan span();
 
@@ -53,7 +51,7 @@ public final class AbsentKeys {
     return present != null && present.excludes(key);
   }
 
-  /** The engine holds a version of the key now. */
+  /// Called after the engine has stored a version of the key.
   void written(Key key) {
     KeyBloom present = filter;
     if (present != null) {
@@ -65,7 +63,7 @@ public final class AbsentKeys {
     memory.replace(this, null);
   }
 
-  /** A lookup has searched the engine in vain. */
+  /// Called after a lookup in the engine found nothing.
   void missed(EngineReader engine) {
     if (misses.incrementAndGet() < memory.pieceVersions / STEPS_PER_LOOKUP || !building.tryLock()) {
       return;
@@ -84,7 +82,8 @@ public final class AbsentKeys {
     }
   }
 
-  /** Null when the range has too many keys for the memory. */
+  /// Returns a filter that fits the range, replacing the current one if needed, or null if it would
+  /// exceed the memory.
   private @Nullable KeyBloom fitting(RangeStatistics statistics) {
     KeyBloom present = filter;
     KeySpan span = extent.span();
@@ -106,7 +105,7 @@ public final class AbsentKeys {
     return next;
   }
 
-  /** What the filters of a store may take together. The oldest makes room for a new one. */
+  /// The memory budget of a store's filters. The oldest filter is evicted for a new one.
   static final class Memory {
     private final long bytesMax;
     private final int pieceVersions;

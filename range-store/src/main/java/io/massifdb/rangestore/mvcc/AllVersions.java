@@ -41,7 +41,6 @@ public final class AllVersions implements EngineIterator {
     current = this.data;
   }
 
-  /** The family that holds the current version. */
   public Family family() {
     return current == data ? Family.DATA : Family.HISTORY;
   }
@@ -162,7 +161,8 @@ public final class AllVersions implements EngineIterator {
       return key != null && Arrays.compareUnsigned(key, other) < 0;
     }
 
-    /** A family that is ahead stays: each seek would cross the same tombstones of the engine. */
+    /// Seeks only if this family is behind, since each seek would cross the same engine tombstones
+    /// again.
     void skipTo(byte[] target) {
       if (isBefore(target)) {
         iterator.seek(target);

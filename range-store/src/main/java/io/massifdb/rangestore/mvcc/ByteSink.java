@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import java.util.Arrays;
 
-/** Growing bytes: fixed-width integers big-endian, lengths and counts as varints. */
+/// A growing byte buffer. Fixed-width integers are big-endian; lengths and counts are varints.
 public final class ByteSink {
   private byte[] buffer;
   private int size;
@@ -46,12 +46,12 @@ public final class ByteSink {
     return this;
   }
 
-  /** Length and bytes. */
+  /// Writes the length and the bytes.
   public ByteSink bytes(byte[] value) {
     return varint(value.length).raw(value);
   }
 
-  /** The bytes alone. */
+  /// Writes the bytes without a length.
   public ByteSink raw(byte[] value) {
     ensure(value.length);
     System.arraycopy(value, 0, buffer, size, value.length);

@@ -11,28 +11,26 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A forward scan over nothing but versions: from the {@link RowCache} what it has, the rest from
- * the engine. The rest of a single span is left in the cache.
- *
- * <p>Many spans are mostly keys that a join looks up. The engine finds those between two blocks
- * with one iterator. A request with very many keys also reads blocks at the keys that it misses, in
- * proportion to its keys, so that a table which reports only look up in gets into the cache too.
- */
+/// A forward scan of spans that hold only versions. It reads from the [RowCache] where it can, and
+/// otherwise from the engine. A scan of a single span caches what it reads.
+///
+/// A request with many spans is usually a join's lookups. Keys between two cached blocks are read
+/// with one engine iterator. A request with very many keys also caches blocks at its misses, in
+/// proportion to its keys, so that a table which is only ever looked up gets cached too.
 public final class CachedScan {
-  /** A block has at least this part of the usual rows, unless it closes a gap. */
+  /// A block must have the usual row count divided by this, unless it closes a gap.
   private static final int SMALLEST_PART = 16;
 
-  /** Keys so short hardly hold more than the ids of a table and an index. */
+  /// A key this short holds little more than a table id and an index id.
   private static final int INDEX_PREFIX_BYTES = 5;
 
   /** A block is handed over whole, so it must fit into an answer however wide its rows are. */
   private static final int BLOCK_BYTES_MAX = 4 << 20;
 
-  /** A request fills the cache when it has a key for so many rows of one block, or more keys. */
+  /// A request fills the cache if it has at least a block's row count divided by this in keys.
   private static final int BLOCK_ROWS_PER_KEY = 4;
 
-  /** The rows that it may read ahead for each key. They take half as long as the key's seek. */
+  /// The rows that a request may read ahead per key. They take half as long as the key's seek.
   private static final int ROWS_AHEAD_PER_KEY = 16;
 
   /** A wider row counts as several. */
@@ -45,15 +43,14 @@ public final class CachedScan {
   private final Timestamp at;
   private RowCache.@Nullable Block present;
 
-  /** All rows of the present block before it were looked at. */
+  /// The first row of the current block that has not been visited.
   private int reached;
 
-  /** The rows that may still be read for the cache alone. */
+  /// How many more rows may be read just to fill the cache.
   private long rowsAhead;
 
-  /** Receives the rows. */
   public interface Rows extends MvccScan.Rows {
-    /** Takes the rows {@code from} to {@code to}, exclusively; true when enough was taken. */
+    /// Takes the rows in [from, to). Returns true when the scan has enough.
     boolean accept(RowBlock rows, int from, int to);
   }
 
@@ -101,7 +98,7 @@ public final class CachedScan {
     return new MvccScan.Outcome(null, Map.of());
   }
 
-  /** Reads the block that begins at a key into the cache, if the request can afford it. */
+  /// Caches the block that starts at a key, if the request's read-ahead budget allows it.
   private boolean readsAhead(Key from, Key last) {
     if (rowsAhead < cache.blockRows() || !cache.hasRoomForBlock(BLOCK_BYTES_MAX)) {
       return false;
@@ -135,7 +132,7 @@ public final class CachedScan {
     return from < to && rows.accept(stored, from, to);
   }
 
-  /** Returns where it stopped before the end, if it did. */
+  /// Reads the gap from the engine. Returns the key to resume at if it stopped early.
   private @Nullable Key readGap(KeySpan gap, MvccScan.Rows rows) {
     Draft draft = new Draft(gap);
     try (ForwardCursor cursor = versions.cursor(KeySpans.of(gap), at)) {
@@ -155,7 +152,7 @@ public final class CachedScan {
     return null;
   }
 
-  /** As {@link #readGap} for what the spans from the {@code first} on have in the gap. */
+  /// Like [#readGap], for the parts inside the gap of the spans from index `first` on.
   private @Nullable Key lookUp(int first, KeySpan gap, Rows rows) {
     List<KeySpan> parts = new ArrayList<>();
     for (KeySpan span : spans.all().subList(first, spans.all().size())) {
@@ -202,7 +199,7 @@ public final class CachedScan {
       return keys.size() == cache.blockRows() || bytes >= BLOCK_BYTES_MAX;
     }
 
-    /** All rows up to there were added. */
+    /// Ends the block at `to`, and caches it if that is worthwhile.
     void finish(Key to, Timestamp newest) {
       if (from.equals(to)) {
         return;
@@ -221,12 +218,12 @@ public final class CachedScan {
       from = to;
     }
 
-    /** Of a small table, opening the engine's iterator is most of a scan. */
+    /// A small index is worth caching, because opening the engine iterator dominates its scan.
     private boolean isWholeIndex(Key to) {
       return from.length() <= INDEX_PREFIX_BYTES && to.length() <= INDEX_PREFIX_BYTES;
     }
 
-    /** Then it spares the next scan a visit to the engine, however few the rows. */
+    /// A block that closes a gap saves the next scan an engine read, however few rows it has.
     private boolean closesGap(Key to) {
       return to.equals(gap.end()) && (!from.equals(gap.start()) || cache.isBorder(from));
     }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeScan {
   private static final int VISITED_MAX = 50_000;
 
-  /** A seek costs about as much as so many steps. */
+  /// A seek costs about as much as this many steps.
   private static final int STEPS_BEFORE_SEEK = 8;
 
   private final EngineReader snapshot;
@@ -33,9 +33,8 @@ public final class ChangeScan {
   private long bytes;
   private int visited;
 
-  /**
-   * @param newestOfFirst of the key at which the spans start, only versions up to it are read
-   */
+  /// @param newestOfFirst for the first key of the spans, only versions up to this timestamp are
+  ///   read
   public ChangeScan(
       EngineReader snapshot, ChangeQuery query, Timestamp newestOfFirst, long byteLimit) {
     this.snapshot = snapshot;
@@ -45,12 +44,10 @@ public final class ChangeScan {
     this.byteLimit = Math.max(1, byteLimit);
   }
 
-  /** How many keys it has looked at. */
   public int visited() {
     return visited;
   }
 
-  /** Looks at every key of the spans. */
   public ChangePage walk() {
     for (KeySpan span : query.spans().all()) {
       ChangePosition resume = walk(span);
@@ -80,11 +77,7 @@ public final class ChangeScan {
     }
   }
 
-  /**
-   * Looks at these keys only.
-   *
-   * @param keys ascending
-   */
+  /// Reads only these keys, which must be ascending.
   public ChangePage lookUp(List<Key> keys) {
     for (Key key : keys) {
       // Tight bounds keep a seek from running into the tombstones of other keys.
@@ -105,7 +98,7 @@ public final class ChangeScan {
     return key.equals(first.key()) ? first.newest() : query.to();
   }
 
-  /** Adds the changes of one key; answers where to go on if the page is full before their end. */
+  /// Adds the changes of one key. Returns the position to resume at if the page fills up.
   private @Nullable ChangePosition read(EngineIterator versions, Key key) {
     if (bytes >= byteLimit || visited == VISITED_MAX) {
       return new ChangePosition(key, query.to());
@@ -146,7 +139,7 @@ public final class ChangeScan {
     }
   }
 
-  /** No version lies at {@link Timestamp#ZERO}. */
+  /// With [Timestamp#ZERO], this is true for any version of the key.
   private static boolean isAbove(EngineIterator versions, Key key, Timestamp at) {
     return versions.isValid()
         && VersionKey.isVersionOf(key, versions.key())

@@ -20,15 +20,15 @@ final class ForwardCursor extends VersionCursor {
   /** The start of the current span, or the end of the last dead span in it. */
   private Key from;
 
-  /** Entries that may still be stepped over on the way to {@link #from}. */
+  /// How many more steps to try towards [#from] before seeking.
   private int steps;
 
-  /** Whether the last span was reached by steps: then the next one is tried that way too. */
+  /// Whether the last span was reached by steps. If so, the next one is tried that way too.
   private boolean isNear = true;
 
   private boolean isPositioned;
 
-  /** Where the iterator stands, null at its end. A call for it is not free. */
+  /// The iterator's key, or null at its end. It is cached because reading it is costly.
   private byte @Nullable [] current;
 
   /** The row of the entry that {@link #nextEntry} returned. */
@@ -87,7 +87,7 @@ final class ForwardCursor extends VersionCursor {
     return false;
   }
 
-  /** What {@link #findsForeignVersion} has just found. */
+  /// Describes the version that [#findsForeignVersion] has just found.
   Contention change() {
     byte[] encoded = Objects.requireNonNull(current);
     return Contention.changed(
@@ -95,14 +95,15 @@ final class ForwardCursor extends VersionCursor {
         Version.writerOf(VersionKey.timestampOf(encoded), iterator.value()));
   }
 
-  /** No version of the rows since the last call is newer, nor of deleted ones between them. */
+  /// Returns an upper bound for the versions passed since the last call, including those of deleted
+  /// rows.
   Timestamp takeNewest() {
     Timestamp taken = Timestamp.max(newest, unseen);
     newest = Timestamp.ZERO;
     return tracker == null ? taken : Timestamp.max(taken, tracker.newestSkipped());
   }
 
-  /** The first entry from the iterator's place on that lies in a span and in no dead span. */
+  /// Returns the next entry that is inside a span and outside all dead spans.
   private byte @Nullable [] nextEntry() {
     if (!isPositioned) {
       isPositioned = true;
@@ -136,7 +137,7 @@ final class ForwardCursor extends VersionCursor {
     }
   }
 
-  /** Moves {@link #from} behind the dead spans at the position, if there are any. */
+  /// Moves [#from] past the dead spans at the position, if there are any.
   private boolean skipsDeadSpan(Key position) {
     Key behind = tracker == null ? null : tracker.skip(position);
     if (behind != null) {
@@ -161,7 +162,7 @@ final class ForwardCursor extends VersionCursor {
     current = null;
   }
 
-  /** From an entry before {@link #from} towards it; spans often lie close to each other. */
+  /// Moves towards [#from]. It tries steps before a seek, because spans are often close together.
   private void approach(Key candidate, byte[] encoded) {
     if (steps > 0) {
       steps--;
@@ -190,7 +191,8 @@ final class ForwardCursor extends VersionCursor {
     }
   }
 
-  /** Leaves the row from its visible version, which is a deletion when {@code deleted} is set. */
+  /// Moves past the row from its visible version. `deleted` is that version's timestamp if it is a
+  /// deletion.
   private void leaveRow(@Nullable Timestamp deleted) {
     Timestamp deletedAt = row.equals(newerRow) ? null : deleted;
     if (span.isPoint()) {

@@ -10,12 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the versions of a span that nobody at or above the threshold can see: all below the newest
- * one at or below the threshold, and that one too when it is a deletion or in a journal. A deletion
- * comes after everything beneath it, so that no part of the list, carried out in order, brings
- * anything back. Confined to one thread; close it.
- */
+/// Finds the versions of a span that no read at or above the threshold can see. For each key, these
+/// are all versions older than the newest one at or below the threshold, and that one too if it is
+/// a deletion or in a journal. A deletion is listed after the versions that it hides, so removing
+/// any prefix of the list resurrects nothing. Confined to one thread; close it.
 public final class GarbageScan implements AutoCloseable {
   private final AllVersions iterator;
   private final KeySpan span;
@@ -25,7 +23,6 @@ public final class GarbageScan implements AutoCloseable {
   private boolean shadowed;
   private @Nullable Garbage deletion;
 
-  /** A version and the family that holds it. */
   public record Garbage(Family family, byte[] engineKey) {}
 
   public GarbageScan(EngineReader reader, KeySpan span, Timestamp threshold) {
@@ -37,14 +34,15 @@ public final class GarbageScan implements AutoCloseable {
     iterator.seekToFirst();
   }
 
-  /** All versions of the span, whoever could see them. */
+  /// Returns a scan that lists every version of the span.
   public static GarbageScan ofAll(EngineReader reader, KeySpan span) {
     GarbageScan scan = new GarbageScan(reader, span, Timestamp.MAX);
     scan.everything = true;
     return scan;
   }
 
-  /** About {@code max} more versions; empty when some span had none, null at the end. */
+  /// Returns about `max` more versions, or null at the end. The list is empty if the visited part
+  /// had none.
   public @Nullable List<Garbage> next(int max, int visitedMax) {
     if (!iterator.isValid() && deletion == null) {
       return null;

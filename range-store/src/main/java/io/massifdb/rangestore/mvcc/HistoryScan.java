@@ -12,17 +12,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fills a write batch with the next moves from DATA to HISTORY: of each row that was last written
- * at or below the horizon, all versions but the newest, and that one too when it is a deletion.
- *
- * <p>A row's versions move oldest first. So those in HISTORY are always older than those in DATA,
- * and no deletion leaves DATA before what it hides.
- *
- * <p>Rows that are still being written stay, and so do rows with very many versions. A scan passes
- * such a row with one seek, but would have to step over every tombstone that a move leaves until
- * the engine compacts them.
- */
+/// Fills a write batch that moves dead versions from DATA to HISTORY. For each row last written at
+/// or below the horizon, it moves all versions but the newest, and that one too if it is a
+/// deletion.
+///
+/// A row's versions move oldest first. So those in HISTORY are always older than those in DATA, and
+/// no deletion leaves DATA before the versions that it hides.
+///
+/// Rows that are still being written stay, and so do rows with very many versions. A scan passes
+/// such a row with one seek, but would have to step over every tombstone that a move leaves until
+/// the engine compacts them.
 public final class HistoryScan {
   static final int ROW_VERSIONS_MAX = 512;
 
@@ -39,11 +38,9 @@ public final class HistoryScan {
   private int visited;
   private int moved;
 
-  /**
-   * What one call did.
-   *
-   * @param rest what is left of the span; null at its end
-   */
+  /// The result of one call.
+  ///
+  /// @param rest the part of the span that is left; null at its end
   public record Progress(int visited, int moved, @Nullable KeySpan rest) {}
 
   private record Entry(byte[] key, byte @Nullable [] value) {}
@@ -96,7 +93,7 @@ public final class HistoryScan {
     return new Progress(visited, moved, null);
   }
 
-  /** The versions to move, newest first. Leaves the iterator behind the row. */
+  /// Returns the versions to move, newest first, and leaves the iterator after the row.
   private List<Entry> deadVersions(Key row, byte[] newest) {
     List<Entry> dead = new ArrayList<>();
     visited++;

@@ -9,21 +9,17 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The provisional values of one transaction at one key; at most one intent per key. Who meets a
- * foreign one asks for the transaction's record at {@code anchor}.
- *
- * <pre>
- * engine: family INTENT, the row's key -> 1 byte format (2), 8 bytes B, 8 bytes timestamp, 4 bytes
- * gateway, 4 bytes floor (absent in format 1), anchor (varint length, bytes), varint count, then per
- * value, by rising sequence: 4 bytes sequence, 1 byte kind (0 = deletion, 1 = value), [varint
- * length, bytes]
- * </pre>
- *
- * @param floor puts at or below this sequence come too late: they were rolled back (F30)
- * @param values none: it was laid as a lock, or all were rolled back; what remains keeps others
- *     away, like a lock
- */
+/// The uncommitted values of one transaction at one key. A key has at most one intent. Another
+/// transaction that finds it looks up the owner's record at `anchor`.
+///
+/// It is stored in family INTENT under the row's key: format (1 byte, value 2), B (8), timestamp
+/// (8), gateway (4), floor (4, absent in format 1), anchor (varint length, bytes) and a varint
+/// count. Then each value follows in sequence order: sequence (4), kind (1; 0 is a deletion, 1 a
+/// value), and for a value its varint length and bytes.
+///
+/// @param floor puts at or below this sequence were rolled back and are ignored (scenario F30)
+/// @param values empty if the intent was written as a lock or all values were rolled back; it then
+///   still blocks other writers
 public record Intent(
     TransactionId transaction,
     Key anchor,
@@ -47,7 +43,7 @@ public record Intent(
     this(transaction, anchor, gateway, timestamp, 0, values);
   }
 
-  /** What the write of one sequence wants; null is a deletion. */
+  /// The value of one write; null is a deletion.
   public record Provisional(int sequence, byte @Nullable [] value) {}
 
   /** Null when all values were rolled back. */
@@ -55,7 +51,8 @@ public record Intent(
     return values.isEmpty() ? null : values.getLast();
   }
 
-  /** What the transaction itself reads, up to a sequence; null: what lies beneath. */
+  /// Returns the value that the transaction itself reads at a sequence, or null if it reads the
+  /// committed version.
   public @Nullable Provisional visible(int readSequence) {
     for (int i = values.size() - 1; i >= 0; i--) {
       if (values.get(i).sequence() <= readSequence) {
@@ -65,12 +62,13 @@ public record Intent(
     return null;
   }
 
-  /** Was the write of this sequence, or a later one, laid or rolled back here before? */
+  /// Whether a write with this or a later sequence was already applied or rolled back here.
   public boolean isPast(int sequence) {
     return sequence <= floor || (!values.isEmpty() && values.getLast().sequence() >= sequence);
   }
 
-  /** The intent without the values in {@code (above, upTo]}, which may not come again. */
+  /// Returns the intent without the values in `(above, upTo]`, and with a floor that rejects their
+  /// retries.
   public Intent trimmed(int above, int upTo) {
     List<Provisional> kept =
         values.stream()
@@ -94,7 +92,8 @@ public record Intent(
     return new Intent(transaction, anchor, gateway, Timestamp.max(timestamp, at), floor, more);
   }
 
-  /** Keeps the newest value and those that one of the ascending sequences sees; none keeps all. */
+  /// Keeps the newest value and those visible at one of the ascending sequences. An empty list
+  /// keeps all.
   public Intent pruned(List<Integer> liveSequences) {
     if (liveSequences.isEmpty()) {
       return this;
@@ -112,7 +111,6 @@ public record Intent(
     return new Intent(transaction, anchor, gateway, timestamp, floor, kept);
   }
 
-  /** The size of all its values together. */
   public long valueBytes() {
     long bytes = 0;
     for (Provisional provisional : values) {

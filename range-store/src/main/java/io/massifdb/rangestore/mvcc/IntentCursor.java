@@ -16,7 +16,7 @@ public final class IntentCursor implements AutoCloseable {
   private final IntentIndex index;
   private final boolean reverse;
 
-  /** What lies beyond the current run. */
+  /// The part of the span after the current run.
   private @Nullable KeySpan rest;
 
   private @Nullable EngineIterator run;
@@ -30,7 +30,6 @@ public final class IntentCursor implements AutoCloseable {
     rest = span;
   }
 
-  /** Moves to the next intent; false at the end of the span. */
   public boolean advance() {
     EngineIterator open = run;
     if (open != null) {
@@ -96,7 +95,7 @@ public final class IntentCursor implements AutoCloseable {
     return Intent.decode(encoded);
   }
 
-  /** What the current intent takes in the engine. */
+  /// Returns the stored size of the current intent.
   public int bytes() {
     return key.length() + encoded.length;
   }

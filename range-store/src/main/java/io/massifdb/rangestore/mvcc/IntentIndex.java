@@ -15,19 +15,18 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where a replica has intents, in bounded memory. A read elsewhere never touches the family INTENT,
- * which is full of the tombstones of resolved intents.
- *
- * <p>A few intents are listed key by key. Many are listed as runs, and the engine says which keys
- * of a run have one. A run starts at a live intent and shrinks as its intents go, so resolving in
- * key order steps over each tombstone once.
- *
- * <p>Only the applier writes. A reader that holds a latch sees the index in step with the engine
- * for the latched keys, since intents change only under write latches. Guarded by {@code lock}.
- */
+/// Tracks where a replica has intents, in bounded memory. Reads elsewhere skip the family INTENT,
+/// which is full of the tombstones of resolved intents.
+///
+/// A few intents are listed key by key. Many are listed as runs, and the engine says which keys of
+/// a run have one. A run starts at a live intent and shrinks as its intents are resolved, so
+/// resolving in key order steps over each tombstone once.
+///
+/// Only the applier writes. A reader that holds a latch sees the index in step with the engine for
+/// the latched keys, since intents change only under write latches. Guarded by `lock`.
 public final class IntentIndex {
-  /** An intent up to this size is kept with its key: it is read again within milliseconds. */
+  /// An intent up to this size is cached with its key, because it is usually read again within
+  /// milliseconds.
   private static final int KEPT_BYTES_MAX = 512;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -70,7 +69,7 @@ public final class IntentIndex {
     return found;
   }
 
-  /** A copy of the index as it is now, good for the hull of the spans. */
+  /// Returns a copy of the index that is valid for the hull of the spans.
   public IntentIndex copyOf(List<KeySpan> spans) {
     IntentIndex copy = new IntentIndex(limits);
     if (!empty) {
@@ -80,7 +79,7 @@ public final class IntentIndex {
     return copy;
   }
 
-  /** Follows a batch that the engine holds; {@code gone} hears of each removed key. */
+  /// Updates the index for a batch that the engine holds, and passes each removed key to `gone`.
   public void follow(EngineReader engine, WriteBatch batch, Consumer<Key> gone) {
     Changes changes = new Changes();
     change(() -> batch.forEach(changes));
@@ -138,7 +137,7 @@ public final class IntentIndex {
     }
   }
 
-  /** Forgets what lies outside the span: the rest went to the right side of a split. */
+  /// Forgets the intents outside the span, after a split.
   public void retain(KeySpan span) {
     IntentRuns kept = new IntentRuns(limits.indexEntries());
     change(() -> {
@@ -147,12 +146,11 @@ public final class IntentIndex {
     });
   }
 
-  /** False if the key has no intent. True if it may have one. */
   public boolean mayContain(Key key) {
     return !empty && locked(() -> runs.covers(key));
   }
 
-  /** The encoded intent of the key as of the last command; null if only the engine can tell. */
+  /// Returns the key's cached encoded intent, or null if the engine must be asked.
   byte @Nullable [] kept(Key key) {
     lock.lock();
     try {
@@ -190,7 +188,6 @@ public final class IntentIndex {
     }
   }
 
-  /** How many entries the index holds in memory. */
   public int entries() {
     return locked(() -> runs.size());
   }

@@ -1,14 +1,12 @@
 package io.massifdb.rangestore.mvcc;
 
-/**
- * Bounds the memory and the work per request that large transactions cost a store.
- *
- * @param indexEntries entries of a replica's {@link IntentIndex}
- * @param pageIntents intents that one request looks at
- * @param many a transaction with more intents or locks than this in one place is treated as large
- * @param finishedTransactions how many fates of transactions a store remembers
- * @param storeLocks row locks of a store beyond which large transactions get no more
- */
+/// Bounds the memory and the work per request that large transactions cost a store.
+///
+/// @param indexEntries the most entries in a replica's [IntentIndex]
+/// @param pageIntents the most intents that one request examines
+/// @param many a transaction with more intents or locks than this in one place is treated as large
+/// @param finishedTransactions how many transaction outcomes a store caches
+/// @param storeLocks the number of row locks in a store beyond which large transactions get no more
 public record IntentLimits(
     int indexEntries, int pageIntents, int many, int finishedTransactions, int storeLocks) {
   public static final IntentLimits DEFAULT = new IntentLimits(1_024, 4_096, 32, 4_096, 200_000);

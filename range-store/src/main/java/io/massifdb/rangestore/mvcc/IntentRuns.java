@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
  * are merged into runs of about equal weight. Not thread-safe.
  */
 final class IntentRuns {
-  /** The keys of a large batch form runs of this many right away. */
+  /// The keys of a large batch form runs of this many keys right away.
   private static final int BULK_RUN_KEYS = 256;
 
   private final TreeMap<Key, Run> byStart = new TreeMap<>();
   private final int entriesMax;
 
-  /**
-   * The run of the last added key, and the start of the run after it. Saves sorted keys a search.
-   */
+  /// The run of the last added key, and the start of the next run. They save a search when keys
+  /// arrive sorted.
   private @Nullable Run recent;
 
   private Key recentLimit = Key.MAX;
@@ -35,7 +34,7 @@ final class IntentRuns {
   private static final class Run {
     KeySpan span;
 
-    /** An estimate of its keys: a key that is written twice counts twice. */
+    /// The estimated number of keys. A key that is written twice counts twice.
     long weight;
 
     /** The encoded intent of a single key, if it is known. */
@@ -51,7 +50,7 @@ final class IntentRuns {
     return byStart.size();
   }
 
-  /** {@code bulk}: the key may extend the run of the key before it. */
+  /// Adds a key. If `bulk`, it may extend the run of the previous key.
   void add(Key key, boolean bulk) {
     add(key, bulk, null);
   }
@@ -80,7 +79,7 @@ final class IntentRuns {
     limitSize();
   }
 
-  /** Copies the runs of {@code other}, cut to a span in which this has none. */
+  /// Copies the runs of `other`, clipped to the span. This object must have no runs there.
   void addAll(IntentRuns other, KeySpan span) {
     for (Run run : other.near(span)) {
       KeySpan part = run.span.intersect(span);
@@ -120,7 +119,7 @@ final class IntentRuns {
     recent = null;
   }
 
-  /** Null if only the engine can tell. */
+  /// Returns the key's cached intent, or null if the engine must be asked.
   byte @Nullable [] intentAt(Key key) {
     Run run = byStart.get(key);
     return run == null ? null : run.intent;
@@ -131,7 +130,7 @@ final class IntentRuns {
     return run != null && key.compareTo(run.span.end()) < 0;
   }
 
-  /** Whole runs, not cut to the span. */
+  /// Returns the runs that overlap the span, without clipping them.
   List<KeySpan> overlapping(KeySpan span) {
     List<KeySpan> found = new ArrayList<>();
     for (Run run : near(span)) {
@@ -188,7 +187,8 @@ final class IntentRuns {
     return entry == null ? null : entry.getValue();
   }
 
-  /** Any two neighbours that remain outweigh the target, so at most half the entries remain. */
+  /// Merges runs until any two neighbours together exceed the target weight, which leaves at most
+  /// half the entries.
   private void limitSize() {
     if (byStart.size() <= entriesMax) {
       return;

@@ -6,11 +6,9 @@ import io.massifdb.kvapi.seam.EngineReader;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/**
- * A Bloom filter of the keys that have a version in a span. It is filled from the engine in key
- * order, a piece at a time, and answers for the part that it has reached. All bits of a key lie in
- * one word. One thread at a time extends it; all may add and ask.
- */
+/// A Bloom filter of the keys that have a version in a span. It is filled from the engine
+/// incrementally in key order, and answers only for the part that it has reached. All bits of a key
+/// are in one word. One thread at a time extends it; any thread may add and query.
 final class KeyBloom {
   /** About one false positive in a hundred when it is full. */
   private static final int KEYS_PER_WORD = 5;
@@ -48,9 +46,9 @@ final class KeyBloom {
     return keys.get() > capacity();
   }
 
-  /** True: the key has no version. */
+  /// Whether the key certainly has no version.
   boolean excludes(Key key) {
-    // In this order: the bits of a key are set before the filter reaches it.
+    // `reached` is read first, because a key's bits are set before the filter reaches it.
     if (key.compareTo(reached) >= 0 || key.compareTo(span.start()) < 0) {
       return false;
     }
@@ -68,7 +66,7 @@ final class KeyBloom {
     }
   }
 
-  /** Adds the next rows of the engine, over about so many versions. */
+  /// Adds the next rows from the engine, visiting about `versions` versions.
   void extend(EngineReader engine, int versions) {
     if (reached.equals(span.end())) {
       return;

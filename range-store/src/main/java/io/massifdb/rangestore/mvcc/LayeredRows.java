@@ -8,20 +8,16 @@ import java.util.Map;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges the upper layers of an {@link MvccScan}, own writes and intents that count as values, into
- * the committed rows of a {@link CachedScan}. It cuts a block only where a row of the layers lies.
- */
+/// Merges the upper layers of an [MvccScan] (own writes, and intents that count as values) into the
+/// committed rows of a [CachedScan]. It splits a block only at a key of those layers.
 final class LayeredRows implements CachedScan.Rows {
   private final NavigableMap<Key, KeyValue> layer;
   private final CachedScan.Rows rows;
 
-  /** Where the receiver had enough, if that was before the end of what the scan handed over. */
+  /// The key at which the receiver stopped, if that was inside the rows that the scan delivered.
   private @Nullable Key stop;
 
-  /**
-   * @param layer loses its entries as they are passed on; one without a value hides a row
-   */
+  /// @param layer its entries are removed as they are passed on; one without a value hides a row
   LayeredRows(NavigableMap<Key, KeyValue> layer, CachedScan.Rows rows) {
     this.layer = layer;
     this.rows = rows;
@@ -57,11 +53,9 @@ final class LayeredRows implements CachedScan.Rows {
     return false;
   }
 
-  /**
-   * Passes on what the layers have behind the last committed row, and returns where the scan ended.
-   *
-   * @param end all committed rows below it were handed over
-   */
+  /// Passes on the layer's rows after the last committed row, and returns where the scan ended.
+  ///
+  /// @param end all committed rows below it were delivered
   Key finish(Key end) {
     if (stop == null) {
       passBelow(end);

@@ -14,17 +14,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Keys of family META that belong to no client: above every key of the key space.
- *
- * <pre>
- * 0xF8, anchor key, 8 bytes B -> transaction record (moves with the anchor when the range splits)
- * 0xF9, 8 bytes range id -> what the range knows of itself: descriptor, thresholds
- * 0xFA, 8 bytes range id -> term and sequence of the last applied command
- * 0xFB, 8 bytes range id -> locks that a lease left to the next one
- * 0xFC, 8 bytes range id -> 8 bytes history threshold; absent while nothing was moved
- * </pre>
- */
+/// The range-local keys of family META. They sort above all user keys, and ids and timestamps take
+/// 8 bytes.
+///
+/// - `0xF8, anchor, B`: a transaction record, which follows its anchor in a split
+/// - `0xF9, range id`: the range's descriptor and thresholds
+/// - `0xFA, range id`: the term and sequence of the last applied command
+/// - `0xFB, range id`: the locks that a lease handed over to the next one
+/// - `0xFC, range id`: the history threshold, absent until versions are moved
 public final class LocalKeys {
   private static final Key RECORDS = Key.of(0xF8);
 
@@ -35,27 +32,24 @@ public final class LocalKeys {
 
   private LocalKeys() {}
 
-  /** The state of a range that is not part of its key span. */
   public static Key rangeState(RangeId range) {
     return local(RANGE_STATE, range);
   }
 
-  /** Which command a range applied last. */
   public static Key lastCommand(RangeId range) {
     return local(LAST_COMMAND, range);
   }
 
-  /** The locks that a lease of the range left to the next one. */
   public static Key leftLocks(RangeId range) {
     return local(LEFT_LOCKS, range);
   }
 
-  /** Below which timestamp a reader of the range needs the family HISTORY. */
+  /// Returns the key of the timestamp below which readers need the family HISTORY.
   public static Key historyThreshold(RangeId range) {
     return local(HISTORY_THRESHOLD, range);
   }
 
-  /** Where all replicated state of a range lies. */
+  /// Returns the spans of all replicated state of a range.
   public static List<EngineSpan> spansOf(RangeDescriptor range) {
     KeySpan keys = range.span();
     List<EngineSpan> spans = new ArrayList<>();
@@ -83,7 +77,8 @@ public final class LocalKeys {
     return new Key(ByteBuffer.allocate(9).put((byte) area).putLong(range.value()).array());
   }
 
-  /** Where the record of a transaction lives; its latch and its floor have the same key. */
+  /// Returns the key of a transaction's record. Its latch and its floor in the timestamp cache use
+  /// the same key.
   public static Key record(Key anchor, TransactionId transaction) {
     byte[] anchorBytes = anchor.bytes();
     return new Key(
@@ -94,12 +89,10 @@ public final class LocalKeys {
             .array());
   }
 
-  /** The anchor of the record at a key made by {@link #record}. */
   public static Key anchorOf(byte[] record) {
     return new Key(Arrays.copyOfRange(record, 1, record.length - 8));
   }
 
-  /** The transaction of the record at a key made by {@link #record}. */
   public static TransactionId transactionOf(byte[] record) {
     long begin = ByteBuffer.wrap(record, record.length - 8, 8).getLong();
     return new TransactionId(new Timestamp(begin));

@@ -15,13 +15,11 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads of one range's data: committed versions (families DATA and HISTORY, newest first per row),
- * intents (family INTENT, found through the {@link IntentIndex}) and records (family META). The
- * caller holds the latches of what it reads, so that versions, intents and index belong together. A
- * point read without an intent is one lookup in the engine, or none when the {@link NewestVersions}
- * know its key. Confined to one thread.
- */
+/// Reads one range's data: committed versions (families DATA and HISTORY, newest first per row),
+/// intents (family INTENT, found through the [IntentIndex]) and records (family META). The caller
+/// holds the latches of what it reads, so that versions, intents and the index are consistent. A
+/// point read without an intent costs one engine lookup, or none if [NewestVersions] has the key.
+/// Confined to one thread.
 public final class MvccReader {
   private final VersionCursor.Source source;
   private final EngineReader engine;
@@ -58,7 +56,8 @@ public final class MvccReader {
     this.intents = intents;
   }
 
-  /** The newest version at or below {@code at}, a deletion too; null when there is none. */
+  /// Returns the newest version at or below `at`, which may be a deletion, or null if there is
+  /// none.
   public @Nullable Version newestAtOrBelow(Key key, Timestamp at) {
     if (remembered != null) {
       Version newest = newest(key);
@@ -86,14 +85,13 @@ public final class MvccReader {
         return null;
       }
       byte[] found = iterator.key();
-      // The start of a span of one key may be a mere prefix of keys.
+      // The start of a single-key span may be just a prefix of stored keys.
       return VersionKey.isVersionOf(key, found)
           ? Version.decode(VersionKey.timestampOf(found), iterator.value())
           : null;
     }
   }
 
-  /** The newest version of all. */
   public @Nullable Version newest(Key key) {
     if (remembered == null) {
       return stored(key);
@@ -108,7 +106,7 @@ public final class MvccReader {
     int before = seeks();
     Version newest = stored(key);
     boolean hasSought = seeks() > before;
-    // A key that the probe found in a gap cost less than an entry would.
+    // A miss that the probe found without a seek is too cheap to cache.
     if (newest != null || hasSought) {
       remembered.keep(key, newest, begun);
     }
@@ -126,10 +124,9 @@ public final class MvccReader {
     return probe == null ? seeks : seeks + probe.seeks();
   }
 
-  /**
-   * When this attempt was committed at this key, or null: the search of R9, beneath newer versions
-   * too. Costs nothing more than the newest version when that is older than the attempt.
-   */
+  /// Returns the timestamp at which this attempt committed a version of the key, or null (R9). It
+  /// also searches below newer versions, and is cheap if the newest version is older than the
+  /// attempt.
   public @Nullable Timestamp ownVersion(Key key, TransactionId own) {
     Timestamp committed = ownVersionIn(Family.DATA, key, own);
     return committed == null && !own.begin().isAfter(source.history().threshold())
@@ -151,7 +148,7 @@ public final class MvccReader {
     }
   }
 
-  /** Returns the result for the oldest version of the key above {@code after} that has one. */
+  /// Returns the result of `test` for the oldest version above `after` for which it is not null.
   public <T> @Nullable T firstAfter(Key key, Timestamp after, Function<Version, @Nullable T> test) {
     T found = null;
     byte[] lower = VersionKey.encode(key, Timestamp.MAX);
@@ -194,7 +191,7 @@ public final class MvccReader {
     }
   }
 
-  /** Would a border at {@code bound} separate versions of one row? */
+  /// Whether a split at `bound` would separate versions of one row.
   public boolean isInsideRow(Key bound) {
     return VersionKey.rowAcross(engine, bound) != null;
   }
@@ -209,7 +206,6 @@ public final class MvccReader {
     return encoded == null ? null : Intent.decode(encoded);
   }
 
-  /** The intents of a span in key order. */
   public IntentCursor intentsIn(KeySpan span) {
     return intentsIn(span, false);
   }
@@ -243,7 +239,8 @@ public final class MvccReader {
     return opened;
   }
 
-  /** All versions of the span and perhaps of a neighbour, not yet positioned; close it. */
+  /// Returns an unpositioned iterator over all versions of the span, and perhaps of a neighbouring
+  /// row. Close it.
   EngineIterator allVersions(KeySpan span) {
     return AllVersions.open(
         engine, VersionKey.lowerBound(span.start()), VersionKey.upperBound(engine, span.end()));
@@ -263,7 +260,6 @@ public final class MvccReader {
     return Receipt.is(meta(LocalKeys.record(key, transaction)));
   }
 
-  /** A record and where it was found. */
   public record FoundRecord(Key anchor, TransactionId transaction, TransactionRecord record) {}
 
   /** Records anchored in the span of attempts that began at or before {@code begin}. */
@@ -282,7 +278,6 @@ public final class MvccReader {
     return found;
   }
 
-  /** An unversioned entry. */
   public byte @Nullable [] meta(Key key) {
     return engine.get(Family.META, key.bytes());
   }
@@ -296,12 +291,13 @@ public final class MvccReader {
     return prepare(spec, false).run(rows);
   }
 
-  /** {@code wholePage}: read all intents that the scan may need, so it can run on a snapshot. */
+  /// @param wholePage reads all intents that the scan may need, so that it can run on a snapshot
   public MvccScan prepare(MvccScan.Spec spec, boolean wholePage) {
     return new MvccScan(this, spec).prepare(wholePage);
   }
 
-  /** The same intents over a snapshot that was taken after the filling began. */
+  /// Returns a reader with the same intents over a snapshot, which must be taken after the filling
+  /// began.
   public MvccReader over(Engine.Snapshot snapshot, RowCache.Filling filling) {
     return new MvccReader(
         new VersionCursor.Source(snapshot, source.history(), true, filling.watch()), intents, null);

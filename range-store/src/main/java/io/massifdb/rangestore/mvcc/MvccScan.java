@@ -17,17 +17,15 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One scan at one timestamp. Three layers are merged, the upper hiding the lower: the caller's
- * overlay of buffered writes, the intents that count as values, the committed versions. A foreign
- * intent that may matter ends the scan as a conflict when it is reached, so that a scan which stops
- * at its limit before it does not wait for it.
- *
- * <p>Intents are read in windows of growing size, so a scan looks at few more than it passes. After
- * a page of intents it stops and says where to resume.
- */
+/// One scan at one timestamp. It merges three layers, of which the earlier hide the later: the
+/// caller's buffered writes, the intents that count as values, and the committed versions. Another
+/// transaction's intent is a conflict only when the scan reaches it, so a scan that hits its limit
+/// earlier does not wait.
+///
+/// Intents are read in windows of growing size, so a scan examines few more than it passes. After a
+/// page of intents it stops and says where to resume.
 public final class MvccScan {
-  /** Conflicting intents reported at once. */
+  /// The most conflicting intents that are reported at once.
   private static final int CONFLICTS_MAX = 256;
 
   private final MvccReader reader;
@@ -53,16 +51,14 @@ public final class MvccScan {
     window = spec.spans();
   }
 
-  /**
-   * What to scan.
-   *
-   * @param own whose intents are looked into instead of at
-   * @param readSequence of them, the newest value at or below it counts
-   * @param conflicting which foreign intents matter
-   * @param committed the value that a foreign intent which does not matter stands for; null if the
-   *     scan reads beneath it
-   * @param skipped keys to leave out (SKIP LOCKED)
-   */
+  /// What to scan.
+  ///
+  /// @param own the transaction whose intents are read as values
+  /// @param readSequence of its own intents, the newest value at or below this is read
+  /// @param conflicting selects the foreign intents that are conflicts
+  /// @param committed gives the value of any other foreign intent, or null to read the version
+  ///   below it
+  /// @param skipped keys to leave out (SKIP LOCKED)
   public record Spec(
       KeySpans spans,
       boolean reverse,
@@ -107,18 +103,15 @@ public final class MvccScan {
     }
   }
 
-  /** Receives the rows. */
   public interface Rows {
-    /** Takes a row; true when enough was taken. */
+    /// Takes a row. Returns true when the scan has enough.
     boolean accept(Key key, byte[] value);
   }
 
-  /**
-   * How a scan ended.
-   *
-   * @param resume where to go on: the next key, or in reverse the exclusive end; null at the end
-   * @param conflicts not empty: the scan is void and must be repeated after they are dealt with
-   */
+  /// How a scan ended.
+  ///
+  /// @param resume the next key, or in reverse the exclusive end; null at the end
+  /// @param conflicts if not empty, the scan is invalid and must be repeated after they are handled
   public record Outcome(@Nullable Key resume, Map<Key, Intent> conflicts) {}
 
   /** Reads the first window of intents: a whole page if the scan is to run on a snapshot. */
@@ -132,12 +125,12 @@ public final class MvccScan {
     return this;
   }
 
-  /** Foreign intents of the first window that matter. */
+  /// Returns the conflicting intents of the first window.
   public Map<Key, Intent> conflicts() {
     return conflicts;
   }
 
-  /** Nothing but versions is to be read, from the start of the spans on. */
+  /// Whether this is a forward scan that reads only committed versions.
   private boolean isPlain() {
     return layer.isEmpty() && conflicts.isEmpty() && rest == null && !spec.reverse();
   }
@@ -161,7 +154,7 @@ public final class MvccScan {
     }
   }
 
-  /** As a read by key, which may not need the engine. */
+  /// Reads a single key as a lookup, which may not need the engine.
   private Outcome readOne(Key key, Rows rows) {
     Version version = reader.newestAtOrBelow(key, spec.at());
     byte[] value = version == null ? null : version.value();
@@ -171,7 +164,7 @@ public final class MvccScan {
     return new Outcome(null, Map.of());
   }
 
-  /** Scans the first window in a snapshot taken since it was read. Needs no latches. */
+  /// Scans the first window in a snapshot taken after its intents were read. Needs no latches.
   public Outcome run(MvccReader snapshot, Rows rows) {
     Outcome ended = scanWindow(snapshot, rows);
     return ended != null ? ended : endOfWindow();
@@ -259,7 +252,7 @@ public final class MvccScan {
     }
   }
 
-  /** Null when it reached the first conflict or the end of the window. */
+  /// Returns null if it reached the first conflict or the end of the window.
   private @Nullable Outcome merge(VersionCursor cursor, Rows rows) {
     KeyValue upper = nextOfLayer();
     boolean hasVersion = cursor.advance();

@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Fills a write batch with versions, intents and records, and notes what a replica must know of it
- * without decoding it again. Decides nothing: where a write may sit is the evaluator's question.
- */
+/// Fills a write batch with versions, intents and records, and summarises it so that a replica need
+/// not decode it. It makes no checks: the evaluator decides whether and at which timestamp to
+/// write.
 public final class MvccWriter {
   private final WriteBatch batch = new WriteBatch();
   private final List<Key> writtenRows = new ArrayList<>();
@@ -35,12 +34,12 @@ public final class MvccWriter {
     statistics = new StatisticsDelta(reader);
   }
 
-  /** The evaluator has read the key's newest version: writing the key needs no lookup. */
+  /// Supplies the key's newest version, so that writing the key needs no lookup.
   public void foundNewest(Key key, @Nullable Version newest) {
     statistics.foundNewest(key, newest);
   }
 
-  /** The evaluator has read the key's intent: replacing or removing it needs no lookup. */
+  /// Supplies the key's intent, so that replacing or removing it needs no lookup.
   public void foundIntent(Key key, @Nullable Intent intent) {
     statistics.foundIntent(key, intent);
   }
@@ -50,12 +49,11 @@ public final class MvccWriter {
     statistics.add(change);
   }
 
-  /** What the batch does to the range's statistics. */
   public RangeStatistics statistics() {
     return statistics.sum();
   }
 
-  /** A version above all others of the key. */
+  /// Writes a version, which must be newer than all others of the key.
   public void version(Key key, Timestamp at, TransactionId writer, byte @Nullable [] value) {
     statistics.version(key, value);
     batch.put(Family.DATA, VersionKey.encode(key, at), Version.encode(at, writer, value));
@@ -76,12 +74,10 @@ public final class MvccWriter {
     touchesIntents = true;
   }
 
-  /**
-   * Ends an intent in one batch: it becomes a version at {@code committedAt} when it sits at or
-   * below it, else (null, or laid above it) nothing remains. One whose values were all rolled back
-   * repeats {@code beneath}, the version below: a trace of the commit, by which a put that comes
-   * late is recognised (R9) and the anchor tells the transaction's fate (R10).
-   */
+  /// Removes an intent, and turns it into a version at `committedAt` if it is at or below that. If
+  /// all its values were rolled back, the version repeats `beneath`, the version below. That leaves
+  /// a trace of the commit, by which a late put is recognised (R9) and the anchor shows the
+  /// transaction's outcome (R10).
   public void resolve(
       Key key,
       Intent intent,
@@ -104,7 +100,6 @@ public final class MvccWriter {
     batch.put(Family.META, LocalKeys.record(anchor, transaction).bytes(), record.encode());
   }
 
-  /** Leaves a {@link Receipt}. */
   public void receipt(Key key, TransactionId transaction) {
     batch.put(Family.META, LocalKeys.record(key, transaction).bytes(), Receipt.encode());
   }
@@ -129,7 +124,7 @@ public final class MvccWriter {
     batch.delete(family, engineKey);
   }
 
-  /** Removes all versions of the span at once; for spans that end at no key's successor. */
+  /// Removes all versions of the span at once. The span's end must not be the successor of a key.
   public void clear(KeySpan span) {
     addStatistics(RangeStatistics.UNKNOWN);
     deletesSpans = true;
@@ -139,7 +134,7 @@ public final class MvccWriter {
     }
   }
 
-  /** Versions at {@code at} that replicas ingest before they write the batch. */
+  /// Attaches an SST file of versions at `at`, which replicas ingest before they write the batch.
   void file(Ingestion.SstFile versions, Timestamp at) {
     file = versions;
     note(at);
@@ -157,17 +152,16 @@ public final class MvccWriter {
     return batch.isEmpty();
   }
 
-  /** Where versions are laid. */
+  /// Returns the keys that get versions.
   public List<Key> writtenRows() {
     return writtenRows;
   }
 
-  /** The largest timestamp laid. */
+  /// Returns the highest timestamp written.
   public Timestamp newest() {
     return newest;
   }
 
-  /** Does any operation add or remove an intent? */
   public boolean touchesIntents() {
     return touchesIntents;
   }

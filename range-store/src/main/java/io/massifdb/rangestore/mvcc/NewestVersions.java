@@ -6,17 +6,15 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The newest versions of the keys that a replica has looked up lately, or that a key has none.
- *
- * <p>Three rules keep the entries true. The applier calls {@link #applied} after the engine holds a
- * command and before its latches are released, so a reader under latches meets no entry that lacks
- * a write. A reader calls {@link #begin} before it looks at the engine, and what it finds is not
- * kept if the key was written since. When the replica's keys change in any other way, {@link
- * #forget} begins a new generation, which sees no older entry.
- *
- * <p>Written by the applier, read and filled by all threads.
- */
+/// Caches the newest version, or its absence, for the keys that a replica has looked up recently.
+///
+/// Three rules keep the entries correct. The applier calls [#applied] after the engine holds a
+/// command and before its latches are released, so a reader under latches never sees a stale entry.
+/// A reader calls [#begin] before it reads the engine, and its result is not cached if the key was
+/// written since. When the replica's data changes in any other way, [#forget] starts a new
+/// generation, which ignores older entries.
+///
+/// Written by the applier, and read and filled by all threads.
 public final class NewestVersions {
   private final VersionTable table;
   private final AbsentKeys absent;
@@ -31,13 +29,14 @@ public final class NewestVersions {
     this.generation = table.tick();
   }
 
-  /** After a snapshot, an ingested file or a cleared span; before a merge shows its new keys. */
+  /// Drops all entries. Called after a snapshot, an ingested file or a cleared span, and before a
+  /// merge exposes its new keys.
   public void forget() {
     absent.forget();
     generation = table.tick();
   }
 
-  /** The engine holds the batch now. */
+  /// Called once the engine holds the batch.
   public void applied(WriteBatch batch) {
     if (!isUsed) {
       return;
@@ -59,7 +58,7 @@ public final class NewestVersions {
     table.written(generation, key, VersionKey.timestampOf(engineKey), value, tick);
   }
 
-  /** The mark that {@link #keep} needs. */
+  /// Returns the token that [#keep] needs.
   long begin() {
     if (!isUsed) {
       isUsed = true;

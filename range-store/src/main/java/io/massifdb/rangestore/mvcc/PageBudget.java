@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * how long it holds its latches. Confined to one thread.
  */
 public final class PageBudget {
-  /** Rows that a refresh checks at the price of resolving one intent. */
+  /// Refreshing this many rows costs as much as resolving one intent.
   private static final int CHECKS_PER_INTENT = 8;
 
   private int checks;
@@ -24,7 +24,6 @@ public final class PageBudget {
     return checks <= 0 || bytes <= 0;
   }
 
-  /** Pays for one intent of that size. */
   public void spend(long intentBytes) {
     checks -= CHECKS_PER_INTENT;
     bytes -= intentBytes;

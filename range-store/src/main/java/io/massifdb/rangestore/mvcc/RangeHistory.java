@@ -10,17 +10,14 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a replica knows about the dead versions of its range: the history threshold, and how much
- * they cost its readers.
- *
- * <p>A reader at or above the threshold sees no row in the family HISTORY, and no version there is
- * newer than the threshold. The threshold is replicated: each command that moves versions puts it
- * at {@link LocalKeys#historyThreshold}. In memory it rises before the engine holds the command, so
- * a reader must ask for it after opening its iterator on DATA.
- *
- * <p>Written by the applier, read by all threads.
- */
+/// Tracks a range's history threshold, and how much its dead versions cost readers.
+///
+/// A reader at or above the threshold needs nothing from the family HISTORY, and no version there
+/// is newer than the threshold. The threshold is replicated: each command that moves versions
+/// stores it at [LocalKeys#historyThreshold]. In memory it rises before the engine holds the
+/// command, so a reader must read it after opening its iterator on DATA.
+///
+/// Written by the applier, read by all threads.
 public final class RangeHistory {
   /** The iterator steps over a deletion and the version beneath it. */
   private static final int STEPS_PER_DELETION = 2;
@@ -62,7 +59,7 @@ public final class RangeHistory {
     threshold = read(engine, range);
   }
 
-  /** Follows the writes of a command, before the engine holds them. */
+  /// Updates this object for a command's writes, before the engine holds them.
   public void follow(WriteBatch writes) {
     writes.forEachEntry((family, entry, value) -> {
       if (family == Family.DATA && value == null) {
@@ -75,7 +72,7 @@ public final class RangeHistory {
     });
   }
 
-  /** Adds the threshold that allows moving the versions at or below {@code horizon}. */
+  /// Adds to the batch the threshold that allows moving the versions at or below `horizon`.
   public void raise(Timestamp horizon, WriteBatch into) {
     write(range, Timestamp.max(threshold, horizon), into);
   }
@@ -97,7 +94,7 @@ public final class RangeHistory {
     return deadSteps.get();
   }
 
-  /** Negative when dead versions were moved. */
+  /// `steps` is negative after dead versions were moved.
   public void addDeadSteps(long steps) {
     deadSteps.addAndGet(steps);
   }

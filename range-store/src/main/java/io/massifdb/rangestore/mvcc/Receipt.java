@@ -2,11 +2,9 @@ package io.massifdb.rangestore.mvcc;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * Proves to a recovery that a staged write was in place, after another writer has resolved its
- * intent. It has the key of a record that is anchored at the written key, so it moves with that
- * key. The anchor itself never has one.
- */
+/// Proves to a recovery that a staged write was in place, after another writer has resolved its
+/// intent. It is stored like a record anchored at the written key, so it follows that key in a
+/// split. The transaction's real anchor never has one.
 final class Receipt {
   /** No {@link TransactionRecord} has this status. */
   private static final byte STATUS = 6;

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.EngineReader;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over one span against the key order. It meets a row's oldest version first. */
+/// A cursor over one span in descending key order. It reaches a row's oldest version first.
 final class ReverseCursor extends VersionCursor {
   private final EngineReader engine;
   private final KeySpan span;

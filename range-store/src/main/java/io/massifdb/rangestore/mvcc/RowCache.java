@@ -19,31 +19,29 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows of a store that scans have read, as blocks of neighbours, so that the next scan does not
- * go through the engine: its iterator is five sixths of what a row of a scan costs.
- *
- * <p>A block holds the newest version of each row in its span, and goes when anything in the span
- * is written. So it shows what every reader sees whose timestamp is not below the newest version in
- * it. That rests on two things. Whoever applies a batch calls {@link #applied} after the engine
- * holds it and before the latches of its writers are given back, so a reader under latches never
- * meets a block that lacks a write. And who fills has begun before he took his snapshot of the
- * engine: what was written since is noted with him, and such a block is not kept.
- *
- * <p>The store's {@link DeadSpanCache} follows the same calls.
- *
- * <p>Blocks do not overlap. When memory is short, those that are in use stay: of a table that is
- * larger than the cache a part is served from it each time, where the order of use would throw out
- * each block just before it is read again. Safe for all threads.
- */
+/// Caches scanned rows in blocks of adjacent rows, so that the next scan avoids the engine
+/// iterator, which is five sixths of a scan's cost per row.
+///
+/// A block holds the newest version of each row in its span, and is dropped when anything in the
+/// span is written. So it is valid for every reader at or above its newest version. Two rules
+/// ensure that. The applier calls [#applied] after the engine holds a batch and before the writers'
+/// latches are released, so a reader under latches never sees a stale block. A scan calls [#begin]
+/// before it takes its engine snapshot, and its blocks are not cached if they were written since.
+///
+/// The same calls maintain the store's [DeadSpanCache].
+///
+/// Blocks do not overlap. When memory is short, blocks in use stay and new ones are not cached. So
+/// part of a table that is larger than the cache is always served from it, whereas LRU would evict
+/// each block just before its next use. Thread-safe.
 public final class RowCache {
   /** How often a full cache looks for idle blocks. */
   private static final long SWEEP_NANOS = 1_000_000_000L;
 
-  /** Two arrays without their content, the references to them, and the abbreviated key. */
+  /// The size of a row's two array headers, their references, and its abbreviated key.
   private static final int ROW_OVERHEAD_BYTES = 48;
 
-  /** Dead spans get this part of the blocks' memory on top of it, or this much without blocks. */
+  /// Dead spans get the blocks' memory divided by this in addition, or a fixed amount if blocks are
+  /// off.
   private static final int DEAD_SPANS_PART = 16;
 
   private static final long DEAD_SPANS_BYTES_ALONE = 4 << 20;
@@ -59,7 +57,7 @@ public final class RowCache {
   private final ConcurrentSkipListMap<Key, Block> blocks = new ConcurrentSkipListMap<>();
   private final Set<Filling> fillings = ConcurrentHashMap.newKeySet();
 
-  /** Guards what follows, and all changes of the blocks. */
+  /// Guards the fields below, and all changes of the blocks.
   private final ReentrantLock lock = new ReentrantLock();
 
   private long bytes;
@@ -80,12 +78,11 @@ public final class RowCache {
             Math.min(DEAD_SPAN_STEPS_MIN, settings.blockRows()));
   }
 
-  /** For a replica that opens: its part of the store's memory for single keys. */
+  /// Creates a replica's view of the store's cache of single keys.
   public NewestVersions newestVersions(AbsentKeys.Extent range) {
     return new NewestVersions(versions, new AbsentKeys(filters, range));
   }
 
-  /** The memory in use for single keys. */
   long singleKeyBytes() {
     return versions.bytes() + filters.bytes();
   }
@@ -101,14 +98,12 @@ public final class RowCache {
     private final RowBlock rows;
     private final Timestamp newest;
 
-    /** Of rows and decoded columns; 0 when the block is not in the cache. */
+    /// The size of its rows and decoded columns; 0 when the block is not in the cache.
     private long bytes;
 
     private volatile long usedNanos;
 
-    /**
-     * @param newest no version in the span, deleted rows' too, is newer
-     */
+    /// @param newest an upper bound for all versions in the span, including those of deleted rows
     Block(Key from, Key to, RowBlock rows, Timestamp newest) {
       this.from = from;
       this.to = to;
@@ -145,7 +140,7 @@ public final class RowCache {
     return settings.blockRows();
   }
 
-  /** The block that shows a key to a reader at a timestamp, if there is one. */
+  /// Returns the block that covers the key and is valid at the timestamp, or null.
   @Nullable Block find(Key key, Timestamp at) {
     Map.Entry<Key, Block> below = blocks.floorEntry(key);
     if (below == null || !below.getValue().covers(key) || below.getValue().newest.isAfter(at)) {
@@ -155,29 +150,28 @@ public final class RowCache {
     return below.getValue();
   }
 
-  /** Where the next block begins, of whatever time, or {@code end}. */
+  /// Returns the start of the next block, whatever its timestamp, or `end`.
   Key nextBlock(Key after, Key end) {
     Key next = blocks.higherKey(after);
     return next == null || next.compareTo(end) > 0 ? end : next;
   }
 
-  /** Whether a block ends there. */
   boolean isBorder(Key key) {
     Map.Entry<Key, Block> below = blocks.lowerEntry(key);
     return below != null && below.getValue().to.equals(key);
   }
 
-  /** A scan that may leave blocks begins. Before its snapshot of the engine is taken. */
+  /// Registers a scan that may add blocks. Call it before the scan takes its engine snapshot.
   public Filling begin(KeySpan span) {
     Filling filling = new Filling(span);
     fillings.add(filling);
     return filling;
   }
 
-  /** The engine holds the batch now. */
+  /// Called once the engine holds the batch.
   public void applied(WriteBatch batch) {
     cutDeadSpans(batch);
-    // In this order: what a filling leaves, it leaves before it ends.
+    // The order matters, because a filling adds its blocks before it closes.
     if (fillings.isEmpty() && blocks.isEmpty()) {
       return;
     }
@@ -193,7 +187,7 @@ public final class RowCache {
         });
   }
 
-  /** Removing a version, or moving it, brings no row to life. */
+  /// Only new versions matter, since removing or moving a version revives no row.
   private void cutDeadSpans(WriteBatch batch) {
     if (deadSpans.isUnused()) {
       return;
@@ -209,7 +203,7 @@ public final class RowCache {
     }
   }
 
-  /** Something else than a batch changed what the engine holds of the span. */
+  /// Called after something other than a batch changed the span in the engine.
   public void replaced(KeySpan span) {
     deadSpans.written(List.of(span));
     changed(span.start(), span.end());
@@ -258,7 +252,7 @@ public final class RowCache {
     }
   }
 
-  /** What scans decode of a block belongs to it. */
+  /// Charges the memory of decoded columns to their block.
   private boolean takeMemory(RowBlock rows, long more) {
     lock.lock();
     try {
@@ -278,7 +272,7 @@ public final class RowCache {
     return new Key(rows.keys()[0]);
   }
 
-  /** Whether it would keep a block of up to so many bytes, so that reading one ahead can pay. */
+  /// Whether a block of up to `bytesMax` would be cached, so that reading ahead can pay off.
   boolean hasRoomForBlock(long bytesMax) {
     lock.lock();
     try {
@@ -301,7 +295,7 @@ public final class RowCache {
     return bytes + more <= settings.bytesMax();
   }
 
-  /** A scan that leaves blocks behind: what was written to its span since it began. */
+  /// A scan that may add blocks. It tracks the writes to its span since it began.
   public final class Filling implements AutoCloseable {
     private static final int CHANGES_MAX = 1000;
 
@@ -334,7 +328,8 @@ public final class RowCache {
       return isOver || (change != null && change.compareTo(to) < 0);
     }
 
-    /** All rows of [from, to), of which no version is newer than {@code newest}. */
+    /// Caches all rows of [from, to), whose versions are at or below `newest`, unless they were
+    /// written since.
     void keep(Key from, Key to, List<byte[]> keys, List<byte[]> values, Timestamp newest) {
       RowBlock rows =
           new RowBlock(

@@ -2,13 +2,11 @@ package io.massifdb.rangestore.mvcc;
 
 import java.time.Duration;
 
-/**
- * How much of the rows that scans read stays decoded.
- *
- * @param bytesMax memory of all blocks of a store; 0: nothing is kept
- * @param blockRows rows of a block at most
- * @param idle a block that nobody has read for so long may go when another needs its memory
- */
+/// The limits of the [RowCache].
+///
+/// @param bytesMax the memory for all blocks of a store; 0 turns the cache off
+/// @param blockRows the most rows in a block
+/// @param idle a block that is not read for this long may be evicted
 public record RowCacheSettings(long bytesMax, int blockRows, Duration idle) {
   public static final RowCacheSettings DEFAULT =
       new RowCacheSettings(256L << 20, 1024, Duration.ofMinutes(1));

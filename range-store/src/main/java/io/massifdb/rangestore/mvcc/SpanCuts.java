@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /// Cuts a span into pieces of about equal size without reading it. It halves the key space until
 /// the engine's estimate of each part is small, and adds the parts up.
 public final class SpanCuts {
-  /// Rows that share so long a prefix stay in one piece.
+  /// Rows that share a prefix of this length stay in one piece.
   private static final int KEY_BYTES = 32;
 
   private final Engine engine;
@@ -27,10 +27,10 @@ public final class SpanCuts {
     this.pieceBytes = pieceBytes;
   }
 
-  /// The rows at which the pieces after the first begin, in order. None where the engine holds
-  /// little of the span.
+  /// Returns the first row of each piece after the first, in order. The list is empty for a small
+  /// span.
   ///
-  /// @param pieceBytes as stored, so compressed
+  /// @param pieceBytes the stored, compressed size of a piece
   public static List<Key> of(Engine engine, KeySpan span, long pieceBytes) {
     if (engine.approximateBytes(span.start().bytes(), span.end().bytes()) <= pieceBytes) {
       return List.of();

@@ -8,11 +8,11 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineReader;
 
 /// Finds the statistics of a part of a range at a bounded cost, since monitoring asks for those of
-/// every table again and again. It scans the part, or the rest of the range where that is smaller.
-/// When both are large, it scans the beginning of the part and goes by the engine's sizes from
-/// there.
+/// every table repeatedly. It scans the part, or the rest of the range if that is smaller. If both
+/// are large, it scans the start of the part and extrapolates by the engine's size estimates.
 public final class SpanMeasure {
-  /// A smaller share of the stored bytes is no sample: it was mostly moved versions.
+  /// The most that a sample is scaled up. A smaller share of the stored bytes is not
+  /// representative, because it was mostly moved versions.
   private static final int FACTOR_MAX = 16;
 
   private final Engine engine;
@@ -42,7 +42,7 @@ public final class SpanMeasure {
     return of(part);
   }
 
-  /// Without regard to the range around it.
+  /// Measures the span without using the range's statistics.
   public RangeStatistics of(KeySpan span) throws InterruptedException {
     return count(span.start(), span.end());
   }

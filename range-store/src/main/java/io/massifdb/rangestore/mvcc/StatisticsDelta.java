@@ -7,21 +7,19 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sums up what the writes of one command do to their range's statistics. A write replaces the key's
- * live version or its intent, so the size of those is needed. The evaluator has mostly read them
- * already and says so; only the others are looked up. Confined to one thread.
- */
+/// Sums the effect of one command's writes on its range's statistics. A write replaces the key's
+/// live version or intent, so their sizes are needed. The evaluator supplies those that it has
+/// read, and only the others are looked up. Confined to one thread.
 final class StatisticsDelta {
   private final @Nullable MvccReader reader;
 
-  /** By key, as the writes so far leave it; 0 when the key has none. */
+  /// The size of each key's live version after the writes so far; 0 if it has none.
   private final Map<Key, Long> liveSizes = new HashMap<>();
 
   private final Map<Key, Long> intentSizes = new HashMap<>();
   private RangeStatistics sum = RangeStatistics.ZERO;
 
-  /** Without a reader, a write over something unknown makes the sum an estimate. */
+  /// Without a reader, a write to a key of unknown size makes the sum an estimate.
   StatisticsDelta(@Nullable MvccReader reader) {
     this.reader = reader;
   }
@@ -51,7 +49,6 @@ final class StatisticsDelta {
     intentSizes.putIfAbsent(key, bytesOf(key, intent));
   }
 
-  /** The key gets a new newest version. */
   void version(Key key, byte @Nullable [] value) {
     long bytes = RangeStatistics.bytesOf(key, value);
     long live = value == null || JournalKeys.contains(key) ? 0 : bytes;
@@ -61,7 +58,6 @@ final class StatisticsDelta {
     add(new RangeStatistics(live - before, keys, bytes, 1, 0, 0, estimates(known)));
   }
 
-  /** The key gets this intent, or loses the one it has. */
   void intent(Key key, @Nullable Intent intent) {
     long bytes = bytesOf(key, intent);
     Long known = intentSizes.put(key, bytes);

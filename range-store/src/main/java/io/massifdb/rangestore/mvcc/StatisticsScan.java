@@ -32,7 +32,6 @@ public final class StatisticsScan implements AutoCloseable {
             reader.iterator(Family.INTENT, span.start().bytes(), span.end().bytes()), false));
   }
 
-  /** Counts a whole span without a pause. */
   public static RangeStatistics count(EngineReader reader, KeySpan span) {
     try (StatisticsScan scan = new StatisticsScan(reader, span)) {
       while (scan.nextRow() != null) {

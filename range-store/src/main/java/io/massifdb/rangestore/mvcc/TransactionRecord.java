@@ -7,21 +7,19 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The replicated state of a transaction, kept beside its anchor key (R10). Absent is no record.
- *
- * <pre>
- *           Prepare, push            Stage(C)              Commit(C'), recovery
- *  absent ----------------> PENDING ---------> STAGING(C) ----------------------> COMMITTED
- *     |                        |                   |  coordinator, recovery
- *     +------ silence ---------+-- silence, Abort -+----------------------------> ABORTED
- *
- * engine: family META, {@link LocalKeys#record} -> 1 byte status, 8 bytes timestamp, STAGING and
- * COMMITTED: varint count of writes (key, 4 bytes sequence), varint count of flushed spans (two keys)
- * </pre>
- */
+/// The replicated state of a transaction, stored with its anchor key (R10).
+///
+/// - Prepare or a pushed commit creates a PENDING record.
+/// - Stage turns an absent or PENDING record into STAGING.
+/// - Commit or recovery turns STAGING into COMMITTED, and Commit does so for PENDING too.
+/// - Abort or silence turns an absent or PENDING record into ABORTED. Only the coordinator or
+///   recovery aborts a STAGING one.
+///
+/// It is stored in family META at [LocalKeys#record]: a status byte, and an 8-byte timestamp unless
+/// ABORTED. STAGING adds its writes (key, 4-byte sequence) and flushed spans, and COMMITTED the
+/// spans to resolve. Each list starts with a varint count.
 public sealed interface TransactionRecord {
-  /** {@code finishing}: not pushable any more; the coordinator was told to commit at {@code at}. */
+  /// A `finishing` transaction can no longer be pushed; its coordinator was told to commit at `at`.
   record Pending(boolean finishing, Timestamp at) implements TransactionRecord {}
 
   record Staging(Timestamp at, List<StagedWrite> writes, List<KeySpan> flushed)
@@ -32,7 +30,7 @@ public sealed interface TransactionRecord {
     }
   }
 
-  /** {@code writes}: what is to be resolved before the record may go. */
+  /// `writes` must be resolved before the record may be removed.
   record Committed(Timestamp at, List<KeySpan> writes) implements TransactionRecord {
     public Committed {
       writes = List.copyOf(writes);

@@ -42,7 +42,7 @@ public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable 
     return decode(timestamp, encoded, 0);
   }
 
-  /** Of the engine value that fills the array from {@code start} on. */
+  /// Decodes the engine value that fills the array from `start` on.
   static Version decode(Timestamp timestamp, byte[] bytes, int start) {
     return new Version(timestamp, writerOf(timestamp, bytes, start), valueOf(bytes, start));
   }

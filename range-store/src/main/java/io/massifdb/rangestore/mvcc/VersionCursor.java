@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * range's history threshold. Confined to one thread.
  */
 abstract sealed class VersionCursor implements AutoCloseable permits ForwardCursor, ReverseCursor {
-  /** Neighbouring versions stepped over before a seek is cheaper. */
+  /// After this many steps over versions, a seek is cheaper.
   static final int STEPS_MAX = 4;
 
   final EngineIterator iterator;
   final Timestamp at;
 
-  /** The iterator may not show versions up to this timestamp, none of them a live row. */
+  /// Versions up to this timestamp may be missing from the iterator, but none of them is a live
+  /// row.
   final Timestamp unseen;
 
   private final Source source;
@@ -36,12 +37,10 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
   Key key = Key.MIN;
   byte[] value = {};
 
-  /**
-   * What a cursor reads.
-   *
-   * @param isSnapshot the view of the engine is fixed already, so a new watch would come too late
-   * @param watch opened before the snapshot was taken
-   */
+  /// What a cursor reads.
+  ///
+  /// @param isSnapshot the view of the engine is already fixed, so a new watch would be too late
+  /// @param watch a watch that was opened before the snapshot was taken
   record Source(
       EngineReader engine,
       RangeHistory history,
@@ -62,7 +61,6 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
     unseen = at.isBefore(threshold) ? Timestamp.ZERO : threshold;
   }
 
-  /** Moves to the next live row; false at the end. */
   abstract boolean advance();
 
   final Key key() {
@@ -73,7 +71,6 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
     return value;
   }
 
-  /** Begins to track dead spans in the span. */
   final void track(KeySpan span, boolean reverse) {
     DeadSpanCache cache = source.history().deadSpans();
     DeadSpanCache.Watch watch = ownWatch != null ? ownWatch : source.watch();

@@ -60,14 +60,15 @@ final class VersionKey {
         && Arrays.equals(encoded, 0, length, key.bytes(), 0, length);
   }
 
-  /** Above all versions of the key and at or below those of the next one. */
+  /// Returns an engine key above all versions of the key, and at or below those of the next key.
   static byte[] afterAllVersions(Key key) {
     byte[] bytes = Arrays.copyOf(key.bytes(), key.length() + SUFFIX_BYTES + 1);
     Arrays.fill(bytes, key.length(), key.length() + SUFFIX_BYTES, (byte) 0xFF);
     return bytes;
   }
 
-  /** Above the key's versions at or above the timestamp, and below its older ones. */
+  /// Returns an engine key after the key's versions at or above the timestamp, and before its older
+  /// ones.
   static byte[] afterVersion(Key key, Timestamp timestamp) {
     return Arrays.copyOf(encode(key, timestamp), key.length() + SUFFIX_BYTES + 1);
   }
@@ -76,7 +77,8 @@ final class VersionKey {
     return start.bytes();
   }
 
-  /** At or below each row that has versions above a bound; the inverse of {@link #lowerBound}. */
+  /// Returns a key at or below every row that has versions above the bound. It inverts
+  /// [#lowerBound].
   static Key firstAbove(byte[] bound) {
     int length = bound.length;
     boolean isSuccessor = length > 0 && bound[length - 1] == 0;
@@ -92,13 +94,14 @@ final class VersionKey {
     return afterAllVersions(new Key(Arrays.copyOf(end.bytes(), length - 1)));
   }
 
-  /** Of an end that may have been guessed, and then may extend the key of any row. */
+  /// Returns the upper bound for an end that may be a [Key#guessedEnd], and so may have a row's key
+  /// as its prefix.
   static byte[] upperBound(EngineReader engine, Key end) {
     Key cut = end.isGuessedEnd() ? rowAcross(engine, end) : null;
     return cut == null ? upperBound(end) : afterAllVersions(cut);
   }
 
-  /** The row below the bound that has versions above it. */
+  /// Returns the row whose key is below the bound but whose versions sort above it, or null.
   static @Nullable Key rowAcross(EngineReader engine, Key bound) {
     try (EngineIterator iterator = AllVersions.open(engine, bound.bytes(), Key.MAX.bytes())) {
       iterator.seekToFirst();

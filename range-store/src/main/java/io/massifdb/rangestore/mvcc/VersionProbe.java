@@ -9,11 +9,9 @@ import io.massifdb.kvapi.seam.Family;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the newest versions of ascending keys with one iterator. A key in a gap between rows, as in
- * a load, costs no call to the engine. The caller holds the latches of the keys from before the
- * first lookup. Confined to one thread; close it.
- */
+/// Finds the newest versions of ascending keys with one iterator. A key in a gap between rows, as
+/// in a bulk load, costs no engine call. The caller must hold the keys' latches from before the
+/// first lookup. Confined to one thread; close it.
 public final class VersionProbe implements AutoCloseable {
   /** Entries stepped over before a seek is cheaper. */
   private static final int STEPS_MAX = 3;
@@ -26,7 +24,7 @@ public final class VersionProbe implements AutoCloseable {
   private final KeySpan span;
   private @Nullable EngineIterator iterator;
 
-  /** Where the iterator stands; null at its end. */
+  /// The iterator's key, or null at its end.
   private byte @Nullable [] current;
 
   private Key last;
@@ -40,12 +38,12 @@ public final class VersionProbe implements AutoCloseable {
     last = span.start();
   }
 
-  /** False for keys outside the span, and for keys out of order after a few of them. */
+  /// Whether the probe can look up the key. It must be in the span, and only a few keys may be out
+  /// of order.
   boolean reaches(Key key) {
     return span.contains(key) && (key.compareTo(last) >= 0 || rewinds < REWINDS_MAX);
   }
 
-  /** How many seeks it has cost so far. */
   int seeks() {
     return seeks;
   }

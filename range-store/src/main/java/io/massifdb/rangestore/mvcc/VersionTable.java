@@ -23,7 +23,7 @@ final class VersionTable {
   /** A reference, a hash and a flag. */
   private static final int SLOT_BYTES = 13;
 
-  /** Keys share the marks that tell when they were last written. */
+  /// Last-write ticks are kept per stripe of keys, not per key.
   private static final int STRIPES = 64;
 
   private final Segment[] segments;
@@ -43,7 +43,6 @@ final class VersionTable {
     return ticks.get();
   }
 
-  /** The memory in use. */
   long bytes() {
     return Arrays.stream(segments).mapToLong(segment -> segment.bytes).sum();
   }
@@ -82,11 +81,10 @@ final class VersionTable {
     }
   }
 
-  /**
-   * The engine has got or lost a version. Only a key that has an entry keeps the new version.
-   *
-   * @param stored the version's value in the engine; null when it was removed
-   */
+  /// Records that the engine added or removed a version. Only a key that is already cached gets the
+  /// new version.
+  ///
+  /// @param stored the version's value in the engine; null if it was removed
   void written(long generation, Key key, Timestamp at, @Nullable ByteBuffer stored, long tick) {
     long hash = KeyHash.of(key);
     Segment segment = lock(hash);
@@ -115,7 +113,7 @@ final class VersionTable {
     return (int) (hash >>> 32) & (STRIPES - 1);
   }
 
-  /** Guarded by its lock. Its slots are made for the first entry. */
+  /// Guarded by its lock. Its slots are allocated with the first entry.
   private static final class Segment {
     final ReentrantLock lock = new ReentrantLock();
     final long[] writtenAt = new long[STRIPES];

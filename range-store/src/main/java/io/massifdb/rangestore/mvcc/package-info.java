@@ -1,8 +1,6 @@
-/**
- * Versions, intents and transaction records: their formats in the engine and the reads and writes
- * over them. No locks, no clocks, no proposals: a reader works on a snapshot, a writer fills a
- * write batch. Read {@link io.massifdb.rangestore.mvcc.MvccReader} first.
- */
+/// The engine formats of versions, intents and transaction records, and the reads and writes over
+/// them. This package uses no locks, clocks or proposals: a reader works on a snapshot, and a
+/// writer fills a write batch. Read [MvccReader] first.
 @NullMarked
 package io.massifdb.rangestore.mvcc;
 

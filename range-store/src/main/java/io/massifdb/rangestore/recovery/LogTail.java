@@ -10,13 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries that a replica does not know to be committed. They may have been, so a recovery
- * applies them, up to the first split or step of a merge: those need other ranges to agree.
- *
- * @param usableIndex the last entry that a recovery applies
- * @param members the range after each change of its members among the entries
- */
+/// The log entries that a replica does not know to be committed. They may have been, so a recovery
+/// applies them. It stops before the first split or merge step, which other ranges would have to
+/// agree with.
+///
+/// @param usableIndex the last entry that a recovery applies
+/// @param members the descriptor after each membership change among the entries
 public record LogTail(
     long lastTerm,
     long lastIndex,
@@ -25,7 +24,7 @@ public record LogTail(
     List<RangeDescriptor> members) {
   private static final long READ_BYTES = 4 << 20;
 
-  /** Null for a log that does not continue the applied state. */
+  /// @param log null if the log does not continue the applied state
   static LogTail of(StoredGroups.Applied applied, @Nullable GroupLog log) {
     if (log == null) {
       return new LogTail(applied.term(), applied.index(), applied.index(), false, List.of());

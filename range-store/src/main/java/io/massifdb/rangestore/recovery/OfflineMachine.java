@@ -22,11 +22,9 @@ import java.util.function.Consumer;
 public final class OfflineMachine {
   private OfflineMachine() {}
 
-  /**
-   * What a command would do to the range itself.
-   *
-   * @param members the range after a change of its members
-   */
+  /// What a command would do to the range itself.
+  ///
+  /// @param members the descriptor after a membership change
   public record Change(boolean splits, boolean merges, Optional<RangeDescriptor> members) {}
 
   public static Change changeOf(byte[] command) {
@@ -36,9 +34,7 @@ public final class OfflineMachine {
         splits, effects.merge() != null, Optional.ofNullable(splits ? null : effects.descriptor()));
   }
 
-  /**
-   * @param born is told of each range that a split gives to this node
-   */
+  /// @param born receives each range that a split creates on this node
   public static RangeStateMachine open(
       RangeId range, NodeId node, Engine engine, RowCache rows, Consumer<RangeId> born) {
     return new Applier(range, engine, rows, IntentLimits.DEFAULT, new Events(node, born));

@@ -26,24 +26,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What becomes of every key after a loss of nodes; a pure function of the surviving replicas.
- *
- * <p>Each key goes to the replica with the newest span epoch that covers it, and among those to the
- * one that Raft would elect. A range that is whole that way and has a surviving majority is left
- * alone. Every other part becomes a range with that replica as its only voter, and keys that nobody
- * covers become an empty range.
- *
- * @param parts all keys, in order
- * @param replaced ranges whose present replicas are destroyed on every survivor
- * @param replicaId of the new voters: far above every id that the lost nodes may have given out
- */
+/// The plan for every key after a loss of nodes. It is a pure function of the surviving replicas.
+///
+/// Each key is assigned to the covering replica with the newest span epoch, and among those to the
+/// one that Raft would elect. A range that keeps all its keys and has a surviving majority is left
+/// alone. Every other part becomes a range with that replica as its only voter, and keys without a
+/// replica become an empty range.
+///
+/// @param parts all keys, in order
+/// @param replaced ranges whose current replicas are destroyed on every survivor
+/// @param replicaId the id of the new voters, far above every id that the lost nodes may have
+///   assigned
 public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId, long lastRangeId) {
   private static final long ID_MARGIN = 100_000;
   private static final List<Key> AREAS =
       List.of(Keys.DIRECTORY_START, Keys.CATALOG_START, Keys.TABLES_START);
 
-  /** Newest first. */
+  /// Orders the most up-to-date replica first.
   private static final Comparator<SurveyedReplica> ADVANCE =
       Comparator.comparingLong((SurveyedReplica it) -> it.descriptor().epoch().span())
           .thenComparingLong(it -> it.tail().lastTerm())
@@ -62,7 +61,6 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
       @Nullable RangeDescriptor next,
       boolean complete) {}
 
-  /** Whether the cluster needs a recovery at all. */
   public boolean changesSomething() {
     return !replaced.isEmpty();
   }
@@ -156,7 +154,7 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     return List.copyOf(tiles.values());
   }
 
-  /** The parts of a span that lie in none of the others, which are by their start. */
+  /// Returns the parts of a span that `others`, which are keyed by their start, do not cover.
   static List<KeySpan> uncovered(KeySpan span, NavigableMap<Key, Part> others) {
     List<KeySpan> free = new ArrayList<>();
     Key from = span.start();
@@ -175,7 +173,8 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     return free;
   }
 
-  /** In its present configuration, both halves of a joint one, and each that its log may bring. */
+  /// Whether a majority survives in the current configuration, in both halves of a joint one, and
+  /// in each one in the log's tail.
   private static boolean hasQuorum(
       SurveyedReplica replica, List<Long> present, Set<NodeId> survivors) {
     ConfigurationState members = replica.members();
@@ -194,7 +193,8 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     return 2 * voters.stream().filter(there::contains).count() > voters.size();
   }
 
-  /** The ranges that cannot go on by themselves, and those that are tied to them. */
+  /// Returns the ranges that cannot continue by themselves, and those that must be rewritten with
+  /// them.
   private static Set<RangeId> rewritten(List<Part> tiles, List<SurveyedReplica> replicas) {
     Set<RangeId> ranges = new TreeSet<>();
     List<Part> broken = tiles.stream().filter(tile -> !tile.complete()).toList();
@@ -202,7 +202,8 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     if (!broken.isEmpty()) {
       ranges.add(RangeId.SYSTEM); // it gets the new members and counters
     }
-    // One side of a merge would wait for the other for ever, or take over what has gone on.
+    // If only one side of a merge were rewritten, the other would wait for it forever, or absorb a
+    // range that has moved on.
     List<KeySpan> merging =
         replicas.stream()
             .filter(SurveyedReplica::merging)

@@ -18,13 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Copies the replicas that can be read from a damaged engine into a new one, which is the only way
- * to be rid of a file that RocksDB cannot compact.
- *
- * <p>The other replicas lose their state and keep their Raft log, and with it all that they have
- * promised. Such a replica neither votes nor acknowledges until the leader has sent it a snapshot.
- */
+/// Copies the readable replicas of a damaged engine into a new one, which is the only way to get
+/// rid of a file that RocksDB cannot compact.
+///
+/// The other replicas lose their state but keep their Raft log, and so their votes and acknowledged
+/// entries. Such a replica neither votes nor acknowledges until the leader has sent it a snapshot.
 public final class Salvage {
   private static final int BATCH_BYTES = 1 << 20;
   private static final EngineSpan ALL_META =
@@ -38,11 +36,10 @@ public final class Salvage {
     this.damaged = damaged;
   }
 
-  /**
-   * Reads the whole engine. Empty if it cannot tell what its replicas are: then all are lost.
-   *
-   * @param disk holds the snapshots that were being installed
-   */
+  /// Reads the whole engine. Returns empty if the family META is unreadable, in which case all
+  /// replicas are lost.
+  ///
+  /// @param disk holds the snapshots that were being installed
   public static Optional<Salvage> survey(Engine damaged, Disk disk) {
     Salvage salvage = new Salvage(damaged);
     if (!salvage.isReadable(ALL_META)) {
@@ -82,7 +79,8 @@ public final class Salvage {
     }
   }
 
-  /** The log of the left side may hold the command that takes a lost right side over. */
+  /// Also gives up the left neighbour of a lost merging range, because its log may hold the command
+  /// that absorbs that range.
   private void giveUpMergePartners() {
     for (int i = 0; i < lost.size(); i++) {
       if (lost.get(i).isMerging()) {

@@ -67,7 +67,7 @@ public final class StoppedStore {
   private void catchUp(RangeId range, Consumer<RangeId> born) {
     StoredGroups.Applied applied = StoredGroups.read(engine, range).orElse(null);
     if (applied == null) {
-      return; // its neighbour has just taken it over
+      return; // its neighbour has just absorbed it
     }
     if (applied.replicaId() <= log.destroyedReplica(range)) {
       WriteBatch remains = new WriteBatch();
@@ -111,7 +111,8 @@ public final class StoppedStore {
     return StoredRange.read(engine, range).orElseThrow();
   }
 
-  /** By range id. Afterwards the engine holds the usable tails too, and cannot be rewritten. */
+  /// Returns the replicas by range id. It applies the usable log tails, so the store cannot be
+  /// rewritten afterwards.
   public List<SurveyedReplica> survey() {
     List<SurveyedReplica> replicas = new ArrayList<>();
     for (RangeId range : StoredGroups.all(engine)) {
@@ -142,7 +143,8 @@ public final class StoppedStore {
                     && stored(it.range()).descriptor().equals(it.descriptor()));
   }
 
-  /** This node's part of the plan; durable once the engine and the log are closed. */
+  /// Carries out this node's part of the plan. It is durable once the engine and the log are
+  /// closed.
   public void rewrite(RangePlan plan) {
     NavigableMap<Key, RangePlan.Part> own = new TreeMap<>();
     WriteBatch firstStates = new WriteBatch();
@@ -174,7 +176,7 @@ public final class StoppedStore {
     RaftLoop.writeFirstState(next, next.replicas().getFirst().replicaId(), into);
   }
 
-  /** Deletes a replica but for the rows that this node's new ranges go on with. */
+  /// Deletes a replica, except for the rows that this node's new ranges keep.
   private static void end(
       RangeDescriptor old, NavigableMap<Key, RangePlan.Part> kept, WriteBatch into) {
     RangeId id = old.id();

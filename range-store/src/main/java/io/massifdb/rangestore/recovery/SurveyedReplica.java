@@ -8,13 +8,11 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.raft.ConfigurationState;
 import java.util.List;
 
-/**
- * A replica of a stopped store, after it has applied what it knows to be committed.
- *
- * @param tail what its log holds beyond that
- * @param merging it stands in a merge, or its log has a step of one
- * @param closed with the usable tail applied, it has every write at or below this
- */
+/// A replica of a stopped store, after it has applied what it knows to be committed.
+///
+/// @param tail the rest of its log
+/// @param merging it is in a merge, or its log has a merge step
+/// @param closed with the usable tail applied, it has every write at or below this timestamp
 public record SurveyedReplica(
     NodeId node,
     RangeDescriptor descriptor,

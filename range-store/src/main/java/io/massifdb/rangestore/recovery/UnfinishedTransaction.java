@@ -15,12 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A transaction of which a replica holds intents, or a record that may mean that it committed.
- *
- * @param at of its oldest intent, or of its commit
- * @param writes the spans of those intents, or what the record lists
- */
+/// A transaction for which a replica holds intents, or a STAGING or COMMITTED record.
+///
+/// @param at the timestamp of its oldest intent, or of its commit
+/// @param writes the spans of those intents, or the writes that the record lists
 public record UnfinishedTransaction(
     TransactionId id, Key anchor, Timestamp at, List<KeySpan> writes) {
   static List<UnfinishedTransaction> in(EngineReader engine, KeySpan span) {

@@ -23,12 +23,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Finishes what coordinators left behind in a range and nobody met since: pushes the transactions
- * of old intents and records, resolves what has ended, and removes records by R10: COMMITTED when
- * all its intents are resolved, ABORTED at or below the record threshold. Drops old locks whose
- * gateway does not know their holder: the answer that granted them may have been lost.
- */
+/// Cleans up what coordinators left behind in a range and no request has run into since. It pushes
+/// the transactions of old intents and records, and resolves those that have ended. It removes a
+/// COMMITTED record when all its intents are resolved, and an ABORTED one at or below the record
+/// threshold (R10). It also drops old locks whose gateway does not know the holder, since the
+/// answer that granted them may have been lost.
 final class AbandonedTransactions {
   private static final int TRANSACTIONS_MAX = 2_000;
   private static final int INTENTS_PER_ROUND = 10_000;
@@ -40,7 +39,7 @@ final class AbandonedTransactions {
   private final Replica replica;
   private final TransactionPusher pusher;
 
-  /** Where the next round looks, so that no round reads all intents of a large transaction. */
+  /// Where the next round starts, so that no round reads all intents of a large transaction.
   private Key resume = Key.MIN;
 
   AbandonedTransactions(Replica replica) {
@@ -48,7 +47,7 @@ final class AbandonedTransactions {
     pusher = new TransactionPusher(replica.services().sender());
   }
 
-  /** Looks after everything whose attempt began at or before {@code begun}. */
+  /// Cleans up after all attempts that began at or before `begun`.
   void finish(Timestamp begun) {
     locks(begun);
     intents(begun);
@@ -142,7 +141,7 @@ final class AbandonedTransactions {
         .send(new Request.RemoveRecord(found.anchor(), found.transaction()), BUDGET);
   }
 
-  /** True when every intent of the transaction is resolved, wherever it lies. */
+  /// Resolves the transaction's intents in all ranges, and returns whether that succeeded.
   private boolean resolve(TransactionId transaction, TransactionRecord.Committed committed) {
     List<List<Request.ResolveIntent>> batches = new ArrayList<>();
     List<Request.ResolveIntent> here = new ArrayList<>();

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.util.concurrent.CompletableFuture;
 
-/** What a change of the range itself answers when its command's fate is known. */
+/// Waits for the outcome of an administrative command and turns it into a batch result.
 final class AdministrativeOutcome {
   private AdministrativeOutcome() {}
 

@@ -9,17 +9,16 @@ import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Splits a nearly full range just before a batch that appends many rows to it. The right side is
- * empty, so nobody has to search a middle or recount. Safe for all threads.
- */
+/// Splits a nearly full range just before a batch that appends many rows to it. The right side is
+/// empty, so the split needs no search for the middle and no recount. Thread-safe.
 final class AppendSplit {
-  /** Smaller batches do not pay for the look at the range's end. */
+  /// For smaller batches, checking the range's end is not worthwhile.
   private static final int WRITES_MIN = 32;
 
   private final Replica replica;
 
-  /** Batches of one load overtake each other; each late one would cut off another sliver. */
+  /// Only one split is tried, because batches of a bulk load overtake each other and each late one
+  /// would cut off another sliver.
   private final AtomicBoolean tried = new AtomicBoolean();
 
   AppendSplit(Replica replica) {

@@ -43,15 +43,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The life of one batch at the leaseholder: lease, latches, locks, evaluation, proposal, answer.
- * What comes in its way is waited for without latches, then everything starts again from the lease.
- * Confined to the request's thread.
- */
+/// Executes one batch at the leaseholder: it checks the lease, takes latches and locks, evaluates,
+/// proposes and answers. On a conflict it releases the latches, waits, and starts over. Confined to
+/// the request's thread.
 final class BatchExecution {
   private static final Backoff RETRY = Backoff.constant("batch-evaluation", Duration.ofMillis(2));
 
-  /** Long enough to take the lock of a holder that stays. */
+  /// Long enough to revoke the speculative lock of a holder that does not finish.
   private static final Duration GIVE_WAY_MAX = Duration.ofMillis(300);
 
   private final Replica replica;
@@ -64,10 +62,10 @@ final class BatchExecution {
   private final DuplicateWaits duplicates;
   private final LocksInTheWay locks;
 
-  /** Its command is on the way or applied, so no refusal may be answered. */
+  /// The command is in flight or applied, so the batch must not be answered with a refusal.
   private boolean inDoubt;
 
-  /** The batch has stood behind speculative locks, and passes them from now on. */
+  /// The batch has waited once for speculative locks, and ignores them from now on.
   private boolean gaveWay;
 
   private boolean confirmsLocks;
@@ -84,10 +82,9 @@ final class BatchExecution {
     this(replica, batch, deadline, false);
   }
 
-  /**
-   * The gateway does not know the transaction's id yet and could answer nobody who asks for it: it
-   * waits for nobody, but is told its id and comes again.
-   */
+  /// Creates an execution that refuses instead of waiting. A gateway that does not know its
+  /// transaction's id yet could not answer inquiries about it, so it is told the id and resends the
+  /// batch.
   static BatchExecution beginning(Replica replica, BatchRequest batch, Deadline deadline) {
     return new BatchExecution(replica, batch, deadline, true);
   }
@@ -109,19 +106,19 @@ final class BatchExecution {
     locks = new LocksInTheWay(replica, batch, writtenKeys, duplicates, attempt);
   }
 
-  /** The batch has waited so long for its begin timestamp. */
+  /// Adds the time that the batch waited for its timestamp.
   BatchExecution afterDraw(long nanos) {
     oracleNanos += nanos;
     return this;
   }
 
-  /** How one round ended. */
   private sealed interface Round {
     record Finished(BatchResult result) implements Round {}
 
     record Met(Obstacle obstacle) implements Round {}
 
-    /** A write or an exclusive lock would spoil what others have read with speculative locks. */
+    /// The batch should wait briefly, because its write or exclusive lock would invalidate reads
+    /// under speculative locks.
     record GivesWay(Key key, boolean scoped) implements Round {}
 
     /** Evaluate again, after a pause when nothing else has changed. */
@@ -161,7 +158,7 @@ final class BatchExecution {
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
     } catch (InterruptedException | CancellationException cancelled) {
-      // A cancelled wait is a definite answer (F3), unless a command is on its way.
+      // A cancelled wait is a definite answer (scenario F3), unless a command is in flight.
       Thread.currentThread().interrupt();
       return inDoubt
           ? new BatchResult.Ambiguous("interrupted while the command was on its way")
@@ -179,7 +176,7 @@ final class BatchExecution {
     scopedLocks.clear();
   }
 
-  /** Queues once like those who speculate, and leaves time for a wait in earnest. */
+  /// Queues once like a speculative lock, and leaves time for a regular wait.
   private void giveWay(Round.GivesWay way) throws InterruptedException {
     gaveWay = true;
     var _ =
@@ -199,7 +196,7 @@ final class BatchExecution {
     if (obstacle.wish() != Turn.Wish.READ) {
       attempt.awaits(obstacle.key());
     }
-    // A request that waits holds nothing that only it needs: two of them would wait for each other.
+    // A waiting request releases its request-scoped locks, or two such requests could deadlock.
     releaseScopedLocks();
     if (obstacle.scoped()) {
       scopedLocks.add(obstacle.key());
@@ -223,7 +220,8 @@ final class BatchExecution {
     } finally {
       long waited = nanos() - since;
       lockNanos += waited;
-      // In a deadlock the last holder is the cause. Otherwise it may have come just now.
+      // In a deadlock, the current holder is the cause. Otherwise it may have only just arrived, so
+      // the first one is reported.
       boolean inCycle = refused != null && refused.reason() == Answer.Reason.DEADLOCK;
       Blocker last = inCycle ? holder(obstacle) : null;
       Blocker other = last == null ? holder : last;
@@ -270,10 +268,8 @@ final class BatchExecution {
     }
   }
 
-  /**
-   * Latches that may outlive the request, when its command is still on the way. Their holder does
-   * not give way, or more urgent requests would wait for its turn.
-   */
+  /// Latches that outlive the request if its command is still in flight. While they are held, the
+  /// thread does not yield to admission control, which would delay more urgent requests.
   private static final class LatchHold {
     private final Guard guard;
     private final Work.Scope critical = Work.critical();
@@ -357,7 +353,8 @@ final class BatchExecution {
         return new Round.Again(false);
       }
       CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
-      // A read that computed past its deadline is not thrown away for lack of one round trip.
+      // A read that ran past its deadline still gets one round trip, so that its work is not
+      // wasted.
       Duration limit =
           deadline.hasPassed() ? replica.settings().proposalWait() : deadline.remaining();
       return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
@@ -376,7 +373,8 @@ final class BatchExecution {
       }
       Key key = request.span().start();
       attempt.rowFates().note(key, header().id(), fate);
-      // Waiters have left no mark, and must not find the row's successor in their snapshots.
+      // Waiters have no entry in the timestamp cache yet, and must not see the key's next row in
+      // their snapshots.
       if ((request instanceof Request.Put || fate != RowFate.Gone.DELETED)
           && replica.concurrency().hasWaiters(key)) {
         tenure.cache().add(request.span(), header().readTimestamp(), null);
@@ -485,7 +483,8 @@ final class BatchExecution {
     return new Round.Met(Obstacle.intents(conflict, locks.hasUndecided()));
   }
 
-  /** Locks the rows that locking reads have found; an obstacle when one is not to be had now. */
+  /// Locks the rows that locking reads have found. Returns null on success, or else what to wait
+  /// for.
   private @Nullable Round takeLocks(Turn turn, List<Answer> answers) {
     if (turn.isDiscarded()) {
       return null;

@@ -15,19 +15,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/// Splits a table that is being loaded off from neighbours whose short writes would wait behind
-/// each of its large commands. It does so only where all those writes lie on one side, so that none
-/// of them becomes a commit in two phases. Safe for all threads.
+/// Splits a table that is being bulk loaded off from neighbours whose short writes would wait
+/// behind each of its large commands. It does so only if all those writes are on one side, so that
+/// none of them becomes a two-phase commit. Thread-safe.
 final class BulkSplit {
   private static final int BULK_REQUESTS_MIN = 1_000;
   private static final int SHORT_REQUESTS_MAX = 16;
 
-  /// So many short writes during a load are worth a border.
+  /// This many short writes during a bulk load justify a split.
   private static final int DELAYED_MIN = 20;
 
   private static final long WATCH_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /// The short writes since a load was first seen: how many, and from which key to which.
+  /// The number and key span of the short writes since a bulk load was first seen.
   private record Watch(long sinceNanos, int writes, Key first, Key last) {
     Watch with(List<Key> keys) {
       List<Key> all = new ArrayList<>(keys);
@@ -46,7 +46,7 @@ final class BulkSplit {
     this.replica = replica;
   }
 
-  /// Sees every batch of a transaction.
+  /// Called for every transactional batch.
   void note(BatchRequest batch) {
     if (byTable.isEmpty() || batch.requests().size() > SHORT_REQUESTS_MAX) {
       return;

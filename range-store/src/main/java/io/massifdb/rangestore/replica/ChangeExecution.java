@@ -20,18 +20,17 @@ import io.massifdb.rangestore.mvcc.ChangeScan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves a {@link Request.Upkeep.ReadChanges} at the leaseholder:
- *
- * <pre>
- * under read latches  the timestamp cache covers the spans: nothing new is laid at or below `to`
- * without latches     intents at or below `to` are resolved, or their transactions pushed above it
- * on a snapshot       the versions are read, of the logged keys only if the log reaches back
- * at the end          the lease, the span and the garbage collection threshold are checked again
- * </pre>
- *
- * Writers wait for the first step alone. Confined to the request's thread.
- */
+/// Serves a [Request.Upkeep.ReadChanges] at the leaseholder:
+///
+/// - Under read latches, it raises the timestamp cache, so that nothing new is written at or below
+///   `to`.
+/// - Without latches, it resolves the intents at or below `to`, or pushes their transactions above
+///   it.
+/// - On a snapshot, it reads the versions, of only the logged keys if the change log reaches back
+///   far enough.
+/// - It checks the lease, the span and the garbage collection threshold again.
+///
+/// Writers wait only for the first step. Confined to the request's thread.
 final class ChangeExecution {
   private static final int LOGGED_KEYS_MAX = 10_000;
 
@@ -126,7 +125,7 @@ final class ChangeExecution {
     return orResume(scan.lookUp(keys.subList(0, LOGGED_KEYS_MAX)), keys.getLast());
   }
 
-  /** A page that reaches the end of the settled part goes on with the rest of the spans. */
+  /// Makes a page that ends with the settled part resume at the rest of the spans.
   private ChangePage continued(ChangePage page, KeySpans settled) {
     Key end = settled.hull().end();
     return end.equals(request.span().end()) ? page : orResume(page, end);

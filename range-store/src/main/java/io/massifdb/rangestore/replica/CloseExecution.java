@@ -11,11 +11,9 @@ import io.massifdb.rangestore.state.Command;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Closes an idle range because a replica was asked for a read: by one empty command, at most one
- * per interval. The store's target is drawn anew for it; what lies less than the lag back is not
- * closed, since writers would be pushed for the sake of readers who may as well ask here.
- */
+/// Advances an idle range's closed timestamp for a follower read, with at most one empty command
+/// per interval. It refreshes the store's target first. Timestamps within the lag are not closed,
+/// since that would push writers for the sake of readers that can use the leaseholder.
 final class CloseExecution {
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
@@ -35,7 +33,7 @@ final class CloseExecution {
       return replica.notLeaseholder();
     }
     if (!lock.tryLock()) {
-      return BatchResult.done(); // another reader's command is on its way
+      return BatchResult.done(); // another reader's command is in flight
     }
     try {
       return isReached(upTo) ? BatchResult.done() : close(upTo, deadline);

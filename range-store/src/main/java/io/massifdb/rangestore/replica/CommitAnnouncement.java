@@ -8,13 +8,13 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.evaluation.LatchSpans;
 
-/** What a store does when a gateway announces a commit. It waits for nothing. */
+/// Handles a gateway's announcement of a commit. It never waits.
 final class CommitAnnouncement {
   private CommitAnnouncement() {}
 
   /** Any replica of the store can be the addressee. */
   static BatchResult receive(Replica addressee, Request.Upkeep.AnnounceCommit commit) {
-    // First, so that the waiters who are woken pass the intents.
+    // This comes first, so that the woken waiters do not block on the intents again.
     addressee
         .services()
         .intents()
@@ -32,7 +32,8 @@ final class CommitAnnouncement {
                 Answer.Reason.LOCK_NOT_AVAILABLE, "some locks may be held elsewhere"));
   }
 
-  /** Returns false if a split, a merge or a move of the lease may have taken locks along. */
+  /// Drops the transaction's locks. Returns false if a split, merge or lease transfer may have
+  /// moved some elsewhere.
   private static boolean unlock(Replica replica, long spanEpoch, TransactionId transaction) {
     ConcurrencyControl.Guard guard =
         replica.concurrency().tryAcquire(LatchSpans.ofLockRelease(replica.range()));

@@ -7,11 +7,12 @@ import io.massifdb.rangestore.lease.Tenure;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The checks of an upkeep request that answers from what it read, without a command (R7). */
+/// The lease checks for a maintenance request that answers from a read, without proposing a command
+/// (R7).
 final class Confirmation {
   private Confirmation() {}
 
-  /** Null while this lease serves the batch's keys. */
+  /// Returns null if this lease still serves the batch's keys, and otherwise the result to send.
   static @Nullable BatchResult unfit(Replica replica, Tenure tenure, BatchRequest batch) {
     if (!replica.tenures().holds(tenure)) {
       return replica.notLeaseholder();
@@ -21,7 +22,7 @@ final class Confirmation {
         : replica.mismatch(batch);
   }
 
-  /** The answer, if the replica still leads in the tenure's term. */
+  /// Returns the answer once leadership in the lease's term is confirmed.
   static BatchResult of(Replica replica, Tenure tenure, Answer answer) throws InterruptedException {
     CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
     boolean known =

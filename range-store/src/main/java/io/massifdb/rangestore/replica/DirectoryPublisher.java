@@ -16,14 +16,13 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lists ranges in the directory, so that gateways find them: a compare-and-set per entry, unless
- * one of the same or a newer epoch is there. Whoever holds a lease lists its range, again and again
- * until done; who finds an outdated entry meanwhile is sent on by the ranges themselves.
- *
- * <p>A range is also listed at the starts of those that it took over. Their entries cannot go: a
- * late publisher of such a range would list it again, while of two entries the newer one stays.
- */
+/// Lists ranges in the directory, so that gateways find them. Each entry is written by
+/// compare-and-set, unless it has the same or a newer epoch. A leaseholder retries until its range
+/// is listed. Meanwhile the ranges redirect gateways that use a stale entry.
+///
+/// A range is also listed at the start keys of the ranges that it absorbed. Those entries cannot be
+/// deleted, because a late publisher would list the old range again, whereas a newer entry keeps it
+/// out.
 public final class DirectoryPublisher {
   /** An offline recovery raises the span epochs of the ranges that it rewrites by this much. */
   public static final long RECOVERY_EPOCHS = 1_000_000;
@@ -60,7 +59,8 @@ public final class DirectoryPublisher {
     return !isOutdated(listed, descriptor) || isReplaced(entry, listed, descriptor);
   }
 
-  /** At the starts of ranges that this one took over, if there are any. */
+  /// Overwrites the entries of the ranges that this one absorbed, and returns whether that
+  /// succeeded.
   private boolean isListedInside(RangeDescriptor descriptor) {
     Key start = descriptor.span().start();
     // A recovery may undo a split of the catalog.

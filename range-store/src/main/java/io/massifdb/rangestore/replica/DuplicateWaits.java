@@ -15,11 +15,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The check for a duplicate waits for a transaction that changes the row, and not for one that has
- * only locked it. Writes stay at their gateway until the commit, so it has to be asked which of the
- * two a holder is. Confined to the batch's thread.
- */
+/// Makes a duplicate-key check wait for a transaction that changes the row, but not for one that
+/// has only locked it. Writes are buffered at their gateway until the commit, so that gateway has
+/// to be asked. Confined to the batch's thread.
 final class DuplicateWaits {
   private final Replica replica;
   private final BatchRequest batch;
@@ -30,7 +28,7 @@ final class DuplicateWaits {
     this.batch = batch;
   }
 
-  /** Returns null if nobody may be changing the row. */
+  /// Returns what to wait for, or null if no transaction may be changing the row.
   @Nullable Obstacle at(Key key, WaitPolicy policy) {
     return mayChange(key)
         ? new Obstacle(
@@ -38,7 +36,7 @@ final class DuplicateWaits {
         : null;
   }
 
-  /** Asks the holder's gateway. No latch may be held. */
+  /// Asks the holder's gateway, and returns true if there is no need to wait. No latch may be held.
   boolean passes(Key key) {
     Blocker holder = holder(key);
     if (holder != null && holder.gateway() != null) {
@@ -54,7 +52,7 @@ final class DuplicateWaits {
     return !mayChange(key);
   }
 
-  /** A holder may write while the batch waits for another. */
+  /// Forgets the gateways' answers, because a holder may write while the batch waits for another.
   void forget() {
     onlyLocked.clear();
   }

@@ -28,15 +28,15 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A read at a chosen S, served by any replica whose closed timestamp has reached S (F24): nothing
- * is written at or below it any more, so neither lease, latches nor timestamp cache are needed. An
- * intent at or below S may yet become a version there; then the leaseholder must answer.
- *
- * <p>The order matters, since commands are applied meanwhile: first the closed timestamp, then the
- * keys of the intents, then the snapshot of the engine. Intents laid after the first step lie above
- * S; one resolved after the second is not found in the snapshot, but its version is.
- */
+/// A read at a client-chosen S, served by any replica whose closed timestamp has reached S
+/// (scenario F24). Nothing more is written at or below it, so the read needs no lease, latches or
+/// timestamp cache. An intent at or below S may still become a version there, and then the
+/// leaseholder must answer.
+///
+/// Commands are applied concurrently, so the order matters: first read the closed timestamp, then
+/// copy the intent index, then take the engine snapshot. Intents written after the first step are
+/// above S. An intent resolved after the second is missing from the snapshot, but its version is
+/// there.
 final class FollowerRead {
   private static final Backoff POLL = Backoff.constant("follower-read", Duration.ofMillis(5));
   private static final Duration CATCH_UP = Duration.ofMillis(500);
@@ -60,7 +60,7 @@ final class FollowerRead {
     this.deadline = deadline;
   }
 
-  /** Null: the leaseholder must serve the batch. */
+  /// Returns null if the leaseholder must serve the batch.
   static @Nullable BatchResult serve(
       Replica replica, Applier applier, BatchRequest batch, Deadline deadline)
       throws InterruptedException {
@@ -112,9 +112,7 @@ final class FollowerRead {
     }
   }
 
-  /**
-   * Asks the leaseholder to close the range up to S when it is not, and waits for that to arrive.
-   */
+  /// Whether the range is closed up to S. If it is not yet, asks the leaseholder and waits briefly.
   private boolean isClosed(Timestamp at) throws InterruptedException {
     if (reaches(at)) {
       return true;
@@ -136,7 +134,7 @@ final class FollowerRead {
     return at.compareTo(applier.closed()) <= 0;
   }
 
-  /** Null: an intent is in the way. */
+  /// Returns null if an intent blocks the read.
   private @Nullable List<Answer> answers(MvccReader reader, Timestamp at) {
     List<Answer> answers = new ArrayList<>();
     AnswerPage page = new AnswerPage();

@@ -20,18 +20,16 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes out of a range what nobody may read any more:
- *
- * <pre>
- * abandoned records and intents are finished            ({@link AbandonedTransactions})
- * close up to the threshold      -> every intent that can ever lie beneath is in the index
- * threshold below those intents  -> replicated, applied on the leaseholder  (R3: reads beneath fail)
- * versions beneath               -> deleted in small commands, a deletion after what it hides
- * </pre>
- *
- * One per replica; runs on the leaseholder alone, one round at a time.
- */
+/// Removes the versions of a range that can no longer be read:
+///
+/// - It cleans up abandoned records and intents ([AbandonedTransactions]).
+/// - It closes the range up to the wanted threshold, so that every intent that can ever be below it
+///   is in the index.
+/// - It replicates a threshold below those intents, and waits until the leaseholder has applied it.
+///   Reads below it then fail (R3).
+/// - It deletes the garbage in small commands, and a deletion after the versions that it hides.
+///
+/// There is one per replica. It runs only on the leaseholder, one round at a time.
 final class GarbageCollection {
   private static final int VERSIONS_PER_COMMAND = 500;
   private static final int VISITED_PER_TURN = 5_000;
@@ -89,7 +87,7 @@ final class GarbageCollection {
         : !wishes.gcThreshold().minusMillis(wishes.stepMillis()).isBefore(before);
   }
 
-  /** What was written since the last scan, or lay above its threshold, can have become garbage. */
+  /// Only versions written since the last scan, or above its threshold, can have become garbage.
   private boolean hasNewVersions() {
     Timestamp before = scanned;
     return before == null || applier.newestApplied().isAfter(before);
@@ -104,7 +102,7 @@ final class GarbageCollection {
     return !replica.reader().records(replica.state().span(), Timestamp.MAX, 1).isEmpty();
   }
 
-  /** True when the threshold stands at {@code gc}, or as near as intents allow. */
+  /// Raises the threshold to `gc`, or as near as intents allow, and returns whether that succeeded.
   private boolean raise(Timestamp gc, Timestamp record, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
     Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
@@ -132,7 +130,7 @@ final class GarbageCollection {
     return true;
   }
 
-  /** After it, no command that is not applied here yet lays anything at or below {@code upTo}. */
+  /// Closes the range, so that no command that is not applied here yet writes at or below `upTo`.
   private boolean close(Tenure tenure, Timestamp upTo) throws InterruptedException {
     if (upTo.compareTo(applier.closed()) <= 0) {
       return true;
@@ -154,7 +152,7 @@ final class GarbageCollection {
         && applied.result() == null;
   }
 
-  /** Negative when it could not be done to the end. */
+  /// Returns the number of deleted versions, or -1 if it could not finish.
   private long deleteBeneath(Sweeper.Sweep sweep, Tenure tenure, Timestamp threshold)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
@@ -190,7 +188,7 @@ final class GarbageCollection {
       return notNow();
     }
     if (replica.state().gcThreshold().isBefore(droppedAt)) {
-      // The threshold is the whole range's, so the neighbours of what was dropped must agree.
+      // The threshold applies to the whole range, so the other tables in it must allow it too.
       KeySpan range = replica.state().span();
       KeptHistory kept = replica.historyGuard().kept(replica.settings().proposalWait());
       if (kept != null

@@ -64,11 +64,9 @@ final class HistoryGuard {
     return Confirmation.of(replica, tenure, answer);
   }
 
-  /**
-   * Proposes thresholds that were chosen for {@code span} from the holds known at {@code knownAt}.
-   *
-   * @return null if a hold may have come since, or the range has grown
-   */
+  /// Proposes thresholds that were chosen for `span` from the holds known at `knownAt`.
+  ///
+  /// @return null if a hold may have been added since, or the range has grown
   @Nullable CompletableFuture<ProposalOutcome> raise(
       Tenure tenure, Command.Effects thresholds, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
@@ -92,7 +90,7 @@ final class HistoryGuard {
     }
   }
 
-  /** Reads what must stay; null if that cannot be learnt in time. */
+  /// Reads which history must be kept. Returns null if that cannot be learned in time.
   @Nullable KeptHistory kept(Duration budget) {
     StoreServices services = replica.services();
     return services.settings().isLoaded()
@@ -100,12 +98,13 @@ final class HistoryGuard {
         : null;
   }
 
-  /** What {@link #allowsMerge} needs to know; nothing while both thresholds are the same. */
+  /// Reads the kept history for [#allowsMerge], or returns null if both thresholds are equal.
   @Nullable KeptHistory keptForMerge(RangeState right, Duration budget) {
     return replica.state().gcThreshold().equals(right.gcThreshold()) ? null : kept(budget);
   }
 
-  /** A merge gives both sides the higher threshold, so the other side must be free to take it. */
+  /// A merge gives both sides the higher threshold, so the retention and holds of the lower side
+  /// must allow it.
   boolean allowsMerge(Tenure tenure, RangeState right, @Nullable KeptHistory kept) {
     RangeState left = replica.state();
     if (left.gcThreshold().equals(right.gcThreshold())) {

@@ -25,7 +25,7 @@ public final class HistoryMove {
   /** The entries that the last move looked at and left in DATA. */
   private long lastCost;
 
-  /** The dead steps that the next move answers for; 0 when none is planned. */
+  /// The dead steps that the planned move will remove; 0 if none is planned.
   private long plannedSteps;
 
   private long plannedNanos;
@@ -35,7 +35,7 @@ public final class HistoryMove {
     this.sweeper = sweeper;
   }
 
-  /** Plans a move when it pays, and says when the versions behind that are {@code age} old. */
+  /// Plans a move when it pays off. It is due once the dead versions that caused it are `age` old.
   public boolean isDue(long deadStepsMin, Duration age) {
     long now = replica.services().clock().monotonicNanos();
     long steps = replica.history().deadSteps();

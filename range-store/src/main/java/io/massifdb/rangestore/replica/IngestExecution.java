@@ -60,7 +60,7 @@ final class IngestExecution {
           new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before the latch"));
     }
     BatchResult result;
-    // No timestamp is closed between the draw and the proposal.
+    // Keeps the closed timestamp from advancing between the allocation and the proposal.
     ClosingTracker.Hold closing = tenure.closing().enter(Timestamp.ZERO);
     try (Work.Scope _ = Work.critical()) {
       result = evaluate(tenure, closing);
@@ -79,7 +79,7 @@ final class IngestExecution {
     return outcome instanceof BatchResult.Answers ? result : outcome;
   }
 
-  /** Returns the result that holds if the proposal, should there be one, is applied. */
+  /// Returns the result to send, provided that the proposal, if there is one, is applied.
   private BatchResult evaluate(Tenure tenure, ClosingTracker.Hold closing) {
     BatchResult mismatch = replica.mismatch(batch);
     if (mismatch != null) {
@@ -101,7 +101,7 @@ final class IngestExecution {
     }
     Timestamp at = request.at();
     if (at == null) {
-      // Drawn under the latch, it lies above every read of these keys.
+      // Allocated under the latch, so it is above every read of these keys.
       at = replica.services().timestamps().draw(replica.settings().freshTimestampBudget());
     }
     MvccWriter writer = new MvccWriter(replica.reader());
@@ -109,7 +109,8 @@ final class IngestExecution {
     if (!replica.tenures().holds(tenure)) {
       return replica.notLeaseholder();
     }
-    // Also when there is nothing to write: the applied command confirms the leadership.
+    // This proposes even with nothing to write, because the applied command confirms the
+    // leadership.
     tenure.written().raiseAll(at);
     proposal =
         replica

@@ -25,12 +25,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sees to it that no intent of some spans will ever become a version at or below a timestamp, after
- * the timestamp cache has shut new ones out. It resolves the intents of transactions that committed
- * there, pushes open transactions, and waits for those that are committing. It stands in no lock
- * queue, so nobody waits for it. Confined to the request's thread.
- */
+/// Ensures that no intent in some spans will later become a version at or below a timestamp. The
+/// timestamp cache must already keep new ones out. It resolves the intents of transactions that
+/// committed there, pushes open transactions, and waits for committing ones. It joins no lock
+/// queue, so it blocks nobody. Confined to the request's thread.
 final class IntentClearance {
   private static final Duration PAUSE_MIN = Duration.ofMillis(1);
 
@@ -47,10 +45,10 @@ final class IntentClearance {
 
   private final Map<TransactionId, CoordinatorStanding> standings = new HashMap<>();
 
-  /** Kept here too, since the store may forget a fate between two looks. */
+  /// A local copy, since the store's cache may evict an outcome between two checks.
   private final Map<TransactionId, Fate> fates = new HashMap<>();
 
-  /** To be made before the spans are latched. */
+  /// Must be created before the spans are latched.
   IntentClearance(Replica replica, Timestamp upTo, @Nullable ChangeLog log, Deadline deadline) {
     this.replica = replica;
     this.services = replica.services();
@@ -104,7 +102,8 @@ final class IntentClearance {
     return fates.computeIfAbsent(transaction, services.intents().finished()::find);
   }
 
-  /** The record of a transaction whose gateway is gone need not be waited for (F34). */
+  /// Asks the gateway, because a push need not wait for a transaction whose gateway is gone
+  /// (scenario F34).
   private void askGateway(Intent intent) {
     standings.put(
         intent.transaction(), services.statuses().standing(intent.gateway(), intent.transaction()));

@@ -18,11 +18,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Resolves the intents of finished transactions at a range's leaseholder, when their gateway does
- * not. Each transaction has one worker at a time: readers start none while one runs, and the worker
- * here stops when the gateway's pages arrive. Thread-safe.
- */
+/// Resolves the intents of finished transactions at a range's leaseholder, when their gateway does
+/// not. Each transaction has at most one worker, which stops when the gateway's own resolution
+/// requests arrive. Thread-safe.
 final class IntentSettler {
   private static final int KEYS_PER_BATCH = 1_024;
 
@@ -37,7 +35,7 @@ final class IntentSettler {
     this.replica = replica;
   }
 
-  /** Resolves the intents at these keys. What is not done now is met again. */
+  /// Resolves the intents at these keys, best effort. Later requests will find any that remain.
   void resolveKeys(TransactionId transaction, List<Key> keys, @Nullable Timestamp committedAt) {
     int from = 0;
     while (from < keys.size()) {
@@ -72,7 +70,7 @@ final class IntentSettler {
             });
   }
 
-  /** Notes a batch from another sender, in case it resolves a transaction by span. */
+  /// Notes when another sender resolves a transaction by span, so that no worker duplicates that.
   void observe(Request first) {
     if (first instanceof Request.ResolveIntent resolve && !resolve.span().isPoint()) {
       long now = nanos();
@@ -107,7 +105,7 @@ final class IntentSettler {
     }
   }
 
-  /** No answers if the range did not execute the batch. */
+  /// Returns no answers if the range did not execute the batch.
   private List<Answer> execute(List<Request> requests) {
     Duration budget = replica.settings().proposalWait();
     BatchRequest batch =

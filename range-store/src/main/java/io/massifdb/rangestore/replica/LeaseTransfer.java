@@ -13,19 +13,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Gives the lease to another voter, and the locks with it:
- *
- * <pre>
- * latch on the whole range   no lock is taken or given back any more
- * last command               {@link LeftLocks}; the next leader has it before it may lead
- * transfer                   from its call on nobody is served here
- * latch given back           who waited finds the lease gone and asks the next holder
- * </pre>
- *
- * When the latch is not to be had in time the lease moves without the locks: that is safe, and a
- * range that is stuck must not stay where it is stuck.
- */
+/// Transfers the lease and its locks to another voter:
+///
+/// - It latches the whole range, so that no lock is taken or released.
+/// - It proposes the [HandedOverLocks], which the next leader applies before it serves.
+/// - It starts the leadership transfer, after which this replica serves nothing.
+/// - It releases the latch, and waiting requests retry at the next leaseholder.
+///
+/// If the latch is not available in time, the lease moves without the locks. That is safe, and lets
+/// a stuck range move.
 final class LeaseTransfer {
   private static final Duration LATCH_BUDGET = Duration.ofSeconds(1);
 
@@ -53,14 +49,16 @@ final class LeaseTransfer {
     }
   }
 
-  /** Not waited for: the command comes before the transfer in the log or not at all. */
+  /// Does not wait for the command, which either precedes the transfer in the log or is never
+  /// applied.
   private static void leaveLocks(Replica replica) {
     List<HeldLock> locks = replica.concurrency().heldLocks(KeySpan.ALL);
     Tenure tenure = replica.tenures().present();
     if (tenure == null) {
       return;
     }
-    // Also when there are none, or the next lease would reclaim locks that this one took away.
+    // Written even if there are no locks, or the next lease would reclaim locks that this one
+    // revoked.
     MvccWriter writer = new MvccWriter();
     new LeftLocks(tenure.term(), locks).writeTo(writer, replica.range());
     var _ =

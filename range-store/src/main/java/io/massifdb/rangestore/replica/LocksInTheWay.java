@@ -18,7 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the locks of others that a batch has to wait for. Confined to the batch's thread. */
+/// Finds the locks of other transactions that a batch must wait for. Confined to the batch's
+/// thread.
 final class LocksInTheWay {
   private final Replica replica;
   private final BatchRequest batch;
@@ -43,8 +44,9 @@ final class LocksInTheWay {
     if (batch.transaction() == null) {
       return null;
     }
-    // Looked at before the row is read: the mark of a read that has to wait would push the holder's
-    // commit above S, and so the version that the waiter finds in the end above its own.
+    // Locks are checked before the row is read. Otherwise the waiting read's entry in the timestamp
+    // cache would push the holder's commit above S, and the waiter would end up finding a version
+    // newer than its own S.
     for (Request request : batch.requests()) {
       if (request instanceof Request.PointWrite write && write.ofSnapshot()) {
         return null; // Its evaluation tells whether it wants the row.
@@ -86,8 +88,8 @@ final class LocksInTheWay {
     MvccReader reader = replica.reader();
     return switch (get.condition()) {
       case ALWAYS -> true;
-      // A statement of several rows first asks without waiting. Its marks are wanted: they keep the
-      // holder's other changes out of its snapshot.
+      // A statement of several rows first reads without waiting. It needs its entries in the
+      // timestamp cache, which keep the holder's other changes out of its snapshot.
       case IF_PRESENT, IF_SAME_ROW ->
           get.waitPolicy() == WaitPolicy.WAIT
               && isPresent(reader, get.key(), header().readTimestamp())
@@ -96,10 +98,8 @@ final class LocksInTheWay {
     };
   }
 
-  /**
-   * Whether only its evaluation tells which keys the request locks. A lock that it gets by waiting
-   * before that must not outlast it, nor be held while it waits for an earlier key.
-   */
+  /// Whether only evaluation shows which keys the request locks. A lock that it gets by waiting
+  /// before then must not outlast the request, nor be held while it waits for an earlier key.
   private static boolean isUndecided(Request request) {
     return (request instanceof Request.Get get && get.condition() != LockCondition.ALWAYS)
         || (request instanceof Request.Scan scan
@@ -133,7 +133,7 @@ final class LocksInTheWay {
         && replica.services().intents().rowFates().first(key, reader, at) != null;
   }
 
-  /** Whether the batch inserts the key and will be refused, unless the row goes first. */
+  /// Whether the batch inserts the key and will be refused, unless the row is deleted first.
   private boolean isDuplicate(Key key) {
     return batch.requests().stream()
             .anyMatch(it -> it instanceof Request.ConditionalPut put && put.key().equals(key))

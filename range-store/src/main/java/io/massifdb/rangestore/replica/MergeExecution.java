@@ -31,23 +31,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges the range with its right neighbour (R11), on the leaseholder of the left one:
- *
- * <pre>
- * probe    every node of the left side has replicas of both
- * prepare  command of the left log, names the attempt
- * freeze   command of the right log under an exclusive latch: from now on nobody is served there
- * confirm  every node: preparation and freeze are in the engine, and durable
- * absorb   command of the left log under an exclusive latch, applies only while it is prepared;
- *          the mark over the right span was drawn after the freeze                        (F22)
- * </pre>
- *
- * Whatever goes wrong before absorb was proposed is taken back by {@link MergeRecovery}, here or by
- * a later leaseholder.
- */
+/// Merges the range with its right neighbour (R11). It runs on the left range's leaseholder, in
+/// five steps:
+///
+/// - Probe: every node must have replicas of both ranges.
+/// - Prepare: a command in the left log records the attempt.
+/// - Freeze: a command in the right log, under an exclusive latch, stops that range from serving.
+/// - Confirm: every node makes the preparation and the freeze durable in its engine.
+/// - Absorb: a command in the left log, under an exclusive latch, applies only while the merge is
+///   prepared. The right span counts as read at a timestamp allocated after the freeze (scenario
+///   F22).
+///
+/// [MergeRecovery] rolls back a merge that fails before Absorb is proposed, here or at a later
+/// leaseholder.
 final class MergeExecution {
-  /** The right side is not served for longer because of a node that does not answer. */
+  /// Limits how long an unresponsive node can keep the right side frozen.
   private static final Duration FROZEN_MAX = Duration.ofSeconds(3);
 
   private static final Duration NODE_BUDGET = Duration.ofSeconds(2);
@@ -88,7 +86,7 @@ final class MergeExecution {
     if (replica.group().configuration().isJoint()) {
       return new BatchResult.Unavailable("the members of the range change");
     }
-    // Asked again when the right side is frozen; this spares it a freeze that would lead nowhere.
+    // This is checked again after the freeze. Checking now avoids a pointless freeze.
     RangeState other = replica.host().replicaOf(right.id()).map(Replica::state).orElse(null);
     HistoryGuard history = replica.historyGuard();
     if (other != null
@@ -186,7 +184,8 @@ final class MergeExecution {
     return AdministrativeOutcome.await(replica, proposal, deadline);
   }
 
-  /** Before the latch is given back: nobody asks for the right side's keys earlier. */
+  /// Takes on the right side's locks before the latch is released, and so before any request for
+  /// its keys.
   private ProposalOutcome inheriting(ProposalOutcome outcome, List<HeldLock> locks) {
     if (outcome instanceof ProposalOutcome.Applied applied && applied.result() == null) {
       replica.concurrency().inheritLocks(locks);
@@ -194,7 +193,8 @@ final class MergeExecution {
     return outcome;
   }
 
-  /** The right side as every node has it; null when something came in between. */
+  /// Returns the right side's state, which is the same on every node, or null if it is no longer
+  /// frozen for this attempt.
   private @Nullable RangeState frozenState() {
     RangeState other = replica.host().replicaOf(right.id()).map(Replica::state).orElse(null);
     boolean frozen =
@@ -204,10 +204,9 @@ final class MergeExecution {
     return frozen ? other : null;
   }
 
-  /**
-   * What was read on the right, and how far records there were pushed, lies at or below the mark.
-   * When its coordinators spoke last is not known: every silence counts anew (R10).
-   */
+  /// Extends the lease's state to the right span. All reads and record floors there are at or below
+  /// the mark. Its coordinators' last heartbeats are unknown, so all liveness timeouts restart
+  /// (R10).
   private void cover(Tenure tenure, KeySpan span, Timestamp mark) {
     tenure.written().raiseAll(mark);
     tenure.holds().raise(mark);
@@ -227,7 +226,8 @@ final class MergeExecution {
     return new Request.Upkeep.Merging(right.span().start(), left.id(), right.id(), attempt, step);
   }
 
-  /** Null when every node of the right side has done the step; else who has not, and why. */
+  /// Runs the step on every node of the right side. Returns null on success, or a message that
+  /// names a node that failed.
   private @Nullable String onEveryNode(MergeStep step, Deadline until) throws InterruptedException {
     List<NodeId> nodes = MergeFit.nodes(right);
     Function<NodeId, CompletableFuture<BatchResult>> ask =

@@ -14,18 +14,14 @@ import io.massifdb.rangestore.state.MergeChange;
 import io.massifdb.rangestore.state.MergeState;
 import java.util.List;
 
-/**
- * Takes a merge back that its coordinator has left half done, from whatever the leaseholder of the
- * left side finds:
- *
- * <pre>
- * Preparing -> Abort, in the left log: absorb does not apply any more
- * Aborting  -> Thaw, in the right log, also if it never froze; then End, in the left log
- * </pre>
- *
- * Safe at any time and any number of times, also while the coordinator lives. The right side is
- * there as long as the left one is not done with it: nobody else takes it over.
- */
+/// Rolls back an unfinished merge, from the state that the left range's leaseholder finds:
+///
+/// - In Preparing, it applies Abort in the left log, after which Absorb is refused.
+/// - In Aborting, it thaws the right range, even if that never froze, and then applies End in the
+///   left log.
+///
+/// It is idempotent and safe at any time, even while the merge's coordinator runs. The right range
+/// still exists, because no other range can absorb it.
 final class MergeRecovery {
   private final Replica replica;
   private final Deadline deadline;

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** What the right side of a merge does when the left one asks; see {@link MergeExecution}. */
+/// Handles the steps of a merge at the right range; see [MergeExecution].
 final class MergeRightSide {
   private static final Backoff POLL = Backoff.constant("merge-confirmation", Duration.ofMillis(2));
 
@@ -53,7 +53,7 @@ final class MergeRightSide {
     };
   }
 
-  /** Every replica is asked, so the one that serves the load is among them. */
+  /// Every replica is probed, so the one that knows the range's load is among them.
   private BatchResult probe(RangeState state) {
     if (replica.wasBusy() && !hasLeaderOfLeftSide()) {
       return refused("the right side is busy");
@@ -61,7 +61,7 @@ final class MergeRightSide {
     return isThere(state) ? BatchResult.done() : refused("the left side is not here");
   }
 
-  /** A node that serves both sides knows their load, and may want to merge them because of it. */
+  /// A node that leads both sides knows their load, and may want to merge them because of it.
   private boolean hasLeaderOfLeftSide() {
     return replica
         .host()
@@ -76,10 +76,8 @@ final class MergeRightSide {
         && replica.host().replicaOf(asked.left()).flatMap(Replica::descriptor).isPresent();
   }
 
-  /**
-   * From this answer on the left side may take over what is here, whatever crashes: the engine
-   * cannot lose the freeze any more, and the left side's replica has been here since before.
-   */
+  /// After this answer, the left side may absorb this replica despite any crash: the freeze is
+  /// durable in the engine, and so is the left replica's preparation.
   private BatchResult confirm() throws InterruptedException {
     while (!isConfirmed()) {
       if (deadline.hasPassed() || replica.isDestroyed()) {

@@ -8,14 +8,13 @@ import io.massifdb.rangestore.evaluation.Turn;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.util.Map;
 
-/**
- * What a request waits for after it gave its latches back: a lock at a key, or intents.
- *
- * @param key the queue to stand in
- * @param strength what to hold when granted; NONE: nothing, a reader waits for the intent alone
- * @param scoped the lock ends with the request
- * @param intents all intents known to be in the way; empty for a lock
- */
+/// The lock or the intents that a request waits for after it has released its latches.
+///
+/// @param key the key whose queue to join
+/// @param strength the lock to hold when granted; NONE for a reader, which waits only for the
+///   intent
+/// @param scoped the lock ends with the request
+/// @param intents all known conflicting intents; empty for a lock
 record Obstacle(
     Key key,
     LockStrength strength,

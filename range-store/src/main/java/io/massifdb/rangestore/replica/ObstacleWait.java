@@ -33,20 +33,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a request waits, holding no latch: it stands in the queue of a key, gives the transaction in
- * its way a moment to resolve its intent, then asks for its record and acts on the outcome: a
- * finished transaction's intents are resolved here, a pushed one is read beneath, a live one is
- * waited for. Meanwhile it reports its edges to the deadlock detector, and asks the gateway of a
- * lock's or an intent's holder whether it still knows it (F34): a lock of a transaction that has
- * ended goes, and the record of one whose gateway is gone need not be waited for.
- *
- * <p>Lives for one wait; confined to the request's thread.
- */
+/// Waits for an [Obstacle], without latches. The request joins the key's queue, gives the blocking
+/// transaction a moment to resolve its intent, and then pushes it. It resolves the intents of a
+/// finished transaction, reads below those of a pushed one, and waits for a live one.
+///
+/// Meanwhile it reports its edges to the deadlock detector, and asks the holder's gateway whether
+/// the transaction is alive (scenario F34). The locks of an ended transaction are dropped, and a
+/// push need not wait for one whose gateway is gone.
+///
+/// An instance serves one wait. Confined to the request's thread.
 final class ObstacleWait {
   private static final int ASKED_AT_ONCE = 2;
 
-  /** A holder's gateway that left so many inquiries unanswered counts as gone. */
+  /// A holder's gateway counts as gone after this many unanswered inquiries.
   private static final int SILENT_INQUIRIES = 3;
 
   private final StoreServices services;
@@ -93,13 +92,14 @@ final class ObstacleWait {
     askedNanos = beganNanos;
   }
 
-  /** Null: evaluate again. */
+  /// Returns a refusal, or null if the batch should be evaluated again.
   Answer.@Nullable Refused await() throws InterruptedException {
     if (obstacle.waitPolicy() == WaitPolicy.WAIT) {
       return waitInQueue();
     }
     if (speculative != null && obstacle.waitPolicy() == WaitPolicy.NO_WAIT) {
-      // It asks whether another is at work here. What an ended transaction has left says nothing.
+      // The request asks whether another transaction is active here, so locks of ended ones must
+      // not count.
       return isLockedByTheLiving() ? notAvailable() : waitInQueue();
     }
     return withoutWaiting();
@@ -148,10 +148,8 @@ final class ObstacleWait {
         == null;
   }
 
-  /**
-   * A transaction's end is told to its client before every lock of it is gone: whoever asks with
-   * NOWAIT after that must not hear of them.
-   */
+  /// Checks that the holders are alive. A client learns of its transaction's end before all locks
+  /// are released, and a later NOWAIT request must not fail because of them.
   private boolean isHeldByTheLiving() {
     for (Blocker blocker : concurrency.blockers(header.id(), obstacle.key(), obstacle.strength())) {
       Intent intent = blocker.intent();
@@ -211,13 +209,14 @@ final class ObstacleWait {
     }
   }
 
-  /** Of many waiters for one intent the first asks for its record; readers ask each. */
+  /// Among the lock waiters for one intent, only the first pushes. Every reader pushes.
   private boolean mayPush(List<Blocker> blockers) {
     return obstacle.strength() == LockStrength.NONE
         || blockers.stream().allMatch(blocker -> blocker.intent() != null);
   }
 
-  /** Pushes what is in the way; true when the request should be evaluated again at once. */
+  /// Pushes the blocking transactions. Returns true if the request should be evaluated again at
+  /// once.
   private boolean isOutOfTheWay(Map<Key, Intent> known, List<Blocker> blockers) {
     Map<Key, Intent> intents = new LinkedHashMap<>(known);
     for (Blocker blocker : blockers) {
@@ -229,7 +228,7 @@ final class ObstacleWait {
     for (List<Map.Entry<Key, Intent>> ofOne : byTransaction(intents)) {
       all &= settle(ofOne);
     }
-    // Who wants a lock keeps his place: the resolution has granted it, or will.
+    // A request for a lock stays in the queue, since the resolution has granted the lock or will.
     return all && obstacle.strength() == LockStrength.NONE;
   }
 
@@ -260,7 +259,8 @@ final class ObstacleWait {
     return true;
   }
 
-  /** Of many finished intents, those that must go before the request can. It passes the others. */
+  /// Returns those of many finished intents that must be resolved before the request can proceed.
+  /// It reads past the others.
   private List<Key> needed(List<Key> keys) {
     return switch (obstacle.wish()) {
       case WRITE -> keys;
@@ -299,15 +299,15 @@ final class ObstacleWait {
       return null;
     }
     reportedNanos = now;
-    // A queue that moves is in no deadlock, and before a hot row there would be as many reports as
-    // commits.
+    // A moving queue is not deadlocked, and reporting it would cost a hot row one report per
+    // commit.
     List<TransactionId> holders = wait.holders();
     if (holders.isEmpty() || !holders.equals(lastHolders)) {
       lastHolders = holders;
       return null;
     }
-    // No edges to other waiters: each try of a request queues anew, so they change places, and an
-    // edge of the old order would close a cycle with one of the new.
+    // Edges to other waiters are not reported. Each retry queues anew, so waiters change places,
+    // and edges of the old and the new order would form a false cycle.
     List<WaitsForSink.Edge> edges =
         holders.stream().map(holder -> new WaitsForSink.Edge(header.id(), holder)).toList();
     return services.waits().report(edges).contains(header.id())
@@ -322,8 +322,8 @@ final class ObstacleWait {
 
   private boolean isOfLostGateway(Blocker blocker) {
     NodeId gateway = gatewayOf(blocker);
-    // An older node does not notice the loss of an advisory lock, so a pause of a second must not
-    // cost it.
+    // An older node does not notice the loss of an advisory lock, so a one-second pause must not
+    // revoke it.
     boolean isValidated =
         blocker.intent() != null
             || obstacle.strength() == LockStrength.SPECULATIVE
@@ -338,7 +338,8 @@ final class ObstacleWait {
       return;
     }
     askedNanos = now;
-    // Who holds comes first; those who only wait before this request are asked when they hold.
+    // Holders come first in the list. Waiters ahead of this request are asked once they hold the
+    // lock.
     for (Blocker blocker : blockers.subList(0, Math.min(ASKED_AT_ONCE, blockers.size()))) {
       Intent intent = blocker.intent();
       NodeId gateway = gatewayOf(blocker);
@@ -356,7 +357,7 @@ final class ObstacleWait {
     }
   }
 
-  /** Drops the holder's locks in the range if it has lost them. */
+  /// Drops the holder's locks in the range if they count as lost, and returns whether it did.
   private boolean takesLocks(
       NodeId gateway, TransactionId holder, CoordinatorStanding standing, long now) {
     if (!isLockLost(holder, standing, now)) {
@@ -369,10 +370,9 @@ final class ObstacleWait {
     return true;
   }
 
-  /**
-   * Locks carry no correctness, so to drop one is always safe (F34): at once when its holder has
-   * ended or its gateway is not there, after a while when the gateway only does not answer.
-   */
+  /// Dropping a lock is always safe, since correctness does not depend on locks (scenario F34). It
+  /// is lost at once if its holder has ended or its gateway is unreachable, and after a while if
+  /// the gateway is only silent.
   private boolean isLockLost(TransactionId holder, CoordinatorStanding standing, long now) {
     return switch (standing) {
       case ALIVE -> {

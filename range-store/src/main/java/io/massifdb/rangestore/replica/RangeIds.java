@@ -9,7 +9,7 @@ import io.massifdb.kvapi.task.Deadline;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives out range ids, each once: a compare-and-set on the last one in the system range. */
+/// Allocates unique range ids, by compare-and-set on the last id in the system range.
 final class RangeIds {
   /** Ids up to here belong to the first ranges of a cluster. */
   private static final long FIRST_FREE = 100;
@@ -20,7 +20,7 @@ final class RangeIds {
     this.sender = sender;
   }
 
-  /** Null when none could be had in time. */
+  /// Returns null if no id could be allocated in time.
   @Nullable RangeId next(Deadline deadline) {
     while (!deadline.hasPassed()) {
       Answer present = sender.send(new Request.MetaGet(Keys.LAST_RANGE_ID), deadline.remaining());

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * time may {@link #recount}.
  */
 public final class RangeSize {
-  /** A writer waits at most this long for each batch: it is slowed, and never fails for it. */
+  /// The longest delay per batch. Backpressure slows a writer but never fails it.
   private static final Duration BACKPRESSURE_MAX = Duration.ofSeconds(1);
 
   private static final Backoff POLL = Backoff.constant("split-backpressure", Duration.ofMillis(10));
@@ -55,7 +55,8 @@ public final class RangeSize {
     bulkSplit = new BulkSplit(replica);
   }
 
-  /** How a range's exact statistics differ from a recount; null when they do not. For checkers. */
+  /// Describes how a range's exact statistics differ from a recount, or returns null if they match.
+  /// For consistency checks.
   public static @Nullable String miscount(EngineReader engine, RangeId range) {
     RangeState stored = RangeState.read(engine, range);
     if (stored == null || stored.statistics().isEstimate()) {
@@ -73,17 +74,15 @@ public final class RangeSize {
     return state == null ? RangeStatistics.UNKNOWN : state.statistics();
   }
 
-  /**
-   * Counts the range in an engine snapshot, beside writers, and replicates the difference from the
-   * statistics stored in that snapshot. The difference stays right whatever is written meanwhile; a
-   * split or a merge changes the epoch, and then the command does not apply.
-   *
-   * @return whether the correction was applied
-   */
+  /// Counts the range in an engine snapshot while writers continue, and replicates the difference
+  /// from the statistics stored in that snapshot. The difference stays right whatever is written
+  /// meanwhile. A split or a merge changes the epoch, and then the command does not apply.
+  ///
+  /// @return whether the correction was applied
   public boolean recount() throws InterruptedException {
     Duration patience = replica.settings().proposalWait();
     Tenure tenure = replica.tenures().current(patience);
-    // A correction that is still on its way would be made a second time.
+    // A correction that is still in flight would be made a second time.
     if (tenure == null || !correction.isDone()) {
       return false;
     }
@@ -109,9 +108,8 @@ public final class RangeSize {
         && applied.result() == null;
   }
 
-  /**
-   * An ingestion holds it until it is applied: its file reaches the engine before its statistics.
-   */
+  /// An ingestion holds this latch until it is applied, because its file reaches the engine before
+  /// its statistics.
   LatchSpan ingestionLatch() {
     return LatchSpan.read(KeySpan.of(LocalKeys.rangeState(replica.range())));
   }
@@ -156,12 +154,12 @@ public final class RangeSize {
     }
   }
 
-  /** Sees every batch of a transaction. */
+  /// Called for every transactional batch.
   void note(BatchRequest batch) {
     bulkSplit.note(batch);
   }
 
-  /** Splits the range ahead of a load, or delays its batch. The batch holds no latch yet. */
+  /// Splits the range ahead of a bulk load, or delays the batch. The batch must hold no latch yet.
   void makeRoom(BatchRequest batch, Deadline deadline) throws InterruptedException {
     appendSplit.before(batch, deadline);
     bulkSplit.before(batch, deadline);

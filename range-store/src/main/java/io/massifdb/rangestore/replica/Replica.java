@@ -59,26 +59,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One node's replica of a range. As leaseholder it executes batches:
- *
- * <pre>
- * lease? -> latches -> lease, epoch, keys? -> locks and intents in the way? -> evaluate
- *   read:  lease still held? -> answer
- *   write: propose (latches held) -> applied -> answer
- * in the way: give latches back, wait, push, recover, resolve; then from the start
- * </pre>
- *
- * As any replica it applies commands ({@link Applier}). The state of a lease (timestamp cache, who
- * was heard of) is the {@link Tenure}'s and ends with it. Locks go with a lease that is handed over
- * ({@link LeaseTransfer}) and are lost with one that just ends, which costs waiting transactions a
- * conflict but nobody correctness. Safe for all threads.
- */
+/// One node's replica of a range. As leaseholder, it executes batches:
+///
+/// - It checks the lease, takes latches, checks the lease, epoch and keys again, and evaluates.
+/// - A read is answered if the lease is still held.
+/// - A write is proposed with the latches held, and answered once it is applied.
+/// - On a conflicting lock or intent, it releases the latches, waits, pushes, recovers or resolves,
+///   and starts over.
+///
+/// Every replica applies commands ([Applier]). The timestamp cache and record liveness belong to
+/// the [LeaseState] and end with the lease. Locks move with a [LeaseTransfer]. If a lease just
+/// ends, they may be lost, which can cause conflicts but never wrong results. Thread-safe.
 public final class Replica {
-  /** How long the right side of a merge is asked to thaw before it is tried again. */
+  /// The timeout of one attempt to thaw the right side of a merge.
   static final Duration THAW_BUDGET = Duration.ofSeconds(2);
 
-  /** A change that takes longer is sent in parts; its learners are not left behind in between. */
+  /// Learners are not cleaned up for this long after a change, because a long change is sent as
+  /// several requests.
   private static final long TIDY_AFTER_NANOS = 5_000_000_000L;
 
   static final Logger LOG = LoggerFactory.getLogger(Replica.class);
@@ -155,7 +152,6 @@ public final class Replica {
     return applier.descriptor();
   }
 
-  /** Batches executed since the replica was opened. */
   public long batches() {
     return batches.sum();
   }
@@ -179,7 +175,7 @@ public final class Replica {
     return load.wasBusy(services.clock().monotonicNanos());
   }
 
-  /** As if the range were busy now. */
+  /// Delays merges as if the range were busy now.
   void putMergesOff() {
     load.noteBusy(services.clock().monotonicNanos());
   }
@@ -202,13 +198,12 @@ public final class Replica {
     return size;
   }
 
-  /** Keys with an unresolved intent. */
   public int intents() {
     RangeState state = applier.stateOrNull();
     return state == null ? 0 : Math.clamp(state.statistics().intents(), 0, Integer.MAX_VALUE);
   }
 
-  /** A round of garbage collection; returns how many versions went. */
+  /// Runs a round of garbage collection, and returns how many versions it deleted.
   public long collectGarbage(GarbageWishes wishes) throws InterruptedException {
     return garbage.run(wishes);
   }
@@ -236,7 +231,7 @@ public final class Replica {
     return historyMove;
   }
 
-  /** Nothing below may be read any more. */
+  /// Returns the timestamp below which reads fail.
   public Timestamp gcThreshold() {
     RangeState state = applier.stateOrNull();
     return state == null ? Timestamp.ZERO : state.gcThreshold();
@@ -246,7 +241,7 @@ public final class Replica {
     return destroyed;
   }
 
-  /** Any replica serves reads at or below it. */
+  /// Returns the closed timestamp, at or below which any replica may serve reads.
   public Timestamp closed() {
     return applier.closed();
   }
@@ -314,10 +309,8 @@ public final class Replica {
     }
   }
 
-  /**
-   * The first read of a transaction: B is drawn here, for it alone and after its request arrived
-   * (R1, R6), which saves its gateway a round to the oracle.
-   */
+  /// Executes a transaction's first read. It allocates a unique B after the request has arrived
+  /// (R1, R6), which saves the gateway a round trip to the oracle.
   private BatchResult begin(BatchRequest batch, TransactionHeader header, Deadline deadline) {
     if (!isLeaseholder()) {
       return notLeaseholder();
@@ -336,7 +329,8 @@ public final class Replica {
     if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits, var met)) {
       return new BatchResult.Answers(answers, begin, waits, met);
     }
-    concurrency.release(new TransactionId(begin), KeySpan.ALL); // nobody will hear of this B
+    // the gateway will never learn this B
+    concurrency.release(new TransactionId(begin), KeySpan.ALL);
     return result;
   }
 
@@ -373,10 +367,8 @@ public final class Replica {
     }
   }
 
-  /**
-   * Takes back what a coordinator that is gone has left half done; the leaseholder's work. To be
-   * called now and then.
-   */
+  /// Rolls back a merge that its coordinator left unfinished, if this is the leaseholder. Call it
+  /// periodically.
   public void recoverMerge() throws InterruptedException {
     RangeState state = applier.stateOrNull();
     boolean leftHalfDone =
@@ -393,18 +385,18 @@ public final class Replica {
     }
   }
 
-  /** Where the engine of this node holds the range in a merge. */
+  /// Returns the merge state that this node's engine holds.
   MergeState mergeInEngine() {
     return applier.mergeInEngine();
   }
 
-  /** Was the border at the range's start made by hand? */
+  /// Whether the range's start is a manual split point.
   public boolean isKeptApart() {
     RangeState state = applier.stateOrNull();
     return state != null && state.kept();
   }
 
-  /** Stands in a merge, as either side. */
+  /// Whether the range is either side of a merge in progress.
   public boolean isMerging() {
     RangeState state = applier.stateOrNull();
     return state != null && !(state.merge() instanceof MergeState.None);
@@ -470,10 +462,9 @@ public final class Replica {
         : new BatchResult.Unavailable("the lease did not move");
   }
 
-  /**
-   * Another voter is to lead; empty when this one does not, or is alone. Evaluations under way are
-   * waited for within the budget, then the locks stay behind.
-   */
+  /// Transfers the lease to another voter. Returns empty if this replica has no lease or there is
+  /// no eligible voter. If running evaluations outlast the budget, the lease moves without its
+  /// locks.
   public Optional<CompletableFuture<Boolean>> handOver(
       Duration latchBudget, Predicate<NodeId> heirs) throws InterruptedException {
     RangeState state = applier.stateOrNull();
@@ -522,7 +513,8 @@ public final class Replica {
         group.leader().orElse(null), applier.descriptor().orElse(null));
   }
 
-  /** Not executed because the sender's idea of the range is not ours; null when it fits. */
+  /// Returns a RangeMismatch if the batch's epoch or keys do not match the range, and otherwise
+  /// null.
   @Nullable BatchResult mismatch(BatchRequest batch) {
     RangeDescriptor descriptor = state().descriptor();
     boolean fits = batch.epoch().span() == descriptor.epoch().span();
@@ -588,12 +580,11 @@ public final class Replica {
     return evaluator;
   }
 
-  /** Does this replica hold the lease now? Begins its tenure if need be. */
   public boolean isLeaseholder() {
     return group.leaseTerm().isPresent();
   }
 
-  /** What the applier and the group tell; nothing here blocks. */
+  /// Handles events from the applier and the group. Nothing here blocks.
   private final class Events implements Applier.Listener {
     @Override
     public void commandApplied() {
@@ -684,7 +675,7 @@ public final class Replica {
     try {
       tenures.current(settings.proposalWait());
     } catch (TimestampUnavailableException unavailable) {
-      // The first request draws again.
+      // The first request tries again.
       LOG.debug("no low-water mark yet: range={}", range());
     }
     applier.descriptor().ifPresent(descriptor -> host.publish(this, List.of(descriptor)));
@@ -692,7 +683,7 @@ public final class Replica {
     try {
       recoverMerge();
     } catch (TimestampUnavailableException _) {
-      // It is tried again now and then.
+      // The merge queue retries periodically.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

@@ -7,15 +7,16 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 
-/** The store around a replica: what concerns more than one range. None of it blocks. */
+/// The store as a replica sees it, for everything that concerns more than one range. No method
+/// blocks.
 public interface ReplicaHost {
-  /** Other ranges of this store that border on the range. */
+  /// Returns the ranges on this store that are adjacent to the range.
   List<RangeDescriptor> neighboursOf(RangeDescriptor range);
 
   /** Adds the first state of the group of the new range to the batch of the split. */
   void splitting(RangeDescriptor right, WriteBatch into);
 
-  /** The engine holds both sides: the right one's replica is to be opened. */
+  /// Opens the right side's replica, once the engine holds both sides.
   void split(RangeDescriptor left, RangeDescriptor right);
 
   /** Lists the descriptors in the directory, in this order, while the replica holds the lease. */
@@ -26,7 +27,7 @@ public interface ReplicaHost {
   /** All versions of the span were deleted, and its files are about to be dropped. */
   default void cleared(KeySpan span) {}
 
-  /** The range's statistics have changed, or the replica has got the lease. */
+  /// Called when the range's statistics have changed, or the replica has got the lease.
   default void checkSize(Replica replica) {}
 
   /** Whether a range of tables that this replica leads will soon have to be split. */
@@ -39,15 +40,14 @@ public interface ReplicaHost {
     return false;
   }
 
-  /** The replica of a range on this store. */
   Optional<Replica> replicaOf(RangeId range);
 
   /** The range that begins where the given one ends, if this store has a replica of it. */
   Optional<RangeDescriptor> rightOf(RangeDescriptor range);
 
-  /** Takes the state of a range over with the batch: nothing of it applies any more. */
+  /// Adds the takeover of a range's state to the batch. That range applies nothing afterwards.
   void absorbing(RangeDescriptor right, WriteBatch into);
 
-  /** The engine holds that. */
+  /// Called once the engine holds the batch of [#absorbing].
   void absorbed(RangeDescriptor right);
 }

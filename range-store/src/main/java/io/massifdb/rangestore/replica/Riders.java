@@ -28,15 +28,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets the clean-up of announced commits join the commands that a busy range proposes anyway.
- * Nobody waits for that clean-up, so it never queues for a latch while it rides. What finds no
- * command in time is executed as a batch of its own. Thread-safe.
- */
+/// Piggybacks the cleanup of announced commits on the commands that a busy range proposes anyway.
+/// No client waits for that cleanup, so a piggybacked request never waits for a latch. Requests
+/// that find no command in time are executed as their own batch. Thread-safe.
 final class Riders {
   private static final Duration PATIENCE = Duration.ofMillis(30);
 
-  /** So many requests join one command at most, and so many of one batch wait. */
+  /// The most requests that join one command, and the largest batch that may wait for one.
   private static final int RIDERS_MAX = 256;
 
   private static final int COMMAND_BYTES_MAX = 64 << 10;
@@ -68,7 +66,7 @@ final class Riders {
         && replica.mismatch(batch) == null;
   }
 
-  /** Riders take different commands, so two steps of one transaction must not ride. */
+  /// Requests may join different commands, so a batch must not hold two steps of one transaction.
   private boolean areIndependent(List<Request> requests) {
     Map<TransactionId, Class<?>> steps = new HashMap<>();
     for (Request request : requests) {
@@ -105,7 +103,7 @@ final class Riders {
                       riders.stream().map(Rider::answer).toArray(CompletableFuture<?>[]::new)),
                   deadline.remainingUpTo(PATIENCE));
     } finally {
-      // One that is on its way is executed once more, which changes nothing.
+      // A request that is already in flight is executed again, which is harmless.
       riders.forEach(rider -> rider.answer().complete(null));
       waiting.removeIf(rider -> rider.answer().isDone());
     }
@@ -181,7 +179,7 @@ final class Riders {
               rider,
               LocalKeys.record(recover.anchor(), recover.transaction()),
               () -> records.recover(turn, recover));
-      // A refusal would not discard the command any more, and writes nothing itself.
+      // A refusal no longer discards the command at this point, and writes nothing itself.
       case Request.RemoveRecord remove ->
           latched(
               rider,
@@ -194,11 +192,12 @@ final class Riders {
 
   private @Nullable Seat resolution(Turn turn, Rider rider, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
-    // An intent that has gone never comes back, so a hot row need not be latched.
+    // A resolved intent never comes back, so a hot row need not be latched.
     if (!IntentEvaluation.hasIntent(turn, resolve)) {
       return new Seat(rider, IntentEvaluation.removeReceipt(turn, resolve), null);
     }
-    // Who has locked the row is about to resolve the intent, and would have to wait for the latch.
+    // A transaction that has locked the row is about to resolve the intent, and would have to wait
+    // for the latch.
     return replica
                 .concurrency()
                 .firstBlocked(resolve.transaction(), List.of(key), LockStrength.SHARED)

@@ -7,10 +7,8 @@ import io.massifdb.rangestore.lease.Tenure;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 
-/**
- * Keeps a working transaction from being taken for dead. Runs before a request waits for latches,
- * and can only prolong a record's life, which is always safe.
- */
+/// Keeps a running transaction from being declared dead. It runs before a request waits for
+/// latches, and can only prolong a record's life, which is always safe.
 final class SignsOfLife {
   private SignsOfLife() {}
 
@@ -26,7 +24,8 @@ final class SignsOfLife {
     }
   }
 
-  /** When heartbeats are overdue, the gateway's word that the transaction lives counts as one. */
+  /// If heartbeats are overdue, the gateway's confirmation that the transaction is alive counts as
+  /// one.
   private static void askGateway(Replica replica, Request.PushTransaction push) {
     Tenure tenure = replica.tenures().present();
     Key record = LocalKeys.record(push.anchor(), push.pushee());

@@ -12,12 +12,10 @@ import io.massifdb.kvapi.task.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Does for a gateway what follows when a locking read meets a newer version (F33): draws a new S,
- * refreshes the earlier reads to it (R5) and reads the row there. That saves two round trips while
- * a hot row is locked. It waits for no transaction. Whatever fails, the gateway gets the first
- * answer and moves S itself.
- */
+/// Advances S on the gateway's behalf when a locking read finds a newer version (scenario F33). It
+/// allocates a new S, refreshes the earlier reads to it (R5), and reads the row there. That saves
+/// two round trips while a hot row is locked. It waits for no transaction. If anything fails, the
+/// gateway gets the original answer and advances S itself.
 final class SnapshotMove {
   private SnapshotMove() {}
 

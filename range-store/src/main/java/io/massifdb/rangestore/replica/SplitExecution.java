@@ -26,11 +26,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Splits a range in two (R11): evaluated under an exclusive latch on the whole range, which is held
- * until the command was applied here or its fate does not matter any more. So nothing of the right
- * side is read or written by the old lease once its new group may live elsewhere (F21).
- */
+/// Splits a range in two (R11). An exclusive latch on the whole range is held until the command is
+/// applied here or its outcome no longer matters. So the old lease never reads or writes the right
+/// side once the new group may be serving elsewhere (scenario F21).
 final class SplitExecution {
   private static final Logger LOG = LoggerFactory.getLogger(SplitExecution.class);
 
@@ -97,7 +95,7 @@ final class SplitExecution {
       return new BatchResult.Unavailable("the range is being merged");
     }
     if (at.equals(span.start())) {
-      // As after a first request whose answer was lost.
+      // Already split there, perhaps by an earlier try whose answer was lost.
       return BatchResult.done();
     }
     return replica.reader().isInsideRow(at)
@@ -123,7 +121,8 @@ final class SplitExecution {
             range.nextReplicaId(),
             epoch);
     MvccWriter writer = new MvccWriter();
-    // Unless the left side keeps all, each starts from an estimate: the latch allows no scan.
+    // Unless the left side keeps everything, both start from an estimate, since a scan would hold
+    // the latch too long.
     RangeStatistics whole = replica.state().statistics();
     writer.addStatistics(replica.reader().holdsNothing(right.span()) ? whole : whole.half());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());

@@ -15,11 +15,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets one job at a time remove or move a range's versions, and paces it. Such jobs take no
- * latches, so each must see all that the one before it did: a version that moved behind garbage
- * collection's back would outlive the deletion that hides it. Thread-safe.
- */
+/// Lets one job at a time remove or move a range's versions, and paces it. Such jobs take no
+/// latches, so each must see all effects of the previous one. Otherwise a version that moved during
+/// garbage collection could outlive the deletion that hides it. Thread-safe.
 final class Sweeper {
   private static final Backoff POLL = Backoff.constant("range-sweep", Duration.ofMillis(5));
   private static final long PAUSE_NANOS_MIN = 1_000_000;
@@ -64,7 +62,7 @@ final class Sweeper {
     }
   }
 
-  /** One job's exclusive turn. Confined to its thread. */
+  /// One job's exclusive access. Confined to its thread.
   final class Sweep implements AutoCloseable {
     private long resumedNanos = clock.monotonicNanos();
 

@@ -11,42 +11,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * What is to be done next so that a range gets other voters, by its descriptor alone: whoever holds
- * the lease goes on from where somebody else stopped.
- *
- * <pre>
- * voters as the sender knows them
- *   -- the leaseholder is not to stay --> hand over, the next one goes on
- *   -- new nodes without a replica    --> add them as learners; a snapshot brings them up
- *   -- all new ones are up            --> learners become voters, all others go: one (joint) change
- * voters as wanted, no learner        --> done
- * </pre>
- *
- * Replica ids are given in the order of the changes and never again, and a node gets a new replica
- * only after its old one has left the descriptor.
- */
+/// The next step in changing a range's voters. It follows from the descriptor alone, so any
+/// leaseholder can continue where another stopped:
+///
+/// - If the leaseholder is to be removed, it transfers the lease first.
+/// - New nodes are added as learners, and catch up by snapshot.
+/// - When they have, one joint change promotes them and removes all unwanted replicas.
+/// - The change is done when the voters are as wanted and no learner is left.
+///
+/// Replica ids are assigned in order and never reused. A node gets a new replica only after its old
+/// one has left the descriptor.
 sealed interface VoterChange {
-  /** Nothing is to be done any more. */
   record Done() implements VoterChange {}
 
-  /** It does not fit the range. */
+  /// The request does not match the range.
   record Refused(String reason) implements VoterChange {}
 
   /** One of these voters should lead. */
   record HandOver(List<ReplicaDescriptor> candidates) implements VoterChange {}
 
-  /** The next descriptor has more learners. */
   record AddLearners(RangeDescriptor next) implements VoterChange {}
 
-  /** The next descriptor is the last one, as soon as these learners are up. */
+  /// The final descriptor, to be proposed once these learners have caught up.
   record Settle(RangeDescriptor next, List<ReplicaDescriptor> learners) implements VoterChange {}
 
-  /**
-   * The next step.
-   *
-   * @param self the leaseholder's node
-   */
+  /// @param self the leaseholder's node
   static VoterChange next(RangeDescriptor range, Request.Upkeep.ChangeVoters request, NodeId self) {
     Set<NodeId> wanted = new TreeSet<>(request.wanted());
     Set<NodeId> voters = new TreeSet<>();
@@ -106,7 +95,7 @@ sealed interface VoterChange {
     return new RangeDescriptor(range.id(), range.span(), replicas, nextReplicaId, epoch);
   }
 
-  /** What makes the members of one descriptor those of the next. */
+  /// Returns the replica changes that turn one descriptor into the next.
   static List<ReplicaChange> between(RangeDescriptor present, RangeDescriptor next) {
     List<ReplicaChange> changes = new ArrayList<>();
     for (ReplicaDescriptor wanted : next.replicas()) {

@@ -18,25 +18,23 @@ import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes the steps of a {@link VoterChange}, on the leaseholder, until all are taken or the
- * request's time is over; sent again, it goes on.
- *
- * <p>Each change is one entry of the log: the group's change and the range's next descriptor.
- * Commands evaluated before it carry the old epoch and are evaluated anew. The leaseholder never
- * removes itself: it hands over, and the next one does the work.
- */
+/// Takes the steps of a [VoterChange] on the leaseholder, until it is done or the request times
+/// out. A retry continues from there.
+///
+/// Each step is one log entry with the membership change and the next descriptor. Commands
+/// evaluated before it carry the old epoch and are evaluated again. The leaseholder never removes
+/// itself: it transfers the lease, and the next leaseholder continues.
 final class VoterChangeExecution {
   private static final Backoff POLL = Backoff.constant("voter-change", Duration.ofMillis(20));
 
-  /** So long a new member may be silent: then its node is taken for dead, and others may decide. */
+  /// A new member that is silent for this long counts as dead, and the request is refused.
   private static final Duration SILENCE = Duration.ofSeconds(20);
 
   private final Replica replica;
   private final Request.Upkeep.ChangeVoters request;
   private final Deadline deadline;
 
-  /** Who has this of the log has all that the leaseholder had applied a moment ago. */
+  /// The applied index at the previous check. A learner that has reached it counts as caught up.
   private long caughtUpFrom = Long.MAX_VALUE;
 
   private @Nullable Deadline silence;
@@ -69,7 +67,7 @@ final class VoterChangeExecution {
         || !(replica.state().merge() instanceof MergeState.None);
   }
 
-  /** Null: look again in a moment. */
+  /// Returns null if the caller should check again shortly.
   private @Nullable BatchResult step(Tenure tenure) throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     return switch (VoterChange.next(range, request, replica.services().node())) {
@@ -94,7 +92,7 @@ final class VoterChangeExecution {
                 Command.Effects.members(next));
     BatchResult result = AdministrativeOutcome.await(replica, proposal, deadline);
     Replica.LOG.debug("members: {} to {}: {}", range, next.replicas(), result);
-    return null; // the descriptor tells what came of it
+    return null; // the next step reads the outcome from the descriptor
   }
 
   private boolean areUp(List<ReplicaDescriptor> learners) {
@@ -106,7 +104,7 @@ final class VoterChangeExecution {
         .allMatch(peer -> peer != null && isUp(peer) && peer.match() >= before);
   }
 
-  /** Whether the next voters can go on by themselves: one of them may be away, or far behind. */
+  /// Whether a majority of the next voters is up. A remaining voter may be down or far behind.
   private boolean hasQuorum(RangeDescriptor next) {
     SortedMap<Long, PeerProgress> progress = replica.group().progress();
     long up =
@@ -122,7 +120,7 @@ final class VoterChangeExecution {
     return peer != null && peer.recentlyActive() && peer.state() == PeerProgress.State.REPLICATE;
   }
 
-  /** Null as long as all new members show signs of life. */
+  /// Returns a refusal once a new member has been silent for too long, and otherwise null.
   private @Nullable BatchResult areSilent(List<ReplicaDescriptor> learners) {
     SortedMap<Long, PeerProgress> progress = replica.group().progress();
     boolean alive =

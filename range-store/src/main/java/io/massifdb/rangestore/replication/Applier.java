@@ -14,23 +14,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies the committed entries of one group. Effects and applied index go into one engine batch,
- * so that a restart applies each entry exactly once. Confined to the group's apply worker, but for
- * {@link #end}: the worker of another range that takes this one over calls it; guarded by {@code
- * lock}.
- */
+/// Applies the committed entries of one group. The effects and the applied index go into one engine
+/// batch, so each entry is applied exactly once across restarts. Confined to the group's apply
+/// worker, except that the worker of a range that absorbs this one calls [#end]; `lock` guards
+/// that.
 public final class Applier {
-  /** What one entry came to. */
   record Result(long index, long term, @Nullable Object value) {}
 
-  /** What a run of entries came to. */
   public record Applied(
       AppliedState state, List<Result> results, Optional<RangeDescriptor> descriptor) {}
 
-  /**
-   * In a run of so many commands, intents and records come and go, and the engine can skip them.
-   */
+  /// From this many commands on, a batch often overwrites its own intents and records, so the
+  /// overwritten operations are removed.
   private static final int THINNED_COMMANDS_MIN = 4;
 
   private final RangeId range;
@@ -43,9 +38,8 @@ public final class Applier {
   private WriteBatch batch = new WriteBatch();
   private final List<Runnable> afterWrite = new ArrayList<>();
 
-  /**
-   * @param changeMembers puts a change into force in the core, on the loop's thread, and waits
-   */
+  /// @param changeMembers applies a membership change to the core on the loop's thread, and waits
+  ///   for it
   public Applier(
       RangeId range,
       Engine engine,
@@ -59,10 +53,8 @@ public final class Applier {
     this.changeMembers = changeMembers;
   }
 
-  /**
-   * Another range took the state over: from now on nothing of this group is written to the engine
-   * any more, which holds everything that was applied before.
-   */
+  /// Stops all engine writes of this group, because another range absorbs it. The engine holds
+  /// everything applied before.
   public void end() {
     lock.lock();
     try {
@@ -72,7 +64,7 @@ public final class Applier {
     }
   }
 
-  /** Does something to the group's state in the engine, unless that was taken over. */
+  /// Runs work on the group's state in the engine, unless the range was absorbed.
   public boolean unlessEnded(Runnable work) {
     lock.lock();
     try {
@@ -86,7 +78,7 @@ public final class Applier {
     }
   }
 
-  /** A snapshot took the place of everything applied. */
+  /// Adopts the applied state of an installed snapshot.
   public void installed(AppliedState installed) {
     state = installed;
   }

@@ -8,24 +8,22 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * When the answers that rest on a group's storage may leave, with as few syncs as that allows.
- *
- * <p>An answer promises entries, a term or a vote: it leaves when all of those that came about
- * before it are durable. A commit index promises nothing, it is found again after a crash. So what
- * brings nothing but a new commit index (a leader sends one after each proposal) needs no sync of
- * its own: its answers leave after the last write that did, or at once if there is none under way.
- *
- * <p>What a sync is asked for tells others as soon as it is done, from the log's thread; the rest
- * takes the way through the loop, in order. Confined to the loop's thread.
- */
+/// Decides when Raft responses that depend on a group's storage may be sent, with as few syncs as
+/// possible.
+///
+/// A response vouches for entries, a term or a vote, so it waits until all earlier ones are
+/// durable. A commit index needs no sync, because it is rediscovered after a crash. So the
+/// responses to a write with only a new commit index, which follows each proposal, wait only for a
+/// sync that is already in progress.
+///
+/// The responses of a synced write to other members are sent from the log's thread as soon as the
+/// sync ends. All others go through the loop, in order. Confined to the loop's thread.
 public final class DurabilityOrder {
-  /** What is to be done about a write. */
   public sealed interface Decision {
-    /** Sync it, let these answers leave, and tell {@link #durable} the number. */
+    /// Sync the write, then send the answers and pass its number to [#durable].
     record Sync(long write, List<Message> answers) implements Decision {}
 
-    /** It may become durable with a later one; these answers may leave now. */
+    /// The write may become durable with a later one. The answers may be sent now.
     record Later(List<Message> answers) implements Decision {}
   }
 
@@ -37,15 +35,15 @@ public final class DurabilityOrder {
   private long vote;
   private long lastWrite;
 
-  /** The last write that a sync was asked for. */
+  /// The last write for which a sync was requested.
   private long lastSynced;
 
-  /** The last write with something in it that later answers rest on. */
+  /// The last write with entries, a term or a vote, on which later responses depend.
   private long lastPromise;
 
   private long durable;
 
-  /** Begins with what the core was started with. */
+  /// @param state the hard state that the core was started with
   public DurabilityOrder(long self, HardState state) {
     this.self = self;
     this.term = state.term();
@@ -92,7 +90,8 @@ public final class DurabilityOrder {
     return true;
   }
 
-  /** Everything up to the write is durable: the answers that may leave now. */
+  /// Notes that everything up to the write is durable, and returns the responses that may now be
+  /// sent.
   public List<Message> durable(long write) {
     durable = write;
     List<Message> answers = new ArrayList<>();

@@ -9,11 +9,9 @@ import io.massifdb.rangestore.log.GroupLog;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The log of a group as its core sees it: entries from the store's log, configuration and snapshots
- * from what is applied. A snapshot here is only the promise of one: what is sent in the end is the
- * state at the moment of sending.
- */
+/// A group's storage as its core sees it: entries come from the store's log, and the configuration
+/// and snapshots from the applied state. A snapshot here has no data; the state is read only when
+/// the snapshot is sent.
 public final class GroupStorage implements LogStorage {
   private static final byte[] NO_DATA = {};
 

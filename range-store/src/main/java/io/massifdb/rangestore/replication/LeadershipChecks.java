@@ -8,11 +8,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Those who wait for a quorum's word that this member still leads (Ongaro's thesis, 6.4). All who
- * asked within one turn of the loop share a round of heartbeats, which begins after they asked.
- * Confined to the loop's thread.
- */
+/// Callers that wait for a quorum to confirm that this member still leads (Ongaro's thesis, 6.4).
+/// All callers within one turn of the loop share a round of heartbeats that starts after they
+/// asked. Confined to the loop's thread.
 public final class LeadershipChecks {
   private record Check(long round, long term, CompletableFuture<Boolean> leads) {}
 
@@ -32,7 +30,7 @@ public final class LeadershipChecks {
     }
   }
 
-  /** Before the core's output is taken. */
+  /// Starts a round if one is needed. Call it before taking the core's output.
   public void ask() {
     while (!waiting.isEmpty() && !leadsIn(waiting.getFirst().term)) {
       waiting.removeFirst().leads.complete(false);

@@ -2,28 +2,25 @@ package io.massifdb.rangestore.replication;
 
 import java.time.Duration;
 
-/**
- * What a leaseholder assumes of clocks (R7).
- *
- * @param driftPercent by how much the clock of one node may run slower than that of another; a
- *     lease is so much shorter than the voters' promise
- * @param stallLimit a store that is stuck for this long gives up its leases
- */
+/// The assumptions about clocks that leases rely on (R7).
+///
+/// @param driftPercent how much slower one node's clock may run than another's; a lease is shorter
+///   than the voters' promise by this percentage
+/// @param stallLimit a store that is stuck for this long gives up its leases
 public record LeaseSettings(Mode mode, int driftPercent, Duration stallLimit) {
   private static final Duration STALL_LIMIT = Duration.ofSeconds(5);
 
   public static final LeaseSettings DEFAULT = new LeaseSettings(Mode.CLOCK, 25);
 
-  /** With more a lease would end between two heartbeats whenever one is late. */
+  /// With more drift, a lease would expire whenever one heartbeat is late.
   private static final int DRIFT_PERCENT_MAX = 60;
 
-  /** How a leaseholder knows that no other has come. */
+  /// How a leaseholder knows that it has not been replaced.
   public enum Mode {
-    /** By its clock: reads and timestamps cost no message. */
+    /// It trusts its clock, so reads and timestamps cost no message.
     CLOCK,
-    /**
-     * A quorum says so after each read and draw, for all together that wait: no clock is trusted.
-     */
+    /// A quorum confirms it after each read or timestamp allocation, in shared rounds. No clock is
+    /// trusted.
     READ_INDEX
   }
 
@@ -38,7 +35,8 @@ public record LeaseSettings(Mode mode, int driftPercent, Duration stallLimit) {
     this(mode, driftPercent, STALL_LIMIT);
   }
 
-  /** From the sending of what a quorum acknowledged. */
+  /// Returns the lease's length, counted from the sending of the message that a quorum
+  /// acknowledged.
   public Duration length(Duration promise) {
     return promise.multipliedBy(100L - driftPercent).dividedBy(100);
   }

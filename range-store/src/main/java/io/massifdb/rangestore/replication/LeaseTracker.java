@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 
-/**
- * Until when a leader may believe that nobody else leads. Every append and heartbeat carries the
- * moment it was sent; a member that answers heard the leader after that moment, and votes for
- * nobody else during the promise that began when it heard. So the moment that a quorum of every
- * active configuration has acknowledged, plus the lease, is safe.
- */
+/// Computes until when no other leader can be elected. Every append and heartbeat carries the time
+/// at which it was sent. A member that answers received it later, and then promises not to vote for
+/// another candidate for a while. So the lease is safe for its length after the latest time that a
+/// quorum of every active configuration has acknowledged.
 public final class LeaseTracker {
   public static final long NEVER = Long.MIN_VALUE;
 
@@ -24,7 +22,7 @@ public final class LeaseTracker {
     this.self = self;
   }
 
-  /** Starts anew when the term is another one. */
+  /// Forgets all acknowledgements if the term has changed.
   public void enter(long newTerm) {
     if (newTerm != term) {
       term = newTerm;
@@ -43,7 +41,6 @@ public final class LeaseTracker {
         member -> member == self ? nowNanos : acknowledged.getOrDefault(member, NEVER));
   }
 
-  /** The latest moment that a quorum acknowledged, by what is known of each member. */
   public static long quorumNanos(
       ConfigurationState configuration, LongUnaryOperator acknowledgedBy) {
     long incoming = majorityNanos(configuration.voters(), acknowledgedBy);

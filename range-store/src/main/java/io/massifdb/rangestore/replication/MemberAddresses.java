@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/** Where the members of a group are: from its descriptor, and from who was heard of. */
+/// The nodes of a group's members, learned from its descriptor and from received messages.
 public final class MemberAddresses {
   private final Map<Long, NodeId> addresses = new ConcurrentSkipListMap<>();
   private long nextReplicaId;
@@ -33,12 +33,11 @@ public final class MemberAddresses {
     addresses.putIfAbsent(replica, node);
   }
 
-  /**
-   * A candidate that is no member although its id was given out already was removed for good: ids
-   * are never used again. It may not know, because nobody sends it the end of the log.
-   *
-   * @param members as the core has them, which learns of a new member in the same turn as this does
-   */
+  /// Whether a vote request comes from a removed replica: its id was assigned but is not a member,
+  /// and ids are never reused. The sender may not know, because it no longer receives the log.
+  ///
+  /// @param members the core's configuration, which gains a new member in the same turn as this
+  ///   object
   public boolean isFromRemoved(Message message, ConfigurationState members) {
     boolean candidate =
         message instanceof Message.PreVoteRequest || message instanceof Message.VoteRequest;

@@ -8,12 +8,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/**
- * Proposals that entered the log and whose fate is open, by the place they took. An entry of
- * another term in that place, or beyond it, settles that the proposal is lost for good.
- */
+/// Proposals that are in the log but have no outcome yet, by log index. A proposal is lost for good
+/// if an entry of another term is applied at its index.
 public final class PendingProposals {
-  /** A proposal in its place. */
   public record Pending(long index, long term, CompletableFuture<ProposalOutcome> outcome) {
     private void applied(Applier.Result entry) {
       outcome.complete(
@@ -38,7 +35,7 @@ public final class PendingProposals {
     return byIndex.isEmpty();
   }
 
-  /** Those whose places these entries take. They stay here too, until they are settled. */
+  /// Returns the proposals at the indexes of these entries. They stay pending until [#settled].
   public List<Pending> among(List<Entry> entries) {
     return byIndex.isEmpty()
         ? List.of()
@@ -46,11 +43,10 @@ public final class PendingProposals {
             byIndex.subMap(entries.getFirst().index(), entries.getLast().index() + 1).values());
   }
 
-  /**
-   * Tells proposers what became of them; both lists are in the order of the log. Any thread.
-   *
-   * @param applied empty when another range has taken the state over
-   */
+  /// Completes the proposals with their outcomes. Both lists are in log order. Any thread may call
+  /// it.
+  ///
+  /// @param applied empty if another range has absorbed this one
   public static void tell(List<Pending> proposals, List<Applier.Result> applied) {
     if (applied.isEmpty()) {
       proposals.forEach(proposal ->
@@ -67,21 +63,19 @@ public final class PendingProposals {
     }
   }
 
-  /** All entries up to the index are applied, and the proposers among them were told. */
+  /// Forgets the proposals up to the index, which were applied and completed.
   public void settled(long index) {
     byIndex.headMap(index + 1).clear();
   }
 
-  /** A snapshot covered everything up to the index. */
+  /// Fails the proposals up to the index as ambiguous, because a snapshot covers them.
   public void covered(long index) {
     fail(pending -> pending.index <= index, "a snapshot replaced the log");
   }
 
-  /**
-   * Leadership of the term is lost: what was proposed until then and does not settle by itself
-   * until the given tick is ambiguous. What is proposed later, in a new term of this leader, is
-   * not: it is on its way, and who waits for it holds latches that keep others from its keys.
-   */
+  /// Makes the proposals up to this term ambiguous if they are still pending at the given tick.
+  /// Proposals of a later term are not affected: they are in flight, and their proposers hold
+  /// latches that keep others from their keys.
   public void leadershipLost(long term, long abandonTick) {
     lostTerm = term;
     abandonAtTick = abandonTick;
@@ -94,7 +88,6 @@ public final class PendingProposals {
     }
   }
 
-  /** None of them will be settled here any more. */
   public void failAll(String reason) {
     fail(_ -> true, reason);
   }

@@ -2,7 +2,7 @@ package io.massifdb.rangestore.replication;
 
 import org.jspecify.annotations.Nullable;
 
-/** What became of a proposed command. Everything but {@link Ambiguous} is certain and final. */
+/// The outcome of a proposed command. All but [Ambiguous] are certain and final.
 public sealed interface ProposalOutcome {
   /**
    * Committed and applied by this replica; the engine holds its effects.
@@ -11,12 +11,13 @@ public sealed interface ProposalOutcome {
    */
   record Applied(long index, @Nullable Object result) implements ProposalOutcome {}
 
-  /** Never entered a log: not leader of that term, hand-over in progress, queue full. */
+  /// The command never entered a log: this replica does not lead that term, is transferring
+  /// leadership, or has a full queue.
   record Dropped(String reason) implements ProposalOutcome {}
 
   /** Another leader's entry took its place in the log: it is not applied and never will be. */
   record Superseded() implements ProposalOutcome {}
 
-  /** Leadership was lost or the replica went away before the fate was known. */
+  /// Leadership was lost, or the replica went away, before the outcome was known.
   record Ambiguous(String reason) implements ProposalOutcome {}
 }

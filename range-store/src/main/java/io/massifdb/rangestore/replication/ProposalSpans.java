@@ -9,12 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Shows, for the traced proposals of one group, how long each voter takes to have the entry on its
- * disk. The leader measures that, so Raft's messages carry no trace. Confined to the loop's thread.
- */
+/// Traces how long each voter takes to make a traced proposal durable. The leader measures that, so
+/// Raft messages carry no trace context. Confined to the loop's thread.
 public final class ProposalSpans {
-  /** A voter outside the quorum is given up so long after the outcome: before the group sleeps. */
+  /// The span of a voter that has not answered ends this long after the outcome, which is before
+  /// the group sleeps.
   private static final int TICKS_AFTER_OUTCOME = 15;
 
   private static final int OPEN_MAX = 1024;
@@ -36,7 +35,7 @@ public final class ProposalSpans {
 
   private final List<Append> open = new ArrayList<>();
 
-  /** On the proposer's thread: a span that lasts until the outcome. */
+  /// Starts a span that lasts until the outcome. Call it on the proposer's thread.
   public static Span begin(
       RangeId range, int commandBytes, CompletableFuture<ProposalOutcome> outcome) {
     Span span = Span.current().detached("raft propose");
@@ -77,7 +76,7 @@ public final class ProposalSpans {
     }
   }
 
-  /** A message for the group's core, from another member or from its own log. */
+  /// Observes a message for the core, from another member or from the local log.
   public void heard(Message message) {
     if (!open.isEmpty() && message instanceof Message.AppendResponse answer && !answer.rejected()) {
       open.removeIf(append -> endIfStored(append, answer));
@@ -109,7 +108,6 @@ public final class ProposalSpans {
     return true;
   }
 
-  /** The group ends. */
   public void close() {
     open.forEach(ProposalSpans::giveUp);
     open.clear();

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Counts what the groups of a store have done since it was opened. Thread-safe. */
 public final class RaftActivity {
-  /** What is counted. */
   public enum Event {
     PROPOSAL_APPLIED,
     PROPOSAL_DROPPED,
@@ -43,7 +42,7 @@ public final class RaftActivity {
     return event.ordinal();
   }
 
-  /** From now on {@code nanos} is told how long each proposal took until it was applied. */
+  /// Reports to `nanos` how long each later proposal takes until it is applied.
   public void timeProposals(LongConsumer nanos) {
     proposalTimes = nanos;
   }
@@ -62,7 +61,7 @@ public final class RaftActivity {
     }
   }
 
-  /** Snapshots that are being sent or wait for their turn. */
+  /// Returns how many snapshots are being sent or are queued.
   public int snapshotsPending() {
     return snapshotsPending;
   }

@@ -6,19 +6,17 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The replicated state of one range: what the log's commands act on. Its durable part lives in the
- * engine; the loop writes the batch that {@link #apply} fills together with the applied index, so
- * that both survive a crash or neither does.
- *
- * <p>{@code apply}, {@code descriptor}, {@code spans} and {@code installed} are called by one apply
- * worker at a time, in log order. The listeners at the end are called on the loop thread and must
- * neither block nor call engine or disk.
- *
- * <p>Several commands may share one engine batch: what {@code apply} decides by (epoch, sequences)
- * must be state in memory, not reads of the engine. A command that must read what earlier ones
- * wrote sets {@link #needsEarlierWrites}.
- */
+/// The replicated state of one range, on which the log's commands act. Its durable part is in the
+/// engine. The loop writes the batch that [#apply] fills together with the applied index, so that
+/// both survive a crash or neither does.
+///
+/// `apply`, `descriptor`, `spans` and `installed` are called by one apply worker at a time, in log
+/// order. The listeners at the end are called on the loop's thread, and must not block or use the
+/// engine or disk.
+///
+/// Several commands may share one engine batch, so `apply` must base its decisions (epoch,
+/// sequences) on state in memory and not on engine reads. A command that must read earlier writes
+/// declares [#needsEarlierWrites].
 public interface RangeStateMachine {
   /**
    * Applies a committed command: adds its effects to {@code into}. Must depend on the log and the
@@ -31,10 +29,8 @@ public interface RangeStateMachine {
     return false;
   }
 
-  /**
-   * True when the command applies only while the members do not change, on all replicas alike: a
-   * joint configuration has members that the descriptor does not name any more.
-   */
+  /// Whether every replica must refuse the command during a joint configuration, which has members
+  /// that the descriptor no longer lists.
   default boolean needsSettledMembers(byte[] command) {
     return false;
   }
@@ -42,13 +38,11 @@ public interface RangeStateMachine {
   /** The descriptor as of the last applied command; empty before the first snapshot arrived. */
   Optional<RangeDescriptor> descriptor();
 
-  /** Where all replicated state of the range lies; disjoint from every other range's spans. */
+  /// Returns the spans of all replicated state of the range. They overlap no other range's.
   List<EngineSpan> spans();
 
-  /**
-   * The range whose state this one took over last: a store that is brought here by a snapshot may
-   * have a replica of it, and that goes.
-   */
+  /// Returns the range that this one absorbed last. A store that receives a snapshot must remove
+  /// its replica of that range.
   default Optional<RangeId> absorbed() {
     return Optional.empty();
   }
@@ -59,10 +53,10 @@ public interface RangeStateMachine {
    */
   default void installing() {}
 
-  /** The engine's content of the spans was replaced by a snapshot: read the state again. */
+  /// Called after a snapshot replaced the spans' content, so that the state is reloaded.
   void installed(long index, long term);
 
-  /** This member began to lead in {@code term}, or ceased to. The lease comes later. */
+  /// Called when this member starts or stops leading in `term`. The lease comes later.
   void leadershipChanged(long term, boolean leader);
 
   /**
@@ -71,10 +65,8 @@ public interface RangeStateMachine {
    */
   void leaseAcquired(long term);
 
-  /**
-   * What the engine holds of the range is about to go: what is read from now on is not to be
-   * believed. On the apply worker.
-   */
+  /// Called on the apply worker before the range's data is deleted. Later reads of it are not
+  /// valid.
   default void leaving() {}
 
   /** The member was removed from the store. */

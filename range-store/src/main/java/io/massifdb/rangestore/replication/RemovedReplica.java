@@ -11,7 +11,8 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A replica of which only data is left; for finding out where that lies. */
+/// Stands in for a removed replica, so that its state machine can be opened to locate its leftover
+/// data.
 public record RemovedReplica(RangeId range, long replicaId) implements ReplicaGroup {
   @Override
   public long term() {

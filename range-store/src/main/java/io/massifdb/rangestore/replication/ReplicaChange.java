@@ -1,12 +1,11 @@
 package io.massifdb.rangestore.replication;
 
-/** One step of a change of a range's members; the descriptor after it travels in the command. */
+/// One step of a membership change. The resulting descriptor travels in the command.
 public record ReplicaChange(Kind kind, long replicaId) {
-  /** What happens to the replica. */
   public enum Kind {
-    /** Becomes a voter, from nothing or from a learner. */
+    /// Adds a voter, or promotes a learner.
     ADD_VOTER,
-    /** Becomes a learner, from nothing or (demoted) from a voter. */
+    /// Adds a learner, or demotes a voter.
     ADD_LEARNER,
     REMOVE
   }

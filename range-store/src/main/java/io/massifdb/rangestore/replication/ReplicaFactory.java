@@ -15,10 +15,8 @@ public interface ReplicaFactory {
    */
   RangeStateMachine open(ReplicaGroup group);
 
-  /**
-   * Whether a snapshot may come in: no, when the descriptor has the replica on another node, whose
-   * address this store may have inherited; no, while another replica of this store still covers a
-   * part of the span, except for the one of the range that the snapshot's range took over: it goes.
-   */
+  /// Whether a snapshot may be accepted. It may not if the descriptor places the replica on another
+  /// node, whose address this store may have inherited. Nor may it while another local replica
+  /// overlaps the span, unless that belongs to the `absorbed` range, which the snapshot removes.
   boolean admits(RangeDescriptor descriptor, long replicaId, Optional<RangeId> absorbed);
 }

@@ -11,18 +11,15 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * This node's member of one range's Raft group, as the replica above sees it. All methods may be
- * called from any thread and none blocks; answers about role, term and lease are of a moment ago,
- * except that {@link #leaseTerm} is safe: see there.
- */
+/// This node's member of one range's Raft group, as the replica sees it. Any thread may call any
+/// method, and none blocks. The role and term may be slightly stale, but [#leaseTerm] is safe to
+/// rely on.
 public interface ReplicaGroup {
   RangeId range();
 
   /** This member's Raft id. */
   long replicaId();
 
-  /** The current Raft term. */
   long term();
 
   boolean isLeader();
@@ -30,12 +27,10 @@ public interface ReplicaGroup {
   /** The node that leads, as far as known. */
   Optional<NodeId> leader();
 
-  /**
-   * The term of the valid lease that this replica holds now, or empty. Present only on a leader
-   * that has applied an entry of its own term, whose lease a quorum of every active configuration
-   * has acknowledged, and that has not begun to hand over. Reading it draws the clock: a read asks
-   * before and again after producing its result.
-   */
+  /// Returns the term of this replica's valid lease, or empty. A leader has a lease once it has
+  /// applied an entry of its term and a quorum of every active configuration has acknowledged it,
+  /// until it starts a transfer. Each call reads the clock; a read must check both before and after
+  /// producing its result.
   OptionalLong leaseTerm();
 
   /** As {@link LeaseView#confirmLeadership}. */
@@ -44,53 +39,43 @@ public interface ReplicaGroup {
   /** The last log index whose effects the engine holds. */
   long appliedIndex();
 
-  /**
-   * Proposes a command that was evaluated in {@code term}. It enters the log only as an entry of
-   * that term and is never forwarded or proposed again. The future completes on a thread of the
-   * loop: whatever depends on it must not block there.
-   */
+  /// Proposes a command that was evaluated in `term`. It enters the log only as an entry of that
+  /// term, and is never forwarded or proposed again. The future completes on one of the loop's
+  /// threads, so dependent actions must not block.
   CompletableFuture<ProposalOutcome> propose(long term, byte[] command);
 
-  /**
-   * Proposes a command together with a change of the group's members; both take effect when the
-   * entry applies, or neither when the state machine does not accept it. More than one change, or
-   * replacing a voter, goes through a joint configuration that the leader ends by itself. Dropped
-   * while an earlier change is under way.
-   *
-   * <p>A new replica's id is the descriptor's {@code nextReplicaId}, and the descriptor in the
-   * command counts it on: an id below it that is no member counts as removed, and the store that
-   * holds such a replica deletes it as soon as it learns.
-   */
+  /// Proposes a command together with a membership change. Both take effect when the entry is
+  /// applied, or neither does if the state machine refuses it. Several changes, or replacing a
+  /// voter, go through a joint configuration that the leader ends by itself. The proposal is
+  /// dropped while an earlier change is in progress.
+  ///
+  /// A new replica's id is the descriptor's `nextReplicaId`, which the command increments. A lower
+  /// id that is not a member counts as removed, and its store deletes the replica as soon as it
+  /// learns that.
   CompletableFuture<ProposalOutcome> changeReplicas(
       long term, List<ReplicaChange> changes, byte[] command);
 
-  /**
-   * Hands leadership over: from this call on {@link #leaseTerm} is empty in this term. True when
-   * another node leads; false when it came to nothing, in which case the group elects anew.
-   */
+  /// Transfers leadership. From this call on, [#leaseTerm] is empty in this term. Completes with
+  /// true when another node leads, or with false if the transfer failed, in which case the group
+  /// holds a new election.
   CompletableFuture<Boolean> transferLeadership(NodeId target);
 
-  /** The active members. */
   ConfigurationState configuration();
 
-  /** On a leader: how far each member is, by replica id; empty elsewhere. */
+  /// Returns each member's progress by replica id on a leader, and an empty map elsewhere.
   SortedMap<Long, PeerProgress> progress();
 
   /** Size of the log on disk since the last truncation. */
   long logBytes();
 
-  /**
-   * Stands for election now and, without success, at each tick for a second: for groups that are
-   * known to have no leader, such as the right side of a split on the node that led the left one.
-   */
+  /// Campaigns now, and at each tick for a second until there is a leader. Use it for groups known
+  /// to have no leader, such as the right side of a split on the node that led the left side.
   void campaign();
 
-  /**
-   * Removes this member from the store for good: no replica with this or a lower id is ever opened
-   * here again. The caller has made sure that the group does not count on this member any more.
-   *
-   * @param deleteData true deletes everything in {@link RangeStateMachine#spans}; false when
-   *     another range took the data over (merge), see {@link Absorptions}
-   */
+  /// Permanently removes this member from the store: no replica with this or a lower id is opened
+  /// here again. The caller must have checked that the group no longer relies on it.
+  ///
+  /// @param deleteData true deletes everything in [RangeStateMachine#spans]; false if a merge took
+  ///   the data over, see [Absorptions]
   CompletableFuture<Void> destroy(boolean deleteData);
 }

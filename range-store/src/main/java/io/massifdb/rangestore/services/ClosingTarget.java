@@ -6,11 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
-/**
- * How far the ranges of a store may close: an oracle value less the lag. Drawn once per period and
- * store, and only when a range proposed something since; idle ranges are closed on demand.
- * Thread-safe.
- */
+/// The timestamp up to which a store's ranges may close: an oracle timestamp minus the lag. It
+/// advances once per period, and only if a range has proposed something since. Idle ranges are
+/// closed on demand. Thread-safe.
 public final class ClosingTarget {
   private final AtomicReference<Timestamp> target = new AtomicReference<>(Timestamp.ZERO);
   private final AtomicBoolean active = new AtomicBoolean();
@@ -26,7 +24,7 @@ public final class ClosingTarget {
     return target.get();
   }
 
-  /** A range proposes something. */
+  /// Called for each proposal.
   public void noteActivity() {
     if (!active.get()) {
       active.set(true);
@@ -38,11 +36,10 @@ public final class ClosingTarget {
     return active.getAndSet(false);
   }
 
-  /**
-   * Draws and moves the target.
-   *
-   * @throws io.massifdb.kvapi.port.TimestampUnavailableException when none could be had in time
-   */
+  /// Advances the target from a fresh oracle timestamp.
+  ///
+  /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if the oracle did not answer in
+  ///   time
   public Timestamp draw(Duration budget) {
     Timestamp drawn = timestamps.draw(budget).minusMillis(lagMillis);
     return target.accumulateAndGet(drawn, Timestamp::max);

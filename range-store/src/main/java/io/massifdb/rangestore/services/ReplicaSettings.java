@@ -2,18 +2,17 @@ package io.massifdb.rangestore.services;
 
 import java.time.Duration;
 
-/**
- * What a replica may be told.
- *
- * @param recordTimeout silence after which a coordinator counts as gone (R10)
- * @param timestampCacheEntries marks kept per range before the low-water mark rises
- * @param freshTimestampBudget how long latches may be held for drawing F
- * @param firstPushDelay how long to wait for a local resolution before the record is asked
- * @param waitRound how often a waiting request reports its edges and asks again
- * @param holderInquiry after how long the gateway of a lock's or intent's holder is asked (F34)
- * @param refreshWait how long a refresh waits for intents that cannot be pushed
- * @param proposalWait how long an answer waits for its command at least
- */
+/// The timeouts and limits of a replica.
+///
+/// @param recordTimeout the silence after which a coordinator counts as gone (R10)
+/// @param timestampCacheEntries the entries kept per range before the low-water mark rises
+/// @param freshTimestampBudget how long latches may be held while F is allocated
+/// @param firstPushDelay how long to wait for an intent's resolution before the first push
+/// @param waitRound how often a waiting request reports its edges and pushes again
+/// @param holderInquiry how long to wait before asking the gateway of a lock's or intent's holder
+///   (scenario F34)
+/// @param refreshWait how long a refresh waits for intents that cannot be pushed
+/// @param proposalWait the minimum time that a request waits for its command
 public record ReplicaSettings(
     Duration recordTimeout,
     int timestampCacheEntries,

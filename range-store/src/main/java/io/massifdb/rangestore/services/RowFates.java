@@ -12,11 +12,9 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What recent writers said about the rows that they took from their keys. A note counts only with a
- * version of its writer, so it may be left before the commit is decided. Notes are kept in the
- * memory of one store, and the oldest make room. Thread-safe.
- */
+/// Remembers what recent writers reported about the rows that they deleted or moved. An entry
+/// counts only together with a version by its writer, so it may be recorded before the commit is
+/// decided. Entries are kept in one store's memory, and the oldest are evicted. Thread-safe.
 public final class RowFates {
   private static final long BYTES_MAX = 16 << 20;
   private static final int NOTE_BYTES = 160;
@@ -48,7 +46,7 @@ public final class RowFates {
         + (fate instanceof RowFate.Moved(Key to) ? to.length() : 0);
   }
 
-  /** Returns the first departure from the key after the timestamp. */
+  /// Returns the first deletion or move of the key's row after the timestamp, or null.
   public @Nullable Departure first(Key key, MvccReader reader, Timestamp after) {
     return reader.firstAfter(key, after, version -> by(key, version));
   }

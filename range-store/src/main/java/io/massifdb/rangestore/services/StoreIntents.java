@@ -4,12 +4,10 @@ import io.massifdb.rangestore.concurrency.FinishedTransactions;
 import io.massifdb.rangestore.concurrency.LockBudget;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 
-/**
- * What the replicas of a store share to keep large transactions within bounds.
- *
- * @param finished the fates that records have told
- * @param announced the commits that gateways have told, whose records may still say STAGING
- */
+/// The state that a store's replicas share to bound the cost of large transactions.
+///
+/// @param finished the outcomes learned from records
+/// @param announced the commits that gateways have announced, whose records may still say STAGING
 public record StoreIntents(
     IntentLimits limits,
     FinishedTransactions finished,

@@ -52,7 +52,7 @@ public record InstallMark(RangeId range, ChunkFile file, int chunks) {
     complete(engine, () -> {});
   }
 
-  /** Reports each chunk that was written. */
+  /// Calls `progress` after each chunk is written.
   void complete(Engine engine, Runnable progress) throws IOException {
     Consumer<byte[]> write =
         chunk -> {

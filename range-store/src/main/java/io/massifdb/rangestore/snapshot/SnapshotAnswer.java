@@ -1,14 +1,14 @@
 package io.massifdb.rangestore.snapshot;
 
-/** What the receiver of a snapshot says to each call. */
+/// The receiver's answer to each call of a snapshot transfer.
 public sealed interface SnapshotAnswer {
-  /** So many chunks are there: the next one that is wanted has this number. */
+  /// This many chunks have arrived, which is also the number of the next chunk to send.
   record Staged(int chunks) implements SnapshotAnswer {}
 
-  /** All has arrived and was handed to the replica. */
+  /// The whole snapshot has arrived and was handed to the replica.
   record Complete() implements SnapshotAnswer {}
 
-  /** Nothing is known of the transfer, be it after a restart: it must begin again. */
+  /// The receiver does not know the transfer, for example after a restart, so it must start over.
   record Unknown() implements SnapshotAnswer {}
 
   /** There is no point in trying again. */

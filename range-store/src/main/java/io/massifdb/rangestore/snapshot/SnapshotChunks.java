@@ -49,7 +49,7 @@ public final class SnapshotChunks implements AutoCloseable {
     return encoded;
   }
 
-  /** The iterator, at an entry that was not taken yet; null when there is none. */
+  /// Returns the iterator at the next unsent entry, or null if there is none.
   private @Nullable EngineIterator entry() {
     while (entries == null || !entries.isValid()) {
       close();
@@ -71,7 +71,7 @@ public final class SnapshotChunks implements AutoCloseable {
     return span;
   }
 
-  /** Of what {@link #next} gave until now. */
+  /// Returns how many chunks [#next] has produced.
   public int chunks() {
     return chunks;
   }

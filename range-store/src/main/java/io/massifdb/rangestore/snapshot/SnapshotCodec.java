@@ -19,7 +19,6 @@ import java.util.zip.CRC32C;
 
 /** The calls of a snapshot's transfer, as in {@code snapshot.proto}. */
 public final class SnapshotCodec {
-  /** A part and the transfer it belongs to. */
   public record Call(long transfer, SnapshotPart part) {}
 
   private SnapshotCodec() {}
@@ -73,7 +72,7 @@ public final class SnapshotCodec {
     return to.build();
   }
 
-  /** Throws {@link IllegalArgumentException} for what is no call or was damaged on the way. */
+  /// Throws [IllegalArgumentException] if the bytes are malformed or were damaged in transit.
   public static Call decode(byte[] bytes) {
     SnapshotCall call;
     try {

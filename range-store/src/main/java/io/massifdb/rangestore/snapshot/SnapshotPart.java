@@ -9,12 +9,10 @@ import java.util.Optional;
 
 /** The calls of one transfer: begin, chunks in order, end. */
 public sealed interface SnapshotPart {
-  /**
-   * What comes.
-   *
-   * @param term of the leader that sends
-   * @param spans all of the range's replicated state lies in there
-   */
+  /// Describes the snapshot.
+  ///
+  /// @param term the sending leader's term
+  /// @param spans the spans of all replicated state of the range
   record Begin(
       RangeId range,
       long from,
@@ -31,11 +29,9 @@ public sealed interface SnapshotPart {
   /** An encoded write batch of puts. */
   record Chunk(int number, byte[] batch) implements SnapshotPart {}
 
-  /**
-   * All was sent.
-   *
-   * @param bytes of all chunks
-   * @param checksum CRC32C of all chunks, one after the other
-   */
+  /// Ends the transfer.
+  ///
+  /// @param bytes the total size of all chunks
+  /// @param checksum the CRC32C of all chunks in order
   record End(int chunks, long bytes, int checksum) implements SnapshotPart {}
 }

@@ -3,7 +3,7 @@ package io.massifdb.rangestore.snapshot;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 
-/** Holds a store's snapshots down to a rate. Used by one transfer at a time. */
+/// Limits the rate of a store's outgoing snapshots. Used by one transfer at a time.
 public final class SnapshotThrottle {
   private static final double NANOS = 1e9;
 
@@ -17,7 +17,7 @@ public final class SnapshotThrottle {
     this.freeAtNanos = clock.monotonicNanos();
   }
 
-  /** Waits until what was let through before is paid for; time not used is not saved. */
+  /// Waits until the earlier bytes fit the rate. Idle time earns no credit.
   public void await(int bytes) throws InterruptedException {
     long now = clock.monotonicNanos();
     if (freeAtNanos - now > 0) {

@@ -17,15 +17,13 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/**
- * A snapshot that arrived or is arriving: its chunks one after the other in a file, of which one at
- * a time is in memory. A snapshot of one chunk is installed in one engine batch. A larger one takes
- * a batch for each chunk behind an {@link InstallMark}, and so its file must be durable first.
- */
+/// A received or arriving snapshot, staged in a file with only one chunk in memory at a time. A
+/// snapshot of one chunk is installed in one engine batch. A larger one takes a batch per chunk
+/// under an [InstallMark], so its file must be durable first.
 public final class StagedSnapshot {
   private static final byte[] NO_DATA = {};
 
-  /** Syncs on the way keep the last one short, for which the sender waits. */
+  /// Intermediate syncs shorten the final one, for which the sender waits.
   private static final long SYNC_BYTES = 16 << 20;
 
   private final ChunkFile file;
@@ -65,7 +63,7 @@ public final class StagedSnapshot {
     }
   }
 
-  /** Whether all is there, as the sender says and as the file says when it is read again. */
+  /// Whether the received chunks match the sender's totals, and can be read back from the file.
   public boolean isWhole(SnapshotPart.End end) throws IOException {
     return end.chunks() == chunks
         && end.bytes() == bytes
@@ -77,7 +75,7 @@ public final class StagedSnapshot {
     return chunks > 1;
   }
 
-  /** No more chunks. {@code directory} holds the file. */
+  /// Closes the complete file, which is in `directory`.
   public void close(String directory) throws IOException {
     if (needsMark()) {
       output.sync();
@@ -87,7 +85,6 @@ public final class StagedSnapshot {
     output.close();
   }
 
-  /** The file is not needed any more. */
   public void delete() throws IOException {
     output.close();
     file.disk().delete(file.name());
@@ -103,14 +100,14 @@ public final class StagedSnapshot {
     return snapshot.index() == begin.snapshotIndex() && snapshot.term() == begin.snapshotTerm();
   }
 
-  /**
-   * Replaces the range's state durably. After a crash the store has the old state or the new one.
-   * Until this returns the engine may hold a part only: the caller keeps readers away.
-   *
-   * @param before where the state that is replaced lies
-   * @param first already deletes what else goes
-   * @param steps of the calling worker; each chunk is one, so that a large range is no stall
-   */
+  /// Durably replaces the range's state. After a crash the store has either the old state or the
+  /// new one. Until this returns the engine may hold only a part, so the caller must keep readers
+  /// away.
+  ///
+  /// @param before the spans of the old state
+  /// @param first the first batch, which may already hold other deletions
+  /// @param steps the calling worker's; each chunk is a step, so that a large range does not count
+  ///   as a stall
   public void install(
       Engine engine, List<EngineSpan> before, AppliedState state, WriteBatch first, Steps steps) {
     delete(before, first);

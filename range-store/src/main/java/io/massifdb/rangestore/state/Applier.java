@@ -26,13 +26,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies a range's commands in log order, the same on every replica: checks term, epoch and
- * sequence, adds the command's batch and the next {@link RangeState} to the engine batch, and lets
- * the index of intents follow when the engine holds it.
- *
- * <p>Written by one apply worker; {@code state} is read by all threads.
- */
+/// Applies a range's commands in log order, identically on every replica. It checks the term, epoch
+/// and sequence, adds the command's writes and the next [RangeState] to the engine batch, and
+/// updates the intent index once the engine holds that.
+///
+/// Written by one apply worker; `state` is read by all threads.
 public final class Applier implements RangeStateMachine {
   private final RangeId range;
   private final Engine engine;
@@ -48,11 +46,10 @@ public final class Applier implements RangeStateMachine {
   private final AtomicInteger installations = new AtomicInteger();
   private final StatePin pin = new StatePin();
 
-  /** The replica above. Called outside of the engine's write; must not block for long. */
+  /// Notifies the replica. It is called outside of the engine's write, and must not block for long.
   public interface Listener {
     void intentGone(Key key);
 
-    /** The engine holds one more command. */
     void commandApplied();
 
     /** All versions of [lower, upper) were deleted. */
@@ -66,7 +63,7 @@ public final class Applier implements RangeStateMachine {
 
     void descriptorChanged(RangeDescriptor next);
 
-    /** Takes the state of the right side, frozen for the attempt, over with the batch. */
+    /// Adds to the batch the takeover of the right side, which is frozen for this merge attempt.
     void absorbing(RangeDescriptor right, Timestamp attempt, WriteBatch into);
 
     /** The engine holds both as one range. */
@@ -76,7 +73,7 @@ public final class Applier implements RangeStateMachine {
 
     void leaseAcquired(long term);
 
-    /** What the engine holds of the range is about to go. */
+    /// The range's data is about to be deleted from the engine.
     void leaving();
 
     void destroyed();
@@ -115,7 +112,7 @@ public final class Applier implements RangeStateMachine {
     return history;
   }
 
-  /** Of the engine's present state. */
+  /// Returns a reader of the engine's current state.
   public MvccReader reader() {
     return new MvccReader(engine, intents, history, newest);
   }
@@ -124,25 +121,25 @@ public final class Applier implements RangeStateMachine {
     return intents;
   }
 
-  /** At least every timestamp laid by an applied command since this replica was opened (R7). */
+  /// Returns an upper bound for all timestamps written by commands since this replica was opened
+  /// (R7).
   public Timestamp newestApplied() {
     return newestApplied;
   }
 
-  /**
-   * The engine and the index of intents hold everything that is ever written at or below it. Unlike
-   * {@link RangeState#closed} it follows the engine.
-   */
+  /// Returns the timestamp up to which the engine and the intent index hold everything that will
+  /// ever be written. Unlike [RangeState#closed], it advances only after the engine write.
   public Timestamp closed() {
     return closed;
   }
 
-  /** As the engine holds it: {@link RangeState#merge} is ahead of that by a moment. */
+  /// Returns the merge state that the engine holds. [RangeState#merge] can be slightly ahead of it.
   public MergeState mergeInEngine() {
     return mergeInEngine;
   }
 
-  /** Counts how often a snapshot took the place of what was applied; odd while one does. */
+  /// Returns a counter that rises before and after each snapshot installation, so it is odd during
+  /// one.
   public int installations() {
     return installations.get();
   }
@@ -204,20 +201,19 @@ public final class Applier implements RangeStateMachine {
   private static RangeStatistics statisticsAfter(Command command, RangeStatistics before) {
     RangeStatistics carried = command.statistics();
     if (carried == null) {
-      // The same as in a replica that applied the command with a build that kept no statistics.
+      // This matches a replica that applied the command with a release that kept no statistics.
       return RangeStatistics.UNKNOWN;
     }
     if (command.effects().right() == null) {
       return before.plus(carried);
     }
-    // A split carries the left side's share, which is a guess unless it is everything.
+    // A split carries the left side's share, which is an estimate unless the left side keeps
+    // everything.
     return carried.equals(before) && !before.isEstimate() ? carried : carried.withEstimates(1);
   }
 
-  /**
-   * The right side is frozen here as everywhere: its store confirmed that. Its intents are known
-   * before the next state shows its keys to anybody.
-   */
+  /// Absorbs the right side, which every store has confirmed to be frozen. Its intents are indexed
+  /// before the new state exposes its keys.
   private void absorb(MergeChange.Absorb absorb, WriteBatch into) {
     RangeDescriptor right = absorb.right();
     listener.absorbing(right, absorb.attempt(), into);
@@ -240,7 +236,7 @@ public final class Applier implements RangeStateMachine {
     return Command.decode(command).effects().needsSettledMembers();
   }
 
-  /** Everything it depends on is the same on all replicas. */
+  /// Returns why the command must not apply, or null. It depends only on replicated state.
   private static @Nullable String refusal(RangeState state, Command command, long term) {
     if (command.term() != term) {
       return "evaluated in another term";
@@ -316,7 +312,6 @@ public final class Applier implements RangeStateMachine {
     }
   }
 
-  /** Tells which spans of versions a command deleted. */
   private final class DeletedSpans implements WriteBatch.Visitor {
     @Override
     public void put(Family family, byte[] key, byte[] value) {}

@@ -10,26 +10,26 @@ import io.massifdb.rangestore.mvcc.ByteSource;
 import io.massifdb.rangestore.mvcc.Ingestion;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one evaluation wants done: a write batch and side effects (R8). It applies only as an entry
- * of the term of its evaluation, to a range of the same epoch, once.
- *
- * <pre>
- * 1 byte format (3, or 4 with an SST file), 8 term, 8 sequence, 8 closed timestamp, 8 epoch.configuration, 8 epoch.span, 8 newest timestamp,
- * 1 byte flags (1 = touches intents, 2 = descriptor, 4 = right side of a split, 8 = thresholds,
- * 16 = deletes spans, 32 = a step of a merge, 64 = the split is by hand, 128 = the border is released),
- * statistics (absent in format 2), [descriptor], [right descriptor], [8 GC threshold, 8 record threshold], [step of a merge], [span and content of the SST file], write batch in the engine's
- * own format, which followers hand on without looking into it
- * </pre>
- *
- * @param closed no later command writes at or below it
- * @param newest the largest timestamp it lays
- * @param touchesIntents the index of intents must follow
- * @param deletesSpans files can be given back
- * @param statistics what it adds to the range's; of a split, the estimate for the left side; null
- *     in format 2
- * @param file versions to ingest
- */
+/// The result of one evaluation: a write batch and side effects (R8). It applies at most once, and
+/// only in the term and epoch in which it was evaluated. It is encoded as:
+///
+/// - the format (1 byte): 3, or 4 with an SST file
+/// - the term, sequence, closed timestamp, configuration epoch, span epoch and newest timestamp (8
+///   bytes each)
+/// - flags (1 byte): 1 touches intents, 2 descriptor, 4 right side of a split, 8 thresholds, 16
+///   deletes spans, 32 merge step, 64 manual split, 128 unsplit
+/// - the statistics, absent in format 2
+/// - each if present: the descriptor, the right descriptor, the GC and record thresholds (8 bytes
+///   each), the merge step, and the SST file's span and content
+/// - the write batch in the engine's own format, which followers pass on unchanged
+///
+/// @param closed no later command writes at or below it
+/// @param newest the highest timestamp that it writes
+/// @param touchesIntents the intent index must be updated
+/// @param deletesSpans engine files can be dropped
+/// @param statistics the change to the range's statistics; for a split, the estimate for the left
+///   side; null in format 2
+/// @param file versions to ingest
 public record Command(
     long term,
     long sequence,
@@ -56,17 +56,14 @@ public record Command(
   private static final int BY_HAND = 64;
   private static final int RELEASES_BORDER = 128;
 
-  /**
-   * Changes of the range itself.
-   *
-   * @param descriptor the next one of this range; null: unchanged
-   * @param right the new range on the right side of a split
-   * @param gcThreshold ZERO: unchanged
-   * @param recordThreshold ZERO: unchanged
-   * @param merge a step of a merge
-   * @param byHand the split was asked for by somebody
-   * @param releasesBorder the border at the start was by hand and is not any more
-   */
+  /// Changes to the range itself.
+  ///
+  /// @param descriptor the range's next descriptor; null if unchanged
+  /// @param right the new range on the right side of a split
+  /// @param gcThreshold ZERO if unchanged
+  /// @param recordThreshold ZERO if unchanged
+  /// @param byHand the split is manual
+  /// @param releasesBorder the range's start is no longer a manual split point
   public record Effects(
       @Nullable RangeDescriptor descriptor,
       @Nullable RangeDescriptor right,
@@ -97,12 +94,12 @@ public record Command(
       return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, null, false, true);
     }
 
-    /** Something of the range's stored state changes. */
     boolean changesState() {
       return descriptor != null || raisesThresholds() || merge != null || releasesBorder;
     }
 
-    /** Splits and merges name the members of both sides; who is on its way out is none of them. */
+    /// Splits and merges list the members of both sides, which would miss a replica that is being
+    /// removed.
     boolean needsSettledMembers() {
       return right != null
           || merge instanceof MergeChange.Prepare
@@ -166,7 +163,8 @@ public record Command(
     return encoded[0] == FORMAT_WITH_FILE;
   }
 
-  /** Gives an encoded command its place in the order of proposals, known only when it is made. */
+  /// Fills in the sequence and closed timestamp of an encoded command, which are known only when it
+  /// is proposed.
   public static void setPlace(byte[] encoded, long sequence, Timestamp closed) {
     set(encoded, SEQUENCE_POSITION, sequence);
     set(encoded, CLOSED_POSITION, closed.value());

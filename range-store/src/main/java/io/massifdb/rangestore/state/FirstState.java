@@ -7,7 +7,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.replication.EngineSpan;
 
-/** The replica's part of a range's existence in the engine: its first state, and its end. */
+/// Creates and deletes a range's state in the engine, apart from its Raft state.
 public final class FirstState {
   private FirstState() {}
 
@@ -15,12 +15,11 @@ public final class FirstState {
     return RangeState.read(engine, range) != null;
   }
 
-  /** An empty range. */
+  /// Writes the state of an empty range.
   public static void write(RangeDescriptor range, WriteBatch into) {
     RangeState.first(range).writeTo(into);
   }
 
-  /** Nothing of the range remains. */
   public static void deleteAll(RangeDescriptor range, WriteBatch into) {
     for (EngineSpan span : LocalKeys.spansOf(range)) {
       into.deleteRange(span.family(), span.lower(), span.upper());

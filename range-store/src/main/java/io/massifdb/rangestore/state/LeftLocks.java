@@ -15,23 +15,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The locks that a lease left to the one after it. Written by the last command before a transfer, a
- * split (for the right side) or the freeze of a merge, under a latch on the whole range, so that
- * nobody takes or gives back a lock in between. Locks that are lost cost nobody correctness (R12):
- * what does not fit into a command of reasonable size is left out.
- *
- * <pre>
- * engine, family META:
- * {@link LocalKeys#leftLocks} -> 1 byte format (1), 8 bytes term, then for each lock
- *   8 bytes transaction, 4 bytes gateway, 1 byte (0: shared, 1: exclusive, 2: key shared,
- *   3: exclusive but for the key), key
- * </pre>
- *
- * @param term of the lease that held them: only the next term takes them over
- */
+/// The locks that a lease hands over to the next one. They are written by the last command before a
+/// transfer, a split (for the right side) or the freeze of a merge. A latch on the whole range
+/// keeps locks from changing meanwhile. Losing locks is safe (R12), so those that exceed the size
+/// limit are left out.
+///
+/// They are stored in family META at [LocalKeys#leftLocks]: the format (1 byte, value 1) and the
+/// term (8). Then each lock has its transaction (8), gateway (4), strength (1; 0 SHARED, 1
+/// EXCLUSIVE, 2 KEY_SHARED, 3 NO_KEY_EXCLUSIVE) and key.
+///
+/// @param term the term of the lease that held them; only the next term takes them over
 public record LeftLocks(long term, List<HeldLock> locks) {
-  /** By their bytes. A node before format version 6 reads the last two as shared. */
+  /// Indexed by their stored byte. A node before format version 6 reads the last two as SHARED.
   private static final List<LockStrength> STRENGTHS =
       List.of(
           LockStrength.SHARED,
@@ -58,13 +53,13 @@ public record LeftLocks(long term, List<HeldLock> locks) {
     writer.meta(LocalKeys.leftLocks(range), sink.toBytes());
   }
 
-  /** What the lease before the one of this term has left; null if it was not handed over. */
+  /// Returns the locks that the previous term handed over, or null if it made no handover.
   public static @Nullable List<HeldLock> before(long term, EngineReader engine, RangeId range) {
     LeftLocks left = read(engine, range);
     return left.term + 1 == term ? left.locks : null;
   }
 
-  /** What was left last, be it long ago. */
+  /// Returns the last locks handed over, however old they are.
   public static LeftLocks read(EngineReader engine, RangeId range) {
     byte[] encoded = engine.get(Family.META, LocalKeys.leftLocks(range).bytes());
     if (encoded == null) {

@@ -10,34 +10,30 @@ import io.massifdb.rangestore.mvcc.ByteSink;
 import io.massifdb.rangestore.mvcc.ByteSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A step of a merge as a replicated command: what it does to a {@link RangeState}, and when it does
- * not apply. No effects beyond that state: these are the transitions of {@link MergeState}.
- */
+/// A step of a merge as a replicated command. It defines one transition of [MergeState] in a
+/// [RangeState], and when that is refused. It has no other effects.
 public sealed interface MergeChange {
   Timestamp attempt();
 
-  /** To the left side. */
+  /// Applies to the left side.
   record Prepare(RangeId right, Timestamp attempt) implements MergeChange {}
 
-  /** To the right side. */
+  /// Applies to the right side.
   record Freeze(RangeId left, Timestamp attempt) implements MergeChange {}
 
-  /** To the right side, also when it never froze: no late request freezes it for the attempt. */
+  /// Applies to the right side even if it never froze, so that no late request freezes it for the
+  /// attempt.
   record Thaw(Timestamp attempt) implements MergeChange {}
 
-  /** To the left side. */
+  /// Applies to the left side.
   record Abort(Timestamp attempt) implements MergeChange {}
 
-  /** To the left side: the right one has thawed. */
+  /// Applies to the left side after the right one has thawed.
   record End(Timestamp attempt) implements MergeChange {}
 
-  /**
-   * To the left side.
-   *
-   * @param right the right side as it is frozen, and its thresholds
-   * @param mark drawn after the freeze: above everything that was read or written on the right
-   */
+  /// Applies to the left side, and carries the frozen right side's descriptor and thresholds.
+  ///
+  /// @param mark allocated after the freeze, so it is above every read and write of the right side
   record Absorb(
       Timestamp attempt,
       RangeDescriptor right,
@@ -73,7 +69,7 @@ public sealed interface MergeChange {
     return merge instanceof MergeState.Preparing preparing && preparing.attempt().equals(attempt());
   }
 
-  /** The next state; {@link #refusal} was null. */
+  /// Returns the next state. [#refusal] must have returned null.
   default RangeState apply(RangeState state) {
     return switch (this) {
       case Prepare prepare ->
@@ -101,7 +97,7 @@ public sealed interface MergeChange {
         : merge;
   }
 
-  /** Both as one range, newer than either. */
+  /// Returns the merged descriptor, with an epoch newer than both.
   private static RangeDescriptor together(RangeDescriptor left, RangeDescriptor right) {
     long span = Math.max(left.epoch().span(), right.epoch().span()) + 1;
     return new RangeDescriptor(

@@ -5,30 +5,25 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.rangestore.mvcc.ByteSink;
 import io.massifdb.rangestore.mvcc.ByteSource;
 
-/**
- * Where a range stands in a merge (R11), as its left or as its right side; the same on every
- * replica after the same command. {@link MergeChange} makes one of another:
- *
- * <pre>
- * left:   None -- Prepare --> Preparing -- Absorb --> None, and the right side is part of it
- *                                 |
- *                               Abort --> Aborting -- End --> None
- * right:  None -- Freeze --> Frozen -- Thaw --> None
- * </pre>
- *
- * The log of the left side decides: Absorb and Abort exclude each other, and Thaw is sent only
- * while the left side is Aborting. An attempt is an oracle value, so later attempts are larger.
- */
+/// A range's state in a merge (R11), identical on every replica after the same command. A
+/// [MergeChange] makes the transitions:
+///
+/// - The left side goes from None to Preparing by Prepare. Absorb completes the merge and returns
+///   it to None. Alternatively Abort leads to Aborting, and End to None.
+/// - The right side goes from None to Frozen by Freeze, and back by Thaw.
+///
+/// The left side's log decides: Absorb and Abort exclude each other, and Thaw is sent only while
+/// the left side is Aborting. An attempt is an oracle timestamp, so later attempts are larger.
 public sealed interface MergeState {
   record None() implements MergeState {}
 
   /** The right side may be frozen, and may become part of this range. */
   record Preparing(RangeId right, Timestamp attempt) implements MergeState {}
 
-  /** The right side may be frozen still, and will never become part of this range by it. */
+  /// The right side may still be frozen, but this attempt will never absorb it.
   record Aborting(RangeId right, Timestamp attempt) implements MergeState {}
 
-  /** Nothing is served, and nothing applies but the thaw. */
+  /// The range serves nothing, and applies no command except Thaw.
   record Frozen(RangeId left, Timestamp attempt) implements MergeState {}
 
   default void encode(ByteSink into) {

@@ -14,22 +14,17 @@ import io.massifdb.rangestore.mvcc.ByteSource;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a range knows of itself, the same on every replica after the same command. Immutable; each
- * applied command makes the next one.
- *
- * <pre>
- * engine, family META:
- * {@link LocalKeys#rangeState} -> 1 byte format (2), 8 bytes GC threshold, 8 bytes record threshold,
- *   {@link MergeState}, 8 bytes last attempt, 8 bytes absorbed range (0: none), 1 byte kept, descriptor;
- *   format 1 has nothing between thresholds and descriptor
- * {@link LocalKeys#lastCommand} -> 8 bytes term, 8 bytes sequence, 8 bytes closed timestamp,
- *   statistics (absent: unknown)
- * </pre>
- *
- * @param gcThreshold nothing may be read, refreshed or written below it (R3)
- * @param recordThreshold no record of an attempt at or below it is created any more (R10)
- */
+/// A range's replicated metadata. It is immutable, and each applied command produces the next one,
+/// identically on every replica. It is stored in family META under two keys:
+///
+/// - [LocalKeys#rangeState] has the format (1 byte, value 2), GC threshold (8), record threshold
+///   (8), [MergeState], last merge attempt (8), absorbed range (8; 0 for none), kept (1) and
+///   descriptor. Format 1 has nothing between the thresholds and the descriptor.
+/// - [LocalKeys#lastCommand] has the term (8), sequence (8), closed timestamp (8) and statistics,
+///   which are unknown if absent.
+///
+/// @param gcThreshold nothing may be read, refreshed or written below it (R3)
+/// @param recordThreshold an attempt that began at or below it can no longer create a record (R10)
 public record RangeState(
     RangeDescriptor descriptor,
     Timestamp gcThreshold,
@@ -39,28 +34,22 @@ public record RangeState(
   private static final int FORMAT = 2;
   private static final int FORMAT_WITHOUT_MERGES = 1;
 
-  /**
-   * How far the log is applied.
-   *
-   * @param term term of the last applied command
-   * @param sequence its sequence: a command applies once (R8)
-   * @param closed no later command writes at or below it
-   * @param statistics what the range holds after it
-   */
+  /// The last applied command.
+  ///
+  /// @param sequence ensures that a command applies once (R8)
+  /// @param closed no later command writes at or below it
+  /// @param statistics the range's statistics after it
   record LastCommand(long term, long sequence, Timestamp closed, RangeStatistics statistics) {
     private static final LastCommand NONE =
         new LastCommand(0, 0, Timestamp.ZERO, RangeStatistics.ZERO);
   }
 
-  /**
-   * What became of the range's borders, and may become of them.
-   *
-   * @param merge where it stands in a merge
-   * @param lastAttempt the largest attempt of a merge that it has seen, as either side
-   * @param absorbed the range that it took over last: a replica that is brought here by a snapshot
-   *     may have missed that. Who confirms a later freeze has not.
-   * @param kept the border at its start was made by hand
-   */
+  /// The state of the range's merges and of its split point.
+  ///
+  /// @param lastAttempt the latest merge attempt that it has seen, as either side
+  /// @param absorbed the range that it absorbed last. A replica that catches up by snapshot may
+  ///   have missed that merge, but one that confirms a later freeze has not
+  /// @param kept the range's start is a manual split point
   record Borders(
       MergeState merge, Timestamp lastAttempt, @Nullable RangeId absorbed, boolean kept) {
     static Borders first(boolean kept) {
@@ -101,7 +90,7 @@ public record RangeState(
     return descriptor.span();
   }
 
-  /** Below it an attempt without trace has no record and can get none. */
+  /// At or below this, an attempt that left no trace has no record and cannot get one.
   public Timestamp traceThreshold() {
     return Timestamp.max(gcThreshold, recordThreshold);
   }
@@ -129,14 +118,14 @@ public record RangeState(
         Borders.first(byHand));
   }
 
-  /** It stands elsewhere in a merge now. */
+  /// Returns the state with another merge state.
   RangeState merging(MergeState next, Timestamp attempt) {
     return with(
         new Borders(
             next, Timestamp.max(borders.lastAttempt, attempt), borders.absorbed, borders.kept));
   }
 
-  /** It has taken the range over. */
+  /// Returns the state after absorbing `right`.
   RangeState absorbing(RangeId right, Timestamp attempt) {
     return with(
         new Borders(
@@ -146,7 +135,7 @@ public record RangeState(
             borders.kept));
   }
 
-  /** Its border may go. */
+  /// Returns the state whose start is no longer a manual split point.
   RangeState released() {
     return with(new Borders(borders.merge, borders.lastAttempt, borders.absorbed, false));
   }
@@ -190,13 +179,11 @@ public record RangeState(
     return sink.toBytes();
   }
 
-  /** Puts the whole state. */
   void writeTo(WriteBatch batch) {
     batch.put(Family.META, LocalKeys.rangeState(descriptor.id()).bytes(), encode());
     batch.put(Family.META, LocalKeys.lastCommand(descriptor.id()).bytes(), encodeLastCommand());
   }
 
-  /** The state of a range that the engine holds, or null. */
   public static @Nullable RangeState read(EngineReader engine, RangeId range) {
     byte[] encoded = engine.get(Family.META, LocalKeys.rangeState(range).bytes());
     byte[] command = engine.get(Family.META, LocalKeys.lastCommand(range).bytes());

@@ -10,15 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pins the state of a replica where a marker stands in its log, so that all replicas of a range pin
- * the same one. A marker is an ordinary command that deletes a key which never exists. It means
- * nothing to a replica that does not await it, as after a restart.
- */
+/// Takes an engine snapshot at a marker in the log, so that all replicas of a range capture the
+/// same state. A marker is an ordinary command that deletes a key which never exists. A replica
+/// that does not await it, for example after a restart, ignores it.
 public final class StatePin {
   private static final int MARKERS = 0xEC;
 
-  /** The engine with everything before the entry at {@code index} applied. The taker closes it. */
+  /// A snapshot with all entries before `index` applied. The receiver must close it.
   public record Pinned(long index, Engine.Snapshot snapshot) {}
 
   @SuppressWarnings("ArrayRecordComponent")
@@ -46,7 +44,8 @@ public final class StatePin {
     return writer;
   }
 
-  /** If so, the engine must get all earlier commands before {@link #pinIfReached}. */
+  /// Whether the command is the awaited marker. If so, the engine must get all earlier commands
+  /// before [#pinIfReached].
   boolean isMarker(byte[] command) {
     Awaited wanted = awaited.get();
     if (wanted == null || command.length < wanted.writes().length) {

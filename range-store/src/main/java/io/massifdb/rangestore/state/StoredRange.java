@@ -8,7 +8,7 @@ import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.WriteBatch;
 import java.util.Optional;
 
-/** A range's state in an engine, for those who look at it without a {@link Replica}. */
+/// A range's state in an engine, for code that reads it without a [Replica].
 public final class StoredRange {
   private final RangeState state;
 
@@ -37,7 +37,7 @@ public final class StoredRange {
     return state.encode();
   }
 
-  /** Writes the first state of a new group that goes on with this range's data, or a part of it. */
+  /// Writes the first state of a new group that takes over this range's data, or a part of it.
   public void writeAs(RangeDescriptor next, WriteBatch into) {
     boolean sameStart = next.span().start().equals(state.span().start());
     RangeStatistics statistics =

@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/**
- * The messages of one turn: all that go to one node, of whatever range, travel in one frame. So the
- * heartbeats of a tick are one frame for each pair of nodes, in which every range still has its own
- * commit index and read position.
- */
+/// Collects the messages of one turn into one frame per node, for all ranges. So a tick's
+/// heartbeats take one frame per pair of nodes, in which each range still has its own commit index
+/// and read position.
 public final class OutgoingFrames {
   private static final long FRAME_BYTES_MAX = 2 << 20;
   private static final int MESSAGE_BYTES = 64;
@@ -41,16 +39,11 @@ public final class OutgoingFrames {
     this.stalled = stalled;
   }
 
-  /** Of this store. */
   public long incarnation() {
     return incarnation;
   }
 
-  /**
-   * Adds a message.
-   *
-   * @param sleep see {@link RaftMessageCodec.Envelope}
-   */
+  /// @param sleep see [RaftMessageCodec.Envelope]
   public void add(NodeId to, RangeId range, Message message, long sleep) {
     Draft draft = to(to);
     draft.envelopes.add(new RaftMessageCodec.Envelope(range, message, sleep));

@@ -24,24 +24,20 @@ import java.util.Optional;
 
 /** Frames of Raft messages between stores, as in {@code raft.proto}. */
 public final class RaftMessageCodec {
-  /**
-   * A message and the range it belongs to.
-   *
-   * @param sleep on heartbeats, the sleep that is wished for; on their answers, the one that the
-   *     follower is in; 0 otherwise
-   */
+  /// A message and its range.
+  ///
+  /// @param sleep on a heartbeat, the sleep episode that the leader proposes; on its response, the
+  ///   episode that the follower is in; otherwise 0
   public record Envelope(RangeId range, Message message, long sleep) {}
 
-  /** Word to a replica that it was removed from its range, or from one that it needs its state. */
+  /// Tells a replica that it was removed, or tells a leader that a replica needs its state.
   public record Notice(RangeId range, long replicaId) {}
 
-  /**
-   * What travels together from one store to another.
-   *
-   * @param incarnation of the sender
-   * @param stalled the sender cannot serve and takes no leases
-   * @param wishes of members whose log is there and whose state is not, see {@link LostState}
-   */
+  /// Everything that one store sends another in one transport message.
+  ///
+  /// @param incarnation the sender's incarnation
+  /// @param stalled the sender cannot serve and takes no leases
+  /// @param wishes requests from members that have their log but lost their state; see [LostState]
   public record Frame(
       long incarnation,
       boolean stalled,

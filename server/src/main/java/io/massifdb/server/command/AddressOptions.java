@@ -153,7 +153,7 @@ final class AddressOptions {
     return address;
   }
 
-  /** A wrong guess would be registered with the cluster, so a node that joins makes none. */
+  /// A wrong address would be registered with the cluster, so a joining node does not guess.
   private static HostAndPort ownRpc(HostAndPort listening, List<HostAndPort> others) {
     if (!Hosts.isWildcard(listening.host())) {
       return listening;

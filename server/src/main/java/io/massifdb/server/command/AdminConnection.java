@@ -52,7 +52,7 @@ final class AdminConnection {
 
   record Target(String address, @Nullable SslContext tls) {}
 
-  /** On a node's machine, its variables and its file lead to that node. */
+  /// Defaults to the node that the environment and the configuration file describe.
   Target target() {
     if (target == null) {
       Settings settings =
@@ -98,11 +98,9 @@ final class AdminConnection {
     return reply;
   }
 
-  /**
-   * As {@link #call}, but a refusal is an answer.
-   *
-   * @throws TransportException if there is none
-   */
+  /// Like [#call], but returns a refusal as a reply.
+  ///
+  /// @throws TransportException if there is no reply
   ClusterReply ask(ClusterRequest request, Duration timeout) throws InterruptedException {
     Target node = target();
     TransportConfiguration configuration =

@@ -68,7 +68,7 @@ final class DebugBundle {
     }
   }
 
-  /** A node that is too ill to tell the status may still tell about itself. */
+  /// A node that cannot report the cluster's status may still report on itself.
   private static ClusterReply status(AdminConnection connection) throws InterruptedException {
     try {
       return connection.ask(new ClusterRequest.Status(), STATUS_CALL);
@@ -104,7 +104,7 @@ final class DebugBundle {
       switch (connection.ask(new ClusterRequest.Diagnostics(node), NODE_CALL)) {
         case ClusterReply.Diagnostics(Map<String, String> files) -> {
           for (Map.Entry<String, String> file : files.entrySet()) {
-            // A name never leads out of the folder.
+            // Sanitise the name so that it cannot escape the folder.
             add(folder + "/" + file.getKey().replaceAll("[^\\w.-]", "_"), file.getValue());
           }
         }

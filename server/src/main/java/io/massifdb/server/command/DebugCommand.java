@@ -31,7 +31,6 @@ public final class DebugCommand {
 
   @Spec private @Nullable CommandSpec spec;
 
-  /** Writes the archive, and says which nodes are missing from it. */
   @Command(
       name = "bundle",
       description = {
@@ -55,7 +54,6 @@ public final class DebugCommand {
     return 0;
   }
 
-  /** Prints what the log holds and whether it is sound. */
   @Command(
       name = "raft-log",
       description = {

@@ -41,7 +41,7 @@ final class Hosts {
     return address.matches("[0-9a-fA-F:]*::[0-9a-fA-F]*");
   }
 
-  /** {@code 0.0.0.0} and {@code ::} stand for every interface, and lead nobody to this machine. */
+  /// `0.0.0.0` and `::` mean every interface; others cannot connect to them.
   static boolean isWildcard(String host) {
     return host.matches("[0.:]+");
   }
@@ -66,7 +66,7 @@ final class Hosts {
     }
   }
 
-  /** The loopback address where the machine's name does not resolve. */
+  /// Falls back to the loopback address if the machine's name does not resolve.
   static String machineName() {
     try {
       return InetAddress.getLocalHost().getHostName();

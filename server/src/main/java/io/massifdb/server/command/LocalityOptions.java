@@ -3,7 +3,7 @@ package io.massifdb.server.command;
 import io.massifdb.kvapi.Locality;
 import picocli.CommandLine.Option;
 
-/** The options of {@code start} that say where a node stands. */
+/// The options of `start` for the node's region and zone.
 final class LocalityOptions {
   @Option(
       names = "--region",

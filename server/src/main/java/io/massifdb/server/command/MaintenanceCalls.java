@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What {@code massif node drain} and {@code finalize} do. */
+/// Implements `massif node drain` and `finalize`.
 final class MaintenanceCalls {
   private static final Duration CALL = Duration.ofSeconds(60);
 
@@ -46,7 +46,7 @@ final class MaintenanceCalls {
     System.out.println("format version " + versions.active() + " is active");
   }
 
-  /** Says so if some node speaks a version that is not active. */
+  /// Prints a notice if some node supports a version that is not yet active.
   static void printPendingUpgrade(ClusterReply.Versions versions) {
     int newest = versions.spoken().values().stream().mapToInt(VersionRange::newest).max().orElse(0);
     if (newest > versions.active()) {

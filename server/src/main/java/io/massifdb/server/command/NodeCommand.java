@@ -32,7 +32,6 @@ public final class NodeCommand {
   private static final int EMPTY_LOOKS = 2;
   private static final Backoff LOOK = Backoff.constant("decommission", Duration.ofSeconds(1));
 
-  /** Prints the members, one a line, with what they hold and the format versions. */
   @Command(name = "status", description = "List the nodes.", mixinStandardHelpOptions = true)
   int status(@Mixin AdminConnection connection) throws InterruptedException {
     StatusReport report = report(connection);
@@ -73,7 +72,6 @@ public final class NodeCommand {
     return 0;
   }
 
-  /** Prints numbers and states alone, for scripts. */
   @Command(
       name = "list",
       description = "Numbers and states of the nodes, for scripts.",
@@ -86,7 +84,6 @@ public final class NodeCommand {
     return 0;
   }
 
-  /** Takes clients and leases off a node, or lets it serve again. */
   @Command(
       name = "drain",
       description = {
@@ -111,7 +108,6 @@ public final class NodeCommand {
     return 0;
   }
 
-  /** Makes the newest format version the active one. */
   @Command(
       name = "finalize",
       aliases = "finalise",
@@ -125,7 +121,6 @@ public final class NodeCommand {
     return 0;
   }
 
-  /** Marks the node and waits until it holds nothing any more. */
   @Command(
       name = "decommission",
       description = {
@@ -160,7 +155,6 @@ public final class NodeCommand {
     return awaitEmpty(leaver, timeout, connection);
   }
 
-  /** Makes a node that was to go one like all others again. */
   @Command(
       name = "recommission",
       description = "Take a decommissioned node back.",
@@ -225,7 +219,8 @@ public final class NodeCommand {
           said = now;
         }
         empty = replicas == 0 && !report.ranges().isEmpty() ? empty + 1 : 0;
-        if (empty == EMPTY_LOOKS) { // a node that does not answer in time hides what it has
+        // checked repeatedly, because a node that answers late reports no replicas
+        if (empty == EMPTY_LOOKS) {
           System.out.println("node " + leaver.value() + " is decommissioned and may be stopped");
           return 0;
         }

@@ -45,7 +45,6 @@ public final class RangeCommand {
     return 0;
   }
 
-  /** Prints a line for each range as its check ends. */
   @Command(
       name = "check",
       description = {
@@ -90,7 +89,6 @@ public final class RangeCommand {
     return well ? 0 : 1;
   }
 
-  /** Moves one replica. */
   @Command(
       name = "move",
       description = "Move a replica of a range from one node to another.",
@@ -108,7 +106,6 @@ public final class RangeCommand {
     return 0;
   }
 
-  /** Moves the lease. */
   @Command(
       name = "transfer-lease",
       description = "Move the lease of a range to another of its nodes.",

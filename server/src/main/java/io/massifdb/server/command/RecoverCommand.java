@@ -77,7 +77,6 @@ public final class RecoverCommand implements Callable<Integer> {
     return CatalogRecovery.plan(surveys);
   }
 
-  /** Writes what a plan needs to know of one survivor. */
   @Command(
       name = "collect",
       description =
@@ -104,7 +103,6 @@ public final class RecoverCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Prints the plan and writes it. */
   @Command(
       name = "plan",
       description = "Step 2, anywhere: make and show the plan. Changes nothing.",
@@ -130,7 +128,6 @@ public final class RecoverCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Applies one node's part. */
   @Command(
       name = "apply",
       description = "Step 3, on each survivor's machine: carry the plan out.",

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code start} that say who gets in, and the rules that keep a node closed. */
+/// The options of `start` for authentication and TLS, and the checks against an insecure start.
 final class SecurityOptions {
   private static final String BEYOND_LOOPBACK = "MASSIF_INSECURE_LISTEN";
   private static final Duration EXPIRY_WARNING = Duration.ofDays(30);
@@ -74,7 +74,7 @@ final class SecurityOptions {
     return null;
   }
 
-  /** A node alone is of use even if nobody can call it, so it only warns. */
+  /// Only warns for a node without `--join`, which is useful even if no peer can reach it.
   private static void check(
       Certificates certificates, AddressOptions.Resolved addresses, Consumer<String> warnings) {
     Credentials own = certificates.node();

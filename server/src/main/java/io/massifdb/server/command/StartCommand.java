@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
 public final class StartCommand implements Callable<Integer> {
   private static final Logger LOG = LoggerFactory.getLogger(StartCommand.class);
 
-  /** A disk that keeps corrupting files is to be replaced. */
+  /// Limits restarts, because a disk that keeps corrupting files must be replaced.
   private static final int REPAIRS_MAX = 3;
 
   @Spec private @Nullable CommandSpec spec;
@@ -225,7 +225,7 @@ public final class StartCommand implements Callable<Integer> {
     return started;
   }
 
-  /** Blocks until a node that needs no {@code init} is a cluster. */
+  /// Initialises a node that needs no `init`, and blocks until that is done.
   void initialiseIfAlone(NodeProcess node) {
     if (isAlone()) {
       node.initialise(environment().getOrDefault("MASSIF_PASSWORD", ""));
@@ -316,7 +316,7 @@ public final class StartCommand implements Callable<Integer> {
     };
   }
 
-  /** Names the option in the complaint of the settings that it goes into. */
+  /// Prefixes a validation error with the option's name.
   static <T> T checked(String option, Supplier<T> settings) {
     try {
       return settings.get();
@@ -335,7 +335,7 @@ public final class StartCommand implements Callable<Integer> {
     say("warning: " + message);
   }
 
-  /** Whoever reads JSON from standard error expects nothing else there. */
+  /// With JSON logging, standard error must contain nothing but JSON.
   private void say(String message) {
     if (logFormat == LineFormat.JSON) {
       LOG.warn("{}", message);

@@ -32,7 +32,7 @@ record StartedNode(NodeProcess process, DataDirectory directory) implements Auto
     directory.close();
   }
 
-  /** The next run in this process, on the same ports. */
+  /// Restarts the node in this process, on the same ports.
   StartedNode restarted() {
     process.kill();
     return new StartedNode(process.restart(), directory);

@@ -167,7 +167,7 @@ final class StoppedNode implements AutoCloseable {
       }
     }
     Folders.write(before.resolve("report.txt"), report.getBytes(StandardCharsets.UTF_8));
-    // They may be the last copy of a range that now begins empty.
+    // The damaged engines may hold the last copy of a range that now starts empty.
     new EngineFolder(data).moveKeptTo(before);
     for (String name : List.of(ENGINE, Store.LOG_DIRECTORY)) {
       if (Files.exists(copy.resolve(name))) {

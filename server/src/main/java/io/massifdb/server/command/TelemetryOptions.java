@@ -54,7 +54,6 @@ final class TelemetryOptions {
               + " second)")
   private @Nullable String ratio;
 
-  /** From now on the process logs as the options say. */
   LineFormat configureLog(Map<String, String> environment) {
     LogLevels levels = levels(environment);
     LineFormat lines = StartCommand.checked("--log-format", () -> LineFormat.parse(format));
@@ -98,7 +97,7 @@ final class TelemetryOptions {
     }
   }
 
-  /** NaN, which is refused later, for what is no number. */
+  /// Returns NaN, which is rejected later, if the text is not a number.
   private @Nullable Double ratio() {
     try {
       return ratio == null ? null : Double.valueOf(ratio);

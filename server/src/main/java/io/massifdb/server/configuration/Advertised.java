@@ -2,12 +2,8 @@ package io.massifdb.server.configuration;
 
 import io.massifdb.kvapi.Locality;
 
-/**
- * Where other nodes and clients are told to reach a node, each as {@code host:port}. Empty stands
- * for the listening address, and port 0 for the listening port.
- *
- * @param locality where the node stands
- */
+/// The `host:port` addresses that a node advertises to peers and clients. Empty means the listening
+/// address, and port 0 the listening port.
 public record Advertised(String sql, String rpc, String http, Locality locality) {
   public static final Advertised AS_LISTENING = new Advertised("", "", "");
 

@@ -66,7 +66,7 @@ public record NodeConfiguration(
     }
   }
 
-  /** A node that is reached where it listens. */
+  /// Advertises the listening addresses.
   public NodeConfiguration(
       Path data,
       String sql,
@@ -104,7 +104,7 @@ public record NodeConfiguration(
         DirectoryRules.ANYWHERE);
   }
 
-  /** Where backups may lie: as {@link #backups} says, and not in the node's own directories. */
+  /// Returns [#backups], restricted to exclude the node's own directories.
   public DirectoryRules backupDirectories() {
     return backups.outside(
         certificates == null ? List.of(data) : List.of(data, certificates.directory()));

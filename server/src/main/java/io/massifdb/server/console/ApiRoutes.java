@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request of a viewer who was let in, to a route under {@code /api}. */
+/// Handles one authenticated request to a route under `/api`.
 final class ApiRoutes {
   private static final long CHART_MINUTES = 10;
   private static final long SQL_WAIT_SECONDS = 5;

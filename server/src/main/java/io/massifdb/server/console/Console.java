@@ -79,7 +79,7 @@ public final class Console implements AutoCloseable {
     return listener.port();
   }
 
-  /** The node runs: from now on the console and {@code /health} speak for it. */
+  /// Connects the console and `/health` to the running node.
   public synchronized void show(View view) {
     if (listener == null || closed) {
       return;
@@ -104,13 +104,13 @@ public final class Console implements AutoCloseable {
     demo = controls;
   }
 
-  /** The pages go on, but the node has no metrics any more. */
+  /// Keeps serving pages, but no longer metrics.
   public void nodeWasKilled() {
     killed = true;
     trouble = () -> Optional.of(KILLED);
   }
 
-  /** Goes on, with its history, for the next run of a node that was killed. */
+  /// Keeps the console and its history for the restart of a killed node.
   public Console reusedWith(Metrics ofNextRun) {
     metrics = ofNextRun;
     restarting = true;
@@ -156,7 +156,7 @@ public final class Console implements AutoCloseable {
     };
   }
 
-  /** Whatever its status, the page at {@code /} finds out by itself what to show. */
+  /// Sends the same page at `/` whatever the status; the page decides what to show.
   private Response page(Request request, @Nullable Running now) {
     if (StaticFiles.serves(request.path())) {
       return StaticFiles.at(request.path());

@@ -15,7 +15,8 @@ public interface DemoControls {
     RESTORE
   }
 
-  /** A running node, through which all consoles look, so that they outlive their own. */
+  /// Returns a running node that all consoles query, so that they keep working when their own is
+  /// down.
   Node viewpoint();
 
   int nodes();

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /** Keeps pages of other sites, open in an operator's browser, from using the console. */
 final class ForeignPages {
-  /** A page may send it to another site only after asking, and no such question is answered. */
+  /// A cross-site request with this header needs a CORS preflight, which is never granted.
   private static final String HEADER = "X-Massif-Console";
 
   /** Addresses, and names that nobody can register: those without a dot and below localhost. */

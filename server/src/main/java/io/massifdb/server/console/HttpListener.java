@@ -65,7 +65,7 @@ final class HttpListener implements AutoCloseable {
   private static final int CONNECTION_SECONDS_MAX = 60;
   private static final int BODY_BYTES_MAX = 16 << 10;
 
-  /** Nothing inline, nothing from elsewhere, and in nobody's frame. */
+  /// Forbids inline code, other origins and framing.
   private static final String CONTENT_POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
           + " connect-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none'";

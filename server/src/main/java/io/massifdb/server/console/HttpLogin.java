@@ -18,10 +18,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/**
- * Who a request over TLS comes from: by the cookie of an earlier login at this node, or by Basic
- * authentication. Passwords are checked, slowed and audited as those of SQL are. Thread-safe.
- */
+/// Authenticates a request over TLS, by the cookie of an earlier login at this node or by Basic
+/// authentication. Passwords are checked, throttled and audited as for SQL. Thread-safe.
 final class HttpLogin {
   private static final String SCHEME = "Basic ";
   private static final Pattern HOST = Pattern.compile("[\\w.:\\[\\]-]+");

@@ -19,7 +19,7 @@ final class StaticFiles {
           "vendor/uplot.js", UPLOT + "uPlot.esm.js",
           "vendor/uplot.css", UPLOT + "uPlot.min.css");
 
-  /** The only dot is that of the type, so no name leads out of the folder. */
+  /// Allows a dot only before the extension, so that no name escapes the folder.
   private static final Pattern NAME = Pattern.compile("[\\w/-]{1,200}\\.(\\w+)");
 
   private static final Map<String, String> TYPES =

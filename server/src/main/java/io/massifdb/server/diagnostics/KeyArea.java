@@ -4,7 +4,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 
-/** Says where a key lies without showing it: the rest of a key is the values of a row. */
+/// Names the area of a key without revealing the rest, which holds row values.
 public final class KeyArea {
   private KeyArea() {}
 
@@ -21,7 +21,7 @@ public final class KeyArea {
     try {
       return key.equals(Keys.TABLES_START) ? "tables" : "table-" + KeyCodec.tableId(key.bytes());
     } catch (RuntimeException _) {
-      // A border between two tables need not begin with a whole id.
+      // A range boundary between two tables need not begin with a whole id.
       return "tables";
     }
   }

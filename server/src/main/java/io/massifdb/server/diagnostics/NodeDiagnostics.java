@@ -43,7 +43,7 @@ public final class NodeDiagnostics {
     this.member = member;
   }
 
-  /** Texts by the names of their files. Blocks. */
+  /// Returns file contents by file name. Blocks.
   public Map<String, String> collect() {
     Node node = member.get();
     Map<String, String> files = new TreeMap<>();
@@ -59,7 +59,7 @@ public final class NodeDiagnostics {
     return files;
   }
 
-  /** What fails must not cost the other files. */
+  /// Catches failures, so that the other files are still collected.
   private static String read(Source source) {
     try {
       String text = source.read();

@@ -68,7 +68,6 @@ final class BytePipe {
     }
   }
 
-  /** The next chunk, or null if there is none at the moment. */
   @Nullable ByteBuffer poll() {
     lock.lock();
     try {

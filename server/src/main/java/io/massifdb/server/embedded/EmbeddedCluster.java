@@ -52,7 +52,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     return start(count, sqlPort, httpPort, data, ProcessMemory.ofThisProcess());
   }
 
-  /** As above, with the memory that the nodes share with each other and with the application. */
+  /// @param memory shared by the nodes and the application
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     return start(
@@ -97,7 +97,8 @@ public final class EmbeddedCluster implements AutoCloseable {
                     NodeConfiguration.GC_TTL,
                     NodeConfiguration.DEAD_AFTER,
                     LeaseSettings.DEFAULT,
-                    // One clock, and no operator: a file that has rested for years still opens.
+                    // The nodes share one clock and have no operator, so even very old data must
+                    // open.
                     /* acceptsClock= */ true,
                     memory.sharedWithApplication(count),
                     LoginSettings.DEFAULT,

@@ -38,11 +38,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One run of a node inside an application, from its start until it is killed or closed. What {@link
- * io.massifdb.server.process.NodeProcess} is in production, but on an {@link InProcessNetwork} and
- * with its identity given. Thread-safe.
- */
+/// One run of a node inside an application, from its start until it is killed or closed. It
+/// corresponds to [io.massifdb.server.NodeProcess], but uses an [InProcessNetwork] and is given its
+/// identity. Thread-safe.
 final class EmbeddedNode {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
   private static final Duration RETRY = Duration.ofMillis(10);
@@ -100,7 +98,7 @@ final class EmbeddedNode {
               metrics,
               this::storeFailed);
       opened.push(node::close);
-      // One clock, and no operator: a folder that has rested for years still opens.
+      // The nodes share one clock and have no operator, so even very old data must open.
       node.acceptClock();
       node.version().finalizeByItself();
       node.catalog().locks().nothingEarlierArrives();
@@ -218,7 +216,6 @@ final class EmbeddedNode {
     clients.forEach(client -> client.hold(hold));
   }
 
-  /** Breaks the connections of its clients. */
   void dropClients() {
     clients.forEach(InProcessChannel::sever);
   }

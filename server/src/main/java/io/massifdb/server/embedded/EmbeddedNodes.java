@@ -94,7 +94,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     }
   }
 
-  /** Without the cache, whose size takes the JDK's management beans to find, and so time. */
+  /// Omits the cache, because sizing it needs the JDK's management beans, which load slowly.
   private static NodeMemory heapShare(int count) {
     return new ProcessMemory(Runtime.getRuntime().maxMemory(), 0).sharedWithApplication(count);
   }
@@ -131,7 +131,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     return InProcessCluster.start(slots, any.isEmpty(), isolation);
   }
 
-  /** A node that has lost its data has forgotten its votes, and must not speak for its replicas. */
+  /// A node that lost its data has forgotten its votes, and must not act for its replicas.
   private static void requireNeverStarted(List<NodeStorage> storages, int number) {
     if (storages.stream()
         .anyMatch(it -> !new KnownClusterFile(it.disk()).read().members().isEmpty())) {

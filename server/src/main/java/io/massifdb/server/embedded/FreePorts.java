@@ -10,15 +10,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Ports of the loopback address that nobody listens on. A port that the operating system would
- * choose (0) is one that it may give to any outgoing connection a moment later, such as that of
- * another node to the very port; so these are taken from below the range of such ports.
- *
- * <p>A port is free until its node listens, and again while that node is stopped. So that processes
- * which run side by side do not take the same one, each claims a block of ports by binding the
- * block's first. Thread-safe.
- */
+/// Finds free loopback ports below the ephemeral range. A port that the operating system chooses
+/// (0) could go to an outgoing connection a moment later, even one to that very port.
+///
+/// A port is free until its node listens, and again while that node is stopped. To keep concurrent
+/// processes apart, each claims a block of ports by binding its first one. Thread-safe.
 public final class FreePorts {
   private static final int FIRST = 20_000;
   private static final int COUNT = 12_000;

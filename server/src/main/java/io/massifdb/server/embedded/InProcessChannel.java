@@ -54,7 +54,7 @@ final class InProcessChannel extends AbstractChannel {
     super(null, new Id(LAST_ID.incrementAndGet()));
   }
 
-  /** Netty's own ids take long to make at first: they hold an address of the machine. */
+  /// Netty's own ids are slow to initialise, because they include the machine's address.
   private record Id(long number) implements ChannelId {
     @Override
     public String asShortText() {

@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * never waits for them.
  */
 public final class NodeFaults implements AutoCloseable {
-  /** How a node stands. */
   public enum State {
     RUNNING,
     KILLED,
@@ -105,7 +104,7 @@ public final class NodeFaults implements AutoCloseable {
     return cables.get(places[node - 1]);
   }
 
-  /** Also one that is paused or cut off. */
+  /// Also kills a paused or isolated node.
   public synchronized void kill(int node) {
     if (state(node) == State.KILLED) {
       throw stands(node);
@@ -192,7 +191,7 @@ public final class NodeFaults implements AutoCloseable {
       return;
     }
     closed = true;
-    // They would wait in vain to hand over their leases.
+    // These nodes would wait in vain to transfer their leases.
     for (int node = 1; node <= count(); node++) {
       if (state(node) != State.RUNNING) {
         process(node).kill();

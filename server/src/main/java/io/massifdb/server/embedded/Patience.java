@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** How long the application's thread waits for an embedded cluster to do one thing. */
+/// Limits how long the application's thread waits for one operation of an embedded cluster.
 final class Patience {
   private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final Duration PAUSE = Duration.ofMillis(10);

@@ -32,7 +32,7 @@ public final class TableLeases {
     return new Patience("find the leaseholder of " + name).retry(() -> holder(ranges().getFirst()));
   }
 
-  /** Returns when a report shows all leases there. */
+  /// Blocks until a status report shows all leases on the target.
   public void moveTo(NodeId target) {
     var _ =
         new Patience("move the leases of " + name + " to " + target)

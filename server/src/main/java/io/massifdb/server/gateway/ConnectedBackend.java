@@ -10,11 +10,9 @@ import java.net.InetSocketAddress;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The session of a connection as others see it.
- *
- * @param end the connection, as soon as nothing runs
- */
+/// A connection's session as other sessions see it.
+///
+/// @param end closes the connection as soon as it is idle
 record ConnectedBackend(
     Session session, InetSocketAddress client, @Nullable SslHandler tls, Runnable end)
     implements Backend {

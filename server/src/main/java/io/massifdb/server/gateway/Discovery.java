@@ -46,7 +46,7 @@ final class Discovery {
         : null;
   }
 
-  /** The client wants to know who listens here before it trusts the address with a password. */
+  /// Whether the client asks for this node's identity before it sends a password.
   static boolean asksIdentity(Map<String, String> parameters) {
     return asks(parameters, IDENTIFY);
   }

@@ -255,7 +255,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  /** Under the lock. What is in the inbox has not begun to run, and never will. */
+  /// Requires the lock. Statements still in the inbox have not started, and never will.
   private boolean isDrained() {
     if (!server.isDraining() || !protocol.isBetweenTransactions()) {
       return false;
@@ -343,7 +343,6 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  /** From any thread. */
   private void notificationsCame() {
     lock.lock();
     try {
@@ -362,15 +361,15 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     if (tls == null) {
       throw new AssertionError("TLS was offered without being configured");
     }
-    // The event loop also carries Raft's heartbeats, so it leaves the handshake's arithmetic to
-    // others.
+    // The event loop also carries Raft heartbeats, so the handshake's cryptography runs elsewhere.
     SslHandler handler =
         tls.newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
     handler.setHandshakeTimeoutMillis(0); // the login timeout covers it
     if (channel.eventLoop().submit(() -> install(handler)).syncUninterruptibly().getNow()) {
       return true;
     }
-    // They would pass for bytes of the encrypted stream (CVE-2021-23214).
+    // Plain bytes after the request would be taken for part of the encrypted stream
+    // (CVE-2021-23214).
     var _ =
         protocol.fatal(
             new SqlException(
@@ -378,7 +377,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     return false;
   }
 
-  /** False when plain bytes came behind the request. */
+  /// Returns false if plain bytes followed the SSL request.
   private boolean install(SslHandler handler) {
     lock.lock();
     try {
@@ -404,7 +403,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     if (!channel.isOpen()) {
       return;
     }
-    // After what was written has left.
+    // Close only after pending writes have been sent.
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> channel.close());
   }
 

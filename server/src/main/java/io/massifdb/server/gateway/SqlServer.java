@@ -125,7 +125,7 @@ public final class SqlServer implements AutoCloseable {
         SqlConnection connection = new SqlConnection(SqlServer.this, channel, sessions);
         connections.add(connection);
         channel.pipeline().addLast(connection);
-        // It writes to the channel as long as it runs, whoever has closed that.
+        // The session may write to the channel until it ends, even after the channel is closed.
         connection.start(() -> connections.remove(connection));
       }
     };
@@ -164,7 +164,7 @@ public final class SqlServer implements AutoCloseable {
     return directory;
   }
 
-  /** What clients are told before {@link #serve}. */
+  /// Sets the reason that clients are given before [#serve].
   public void startsBecause(Supplier<String> reason) {
     starting = reason;
   }
@@ -212,7 +212,7 @@ public final class SqlServer implements AutoCloseable {
     connections.stream().filter(SqlConnection::hasSession).forEach(SqlConnection::abort);
   }
 
-  /** While held, no client's message is served, as by a paused process. */
+  /// While held, serves no client messages, like a paused process.
   public void hold(boolean hold) {
     released.complete(null);
     if (hold) {
@@ -263,7 +263,7 @@ public final class SqlServer implements AutoCloseable {
     abort();
   }
 
-  /** Ends all connections at once, without a word to their clients. */
+  /// Closes all connections at once, without notifying their clients.
   public void abort() {
     if (!aborted.compareAndSet(false, true)) {
       return;

@@ -23,10 +23,8 @@ public final class CatchUp {
     this.self = self;
   }
 
-  /**
-   * The first report sets the goals; later ones drop ranges that have merged or left the node. One
-   * in which the system range has no majority says too little, and is passed over.
-   */
+  /// The first report sets the goals; later ones drop ranges that have merged or left the node. A
+  /// report in which the system range has no majority is ignored as incomplete.
   public void note(StatusReport report) {
     RangeHealth health = RangeHealth.of(report, SpanPlacements.DEFAULT);
     if (report.ranges().stream()

@@ -37,13 +37,12 @@ public final class Drain implements AutoCloseable {
   /** For a driver's statement that is running at the limit, and for terminated sessions. */
   private static final Duration LAST_MOMENT = Duration.ofMillis(500);
 
-  /** Requests that are on their way to a former leaseholder get its redirect in this time. */
+  /// The time allowed for redirecting requests that are in flight to a former leaseholder.
   private static final Duration REDIRECTS = Duration.ofMillis(100);
 
-  /** How a drain has ended. */
   public enum Outcome {
     DRAINED,
-    /** Other nodes could serve some of its ranges, and have not taken them in time. */
+    /// Other nodes could have taken some of the node's leases, but did not in time.
     KEEPS_LEASES,
     UNDONE
   }
@@ -55,7 +54,7 @@ public final class Drain implements AutoCloseable {
   private final ReentrantLock switching = new ReentrantLock();
   private final ReentrantLock handingOver = new ReentrantLock();
 
-  /** Stands for one drain, from its beginning until it is undone. */
+  /// A token that identifies the current drain, until it is undone.
   private final AtomicReference<@Nullable Object> current = new AtomicReference<>();
 
   private volatile long movedLeaseNanos;

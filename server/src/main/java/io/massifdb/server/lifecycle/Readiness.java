@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What {@code /health} says of a member, from its start on. Thread-safe. */
+/// Computes the node's `/health` status from its start on. Thread-safe.
 public final class Readiness implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Readiness.class);
   private static final Backoff POLL = Backoff.constant("catch-up", Duration.ofMillis(50));
@@ -59,11 +59,9 @@ public final class Readiness implements AutoCloseable {
         : "the node is starting and waits for a majority of its cluster";
   }
 
-  /**
-   * The node serves SQL. Blocks until it has caught up.
-   *
-   * @param goOn is run then, or when that takes long
-   */
+  /// Marks the node as serving SQL, and blocks until it has caught up.
+  ///
+  /// @param goOn runs once it has caught up, or earlier if that takes long
   public void catchUp(Runnable goOn) throws InterruptedException {
     servesSql = true;
     CatchUp catchUp = new CatchUp(node.id());

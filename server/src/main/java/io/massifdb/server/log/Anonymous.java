@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Anonymous {
   private static final String HIDDEN = "?";
 
-  /** These speak of nodes, addresses, options and the system's own ranges only. */
+  /// These loggers mention only nodes, addresses, options and system ranges.
   private static final List<String> WITHOUT_USER_DATA =
       List.of(
           "io.massifdb.cluster.allocator.",
@@ -51,7 +51,7 @@ final class Anonymous {
         thrown -> thrown.getClass().getName());
   }
 
-  /** A literal is the pool's own instance; a text that was put together at run time is not. */
+  /// Only a literal is the interned instance; a string built at run time is not.
   @SuppressWarnings("ReferenceEquality")
   private static boolean isLiteral(String text) {
     return String.valueOf(text.toCharArray()).intern() == text;

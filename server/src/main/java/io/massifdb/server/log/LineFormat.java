@@ -30,7 +30,7 @@ public enum LineFormat {
     };
   }
 
-  /** With the end of the line. */
+  /// Includes the line terminator.
   String write(LogEntry entry) {
     return this == JSON ? json(entry) : text(entry, LineFormat::title);
   }

@@ -36,7 +36,7 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
     return new LogLevels(general, byLogger);
   }
 
-  /** A misspelled name would be without effect. The JDK's packages cannot be looked up. */
+  /// Rejects a misspelled name, which would have no effect. The JDK's packages cannot be checked.
   private static String existing(String logger) {
     ClassLoader classes = LogLevels.class.getClassLoader();
     if (logger.matches("(javax?|jdk|sun|com\\.sun)(\\..+)?")
@@ -51,14 +51,14 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
         "'" + logger + "' is no package or class, as rangestore or rangestore.SplitQueue are");
   }
 
-  /** Unless that logger has a level of its own. */
+  /// Sets the logger's level unless it already has one.
   public LogLevels withDefault(Class<?> logger, Severity level) {
     Map<String, Severity> more = new HashMap<>(byLogger);
     more.putIfAbsent(shortened(logger.getName()), level);
     return new LogLevels(general, more);
   }
 
-  /** Libraries go below INFO only by name: the planner's would write pages for each statement. */
+  /// Libraries go below INFO only if named, because the planner's would log pages per statement.
   Severity of(String logger) {
     for (String name = shortened(logger); !name.isEmpty(); name = outer(name)) {
       Severity level = byLogger.get(name);

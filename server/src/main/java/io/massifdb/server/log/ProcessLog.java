@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The one log of this process. It begins as the environment says. Thread-safe. */
+/// The single log of this process, initially configured from the environment. Thread-safe.
 public final class ProcessLog {
   private static final Map<String, ProcessLogger> LOGGERS = new ConcurrentHashMap<>();
   private static final RecentLog RECENT = new RecentLog();
@@ -52,7 +52,7 @@ public final class ProcessLog {
     }
   }
 
-  /** Some libraries, and the JDK, log there. */
+  /// Captures `java.util.logging`, which the JDK and some libraries use.
   public static void takeOverJavaLogging() {
     JavaLogging bridge = JavaLogging.install();
     bridge.follow(levels);

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** The last entries, without user data. Routine ones never push warnings out. Thread-safe. */
 final class RecentLog {
-  /** Of warnings, and again of routine entries. */
+  /// Applies separately to warnings and to routine entries.
   static final int CHARS_MAX = 256 << 10;
 
   private record Line(long number, String text) {}

@@ -59,7 +59,6 @@ public final class Logins {
     }
   }
 
-  /** For one SQL connection. */
   public Authenticator authenticator(InetSocketAddress client, byte @Nullable [] channelBinding) {
     return new Authenticator() {
       @Override
@@ -172,7 +171,6 @@ public final class Logins {
     return limits.acquire(now.role(user).orElse(null), database);
   }
 
-  /** The fields that all audit events of logins have. */
   public static AuditEvent event(
       AuditEvent.Kind kind, String protocol, InetSocketAddress client, @Nullable String user) {
     return AuditEvent.of(kind)

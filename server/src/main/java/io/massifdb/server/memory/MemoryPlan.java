@@ -85,7 +85,7 @@ public final class MemoryPlan {
    */
   ProcessMemory withHeap(long heapBytes) {
     if (!totalGiven && !cacheGiven) {
-      // Who sets a small heap wants a small process; who sets a large one leaves little beside it.
+      // A small heap implies a small process; a large one leaves little memory beside it.
       long fitting = Math.min(heapBytes * 3 / 4, (machineBytes - heapBytes) / 2);
       return new ProcessMemory(heapBytes, Math.max(CACHE_MIN, Math.min(cacheBytes, fitting)));
     }

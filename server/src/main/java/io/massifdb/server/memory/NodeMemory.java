@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 public record NodeMemory(long heapBytes, long cacheBytes) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
 
-  /** What is not flushed is applied again from the Raft log after a crash, which takes time. */
+  /// Bounds recovery time: after a crash, unflushed writes are replayed from the Raft log.
   private static final long WRITE_BUFFERS_MAX = 256 * MIB;
 
   /** What all queries may hold before they spill or fail. */

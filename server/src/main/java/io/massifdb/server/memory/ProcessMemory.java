@@ -12,12 +12,11 @@ public record ProcessMemory(long heapBytes, long cacheBytes) {
         .withHeap(Runtime.getRuntime().maxMemory());
   }
 
-  /** The share of a node that has the process to itself. */
   public NodeMemory forOneNode() {
     return new NodeMemory(heapBytes, cacheBytes);
   }
 
-  /** The share of each of so many nodes; the application around them keeps one of the heap. */
+  /// Returns each node's share. The application keeps one equal share of the heap.
   public NodeMemory sharedWithApplication(int nodes) {
     return new NodeMemory(heapBytes / (nodes + 1), cacheBytes / nodes);
   }

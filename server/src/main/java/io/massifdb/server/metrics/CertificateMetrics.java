@@ -9,9 +9,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** When a secure node will be refused by its peers unless it gets new certificates. */
+/// Reports when a secure node's certificates expire, after which its peers refuse it.
 public record CertificateMetrics(Instant expiry) implements MetricSource {
-  /** Of several authorities the last to expire counts: an old one may be on its way out. */
+  /// With several authorities the latest expiry counts, since an old one may be being phased out.
   public static CertificateMetrics of(Credentials node) {
     Instant own = ends(node.chain()).min(Comparator.naturalOrder()).orElseThrow();
     Instant authority = ends(node.authorities()).max(Comparator.naturalOrder()).orElseThrow();

@@ -32,7 +32,8 @@ public final class CountingTransport implements Transport {
   private final Clock clock;
   private final Map<Channel, Traffic> channels = new EnumMap<>(Channel.class);
 
-  /** Of one channel. It watches the ends of its calls itself, which spares an object for each. */
+  /// The counters of one channel. It is its own completion callback, which saves an allocation per
+  /// call.
   private static final class Traffic implements BiConsumer<byte @Nullable [], @Nullable Throwable> {
     final AtomicLong calls = new AtomicLong();
     final LongAdder messages = new LongAdder();

@@ -110,7 +110,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
         "massif_disk_available_bytes", "What the node can still write", space.availableBytes());
   }
 
-  /** From now on it logs when the disk is nearly full, and when that is over. */
+  /// Starts logging when the disk becomes nearly full and when it recovers.
   public void start(Scheduler scheduler) {
     checks.start(scheduler);
   }

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** How backups and restores have ended. */
 public record JobMetrics(JobCounts counts) implements MetricSource {
-  /** Reported only by nodes that know of one. */
+  /// Reported only by nodes that know of a successful backup.
   public record LastBackup(long millis) implements MetricSource {
     @Override
     public void report(Scrape scrape) {

@@ -65,7 +65,7 @@ final class ClusterPart {
             });
   }
 
-  /** Waits a second at most; a node that misses it reads the values within five. */
+  /// Waits at most a second. A node that misses the message reads the values within five seconds.
   private void tellOfSettings() {
     var _ =
         backends

@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Members and ranges, put together from what each reachable node says of its own replicas. */
+/// Builds a report of members and ranges from each reachable node's report of its own replicas.
 final class ClusterStatus {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -128,7 +128,7 @@ final class ClusterStatus {
         nodes);
   }
 
-  /** Of two replicas of one range the leaseholder knows best, then who has applied more. */
+  /// Prefers the leaseholder's report, then the one with the higher applied index.
   private static RangeReport newer(RangeReport left, RangeReport right) {
     if ((left.leaseholder() == null) != (right.leaseholder() == null)) {
       return left.leaseholder() == null ? right : left;

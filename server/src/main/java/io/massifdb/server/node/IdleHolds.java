@@ -13,10 +13,8 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The holds that finished backups leave for the next incremental one. No statement ends them, so a
- * full disk does, where nothing else keeps dropped data.
- */
+/// Revokes the holds that finished backups leave for the next incremental one. No statement
+/// releases them, so a full disk does, if nothing else retains the dropped data.
 public final class IdleHolds {
   private static final Logger LOG = LoggerFactory.getLogger(IdleHolds.class);
 

@@ -15,10 +15,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The node's own store for those who were built before it: the store needs the sender, which needs
- * the store. Set once, before anything runs.
- */
+/// A late-bound reference to the node's store, which breaks a construction cycle: the store needs
+/// the sender, which needs the store. Set once, before anything runs.
 final class LocalRanges implements RangeService, LeaseView {
   private final RangeCache ranges;
   private volatile @Nullable Store store;
@@ -67,7 +65,7 @@ final class LocalRanges implements RangeService, LeaseView {
         : opened.confirmLeadership(range, term);
   }
 
-  /** Of the system range, as this node's replica of it knows them; none without one. */
+  /// Returns the system range's voters according to the local replica; empty without one.
   List<NodeId> systemVoters() {
     Store opened = store;
     if (opened == null) {

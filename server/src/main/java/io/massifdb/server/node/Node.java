@@ -95,7 +95,7 @@ public final class Node implements ClusterService, AutoCloseable {
     sql.serve();
   }
 
-  // ---- life
+  // ---- lifecycle
 
   /** Starts replicas and background work; returns at once. */
   public void start() {
@@ -106,7 +106,7 @@ public final class Node implements ClusterService, AutoCloseable {
     sql.startSlotUpkeep();
   }
 
-  /** The wall clock is right, however long ago the last timestamp was issued. */
+  /// Declares the wall clock correct, however long ago the last timestamp was issued.
   public void acceptClock() {
     storage.oracleServer.confirmClock(storage.seams.clock().wallMillis());
   }
@@ -136,7 +136,7 @@ public final class Node implements ClusterService, AutoCloseable {
     health.monitor.markReady();
   }
 
-  /** Reads the active version and the cluster settings, unless it has. Blocks, and may fail. */
+  /// Reads the active version and the cluster settings if necessary. Blocks, and may fail.
   public void readSettings() {
     if (!storage.clusterSettings.isLoaded() || !storage.version.isActive(FormatFeature.newest())) {
       var _ = storage.version.refresh();
@@ -156,7 +156,6 @@ public final class Node implements ClusterService, AutoCloseable {
     }
   }
 
-  /** Stops serving; what is durable stays. */
   @Override
   public void close() {
     closed = true;
@@ -167,7 +166,7 @@ public final class Node implements ClusterService, AutoCloseable {
     storage.close();
   }
 
-  // ---- what it offers
+  // ---- services
 
   public StreamServices streams() {
     return sql.streams;
@@ -245,7 +244,6 @@ public final class Node implements ClusterService, AutoCloseable {
     return new RelationSizes(storage.sender);
   }
 
-  /** What the allocator is told of this node. */
   public NodeCondition condition() {
     return storage.condition;
   }

@@ -6,7 +6,7 @@ import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.sqlengine.session.resources.Version;
 import java.util.function.DoubleSupplier;
 
-/** The metrics that a node has in a real process, with clients and a JVM to speak of. */
+/// The metrics that a node has only in a real process, with SQL clients and a JVM.
 public final class NodeGauges {
   private NodeGauges() {}
 

@@ -28,10 +28,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The members as the system range lists them; each node keeps its own entry right and reads the
- * others'. What was read last lies in a file, for the next start.
- */
+/// The list of members in the system range. Each node maintains its own entry and reads the
+/// others'. The last list read is saved in a file for the next start.
 final class NodeRegistry {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRegistry.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -50,9 +48,7 @@ final class NodeRegistry {
   private volatile Map<NodeId, NodeStanding> standings = Map.of();
   private boolean registered;
 
-  /**
-   * @param systemRange where it is as far as this node knows
-   */
+  /// @param systemRange this node's latest descriptor of the system range
   NodeRegistry(
       MetaEntries entries,
       NodeAddresses addresses,
@@ -104,7 +100,7 @@ final class NodeRegistry {
     learn();
   }
 
-  /** From now on nobody takes this node for one that never started. */
+  /// Also records that this node has started at least once.
   private void register() {
     entries.put(Keys.nodeRegistry(self.id()), DescriptorCodec.encode(self));
     NodeStanding standing = readStandings().get(self.id());
@@ -122,7 +118,8 @@ final class NodeRegistry {
     store();
   }
 
-  /** Two writers would share the temporary file. What one leaves out, the next round writes. */
+  /// Allows one writer at a time, because they would share the temporary file. The next round makes
+  /// up for a skipped write.
   private void store() {
     if (storing.compareAndSet(false, true)) {
       try {
@@ -162,16 +159,14 @@ final class NodeRegistry {
     return read;
   }
 
-  /**
-   * Gives a fresh node a number. One that asks again before it ever started keeps what it got, and
-   * a founder that missed the beginning is the founder. But whoever started once and is fresh again
-   * has lost its data: what its replicas promised is forgotten, so it must never speak for them
-   * again. It becomes another node, and the one that had its address is retired.
-   *
-   * <p>A request may be late: its sender may have become a founder meanwhile. So who is to retire
-   * somebody asks first, after the registry was read, whether the one at the address is fresh
-   * still; if that one was registered, it would not be.
-   */
+  /// Assigns an id to a fresh node. A node that asks again before its first start keeps its id, and
+  /// a founder that missed initialisation gets its founder id. A node that has started before and
+  /// is fresh again has lost its data, including its replicas' promises, so it must never act for
+  /// them again. It gets a new id, and the node that had its address is retired.
+  ///
+  /// A request may arrive late, after its sender has become a founder. So after reading the
+  /// registry and before retiring a node, this checks that the node at the address is still fresh,
+  /// which a registered one would not be.
   Optional<NodeDescriptor> admit(NodeDescriptor candidate, Predicate<String> isFresh) {
     while (true) {
       Map<NodeId, NodeStanding> present = readStandings();
@@ -208,7 +203,7 @@ final class NodeRegistry {
     }
   }
 
-  /** Whatever it was before; every node learns it within seconds, this one now. */
+  /// Sets the standing unconditionally. This node sees it at once, the others within seconds.
   void setStanding(NodeId node, NodeStanding standing) {
     Key key = Keys.nodeStanding(node);
     entries.put(key, standing.encode());

@@ -15,7 +15,7 @@ import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.server.metrics.CountingTransport;
 import io.massifdb.server.metrics.TimedDisk;
 
-/** All by which a node touches the world. */
+/// The interfaces through which a node does all its I/O, timing and scheduling.
 public record NodeSeams(
     Clock clock,
     RandomSource random,
@@ -25,7 +25,6 @@ public record NodeSeams(
     Engine engine,
     Tracer tracer,
     Destinations destinations) {
-  /** Without storage for backups. */
   public NodeSeams(
       Clock clock,
       RandomSource random,
@@ -37,7 +36,6 @@ public record NodeSeams(
     this(clock, random, scheduler, transport, disk, engine, tracer, Destinations.NONE);
   }
 
-  /** Without traces. */
   public NodeSeams(
       Clock clock,
       RandomSource random,

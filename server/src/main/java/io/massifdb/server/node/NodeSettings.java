@@ -150,7 +150,6 @@ public record NodeSettings(
     return draft.settings();
   }
 
-  /** The settings while some of them are being replaced. */
   private static final class Draft {
     long rangeSplitBytes;
 

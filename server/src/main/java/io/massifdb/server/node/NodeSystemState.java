@@ -35,7 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What system tables show of the running node. */
+/// Supplies the running node's state to the system tables.
 final class NodeSystemState implements SystemState {
   private final Node node;
   private final RelationSizes sizes;

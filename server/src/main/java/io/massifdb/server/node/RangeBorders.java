@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Borders of ranges made by hand, and released. */
+/// Splits and unsplits ranges on a user's request.
 final class RangeBorders implements RangeAdministration {
   private static final Duration BUDGET = Duration.ofSeconds(20);
   private static final int PAGE = 1_000;
@@ -63,7 +63,7 @@ final class RangeBorders implements RangeAdministration {
     return !starts(new KeySpan(span.start().next(), span.end())).isEmpty();
   }
 
-  /** Where ranges start, or once did. */
+  /// Returns the current and former start keys of ranges in the span.
   private List<Key> starts(KeySpan span) {
     List<Key> starts = new ArrayList<>();
     Key from = Keys.directoryEntry(span.start());
@@ -83,7 +83,7 @@ final class RangeBorders implements RangeAdministration {
     return starts;
   }
 
-  /** These requests do no harm twice, so one whose answer was lost is sent again. */
+  /// These requests are idempotent, so one whose answer was lost is sent again.
   private void require(Request request, String otherwise) {
     Answer answer = sender.send(request, BUDGET);
     if (answer instanceof Answer.Unknown) {

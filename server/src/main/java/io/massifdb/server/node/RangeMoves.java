@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Replicas and leases that somebody moves by hand. */
+/// Moves replicas and leases on an operator's request.
 final class RangeMoves {
   private static final Duration MOVE = Duration.ofMinutes(9);
   private static final Duration TRANSFER = Duration.ofSeconds(15);

@@ -21,11 +21,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/**
- * Brings a new, empty range of a restore to this node. A replica only moves between nodes of one
- * locality, so the range stays as well spread as it was; the allocator sees to the rest. Whatever
- * fails is left undone, since it only costs speed.
- */
+/// Moves a new, empty range of a restore to this node. A replica moves only within one locality, so
+/// the range stays as well spread as it was; the allocator does the rest. Failures are ignored,
+/// since they only cost speed.
 final class RangePull implements RangeScatter {
   private static final Duration BUDGET = Duration.ofSeconds(5);
 
@@ -77,9 +75,8 @@ final class RangePull implements RangeScatter {
     var _ = sender.send(new Request.TransferLease(start, self), BUDGET);
   }
 
-  /**
-   * One voter stays, as a change requires. The others are drawn anew, and this node comes first.
-   */
+  /// Keeps one voter, as a change requires, and replaces the others at random, preferring this
+  /// node.
   private List<NodeId> withSelf(List<NodeId> voters, StatusReport report) {
     Map<NodeId, Locality> places = new TreeMap<>();
     report.members().forEach(it -> places.put(it.id(), it.locality()));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class RelationSizes {
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
-  /** The view that asks has other figures, which an unavailable range shall not hold up. */
+  /// Short, so that an unavailable range does not delay the view's other columns.
   private static final Duration ROWS_BUDGET = Duration.ofSeconds(5);
 
   private final RangeSender sender;

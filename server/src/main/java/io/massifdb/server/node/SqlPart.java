@@ -207,7 +207,7 @@ final class SqlPart {
     backups.backups().serve(backups, self, storage.localRanges, scheduler);
   }
 
-  /** Others look by themselves before long, should this be lost. */
+  /// Best effort: the other nodes also poll for notifications.
   private void tellOfNotifications() {
     for (NodeDescriptor member : storage.registry.known().members()) {
       if (!member.id().equals(storage.identity.self())) {

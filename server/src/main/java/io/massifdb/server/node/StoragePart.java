@@ -250,7 +250,7 @@ final class StoragePart {
     clusterSettings.followVersion(version::active);
   }
 
-  /** Where the cluster was when this node last looked: none of the founders may be left. */
+  /// Restores the last known members and system range, since none of the founders may be left.
   private void recall() {
     KnownCluster known = registry.known();
     addresses.learn(known.members());

@@ -13,9 +13,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The placements of the node's catalog, computed when somebody asks after a change. Thread-safe.
- */
+/// The placements of the node's catalog, recomputed lazily after a change. Thread-safe.
 public final class CatalogPlacements {
   private record Computed(CatalogSnapshot catalog, SpanPlacements placements, boolean configured) {}
 
@@ -35,7 +33,7 @@ public final class CatalogPlacements {
     }
     Computed last = computed;
     if (last.catalog.version() != catalog.version()) {
-      // Who has configured nothing pays for what changed, not for every table.
+      // Without any zone configuration, inspect only the changes instead of every table.
       boolean configured =
           last.configured
               || catalog.changesSince(last.catalog).stream()
@@ -53,7 +51,7 @@ public final class CatalogPlacements {
     return placements == null ? null : placements::gcTtl;
   }
 
-  /** For those who only report. */
+  /// For reporting only.
   public SpanPlacements currentOrDefault() {
     return Objects.requireNonNullElse(current(), SpanPlacements.DEFAULT);
   }

@@ -405,7 +405,6 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** See {@link io.massifdb.server.metrics.DiskWatch#quota}. */
   public void diskQuota(long bytes) {
     life.lock();
     try {
@@ -457,7 +456,7 @@ public final class NodeProcess implements AutoCloseable {
     return failure.await();
   }
 
-  /** Whether the node has met a corrupt file, of which its next run may rid it. */
+  /// Whether the node found a corrupt file that a restart may repair.
   public boolean wantsRestart() {
     return repair.wantsRestart();
   }
@@ -533,7 +532,7 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** The next run of a killed node, on the same ports. */
+  /// Restarts a killed node on the same ports.
   public NodeProcess restart() {
     return start(configuration, null, cable, this);
   }
@@ -590,7 +589,7 @@ public final class NodeProcess implements AutoCloseable {
     clock.close();
   }
 
-  /** A full disk, say: what was not flushed is in the Raft log. */
+  /// Only logs a failure, such as a full disk: unflushed writes are in the Raft log.
   private static void close(Engine engine) {
     try {
       engine.close();

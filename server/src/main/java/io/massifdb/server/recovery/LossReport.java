@@ -109,7 +109,7 @@ public final class LossReport {
     }
   }
 
-  /** An intent may be of a transaction that committed, and whose record is gone by now. */
+  /// An intent may belong to a committed transaction whose record is already gone.
   private static String since(KeySpan span, SurveyedReplica source) {
     Timestamp complete = source.closed();
     for (UnfinishedTransaction transaction : source.unfinished()) {
@@ -210,7 +210,7 @@ public final class LossReport {
     run(table, "CHECK TABLE " + quoted(table) + ";");
   }
 
-  /** The skip is a guess; the column knows better. */
+  /// The sequence's skip is only a guess, so suggest setting it from the owning column.
   private void checkSequence(Relation relation) {
     if (relation instanceof SequenceDescriptor sequence) {
       if (sequence.ownerTableId() == 0) {

@@ -90,7 +90,8 @@ public final class SystemRangeRepair {
     raise(
         CatalogKeys.LAST_ID,
         Math.max(number(CatalogKeys.LAST_ID), max(Survey::lastObjectId)) + OBJECT_ID_MARGIN);
-    // The time is above any count of rows, and above what an earlier recovery took from it.
+    // The shifted time exceeds any row count, and any value that an earlier recovery derived from
+    // the time.
     raise(
         CatalogKeys.ROW_IDS,
         survived ? number(CatalogKeys.ROW_IDS) + ROW_ID_MARGIN : surveyedMillis << 16);

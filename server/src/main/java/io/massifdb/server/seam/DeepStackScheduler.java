@@ -42,7 +42,7 @@ public final class DeepStackScheduler implements Scheduler {
 
   private final Set<Task> running = ConcurrentHashMap.newKeySet();
 
-  /** Set once the node has stopped: what is left of its work then fails, and nobody cares. */
+  /// Set once the node has stopped, after which failures of its remaining tasks are expected.
   private volatile boolean abandoned;
 
   @Override

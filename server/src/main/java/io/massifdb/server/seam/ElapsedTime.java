@@ -6,14 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-/**
- * Monotonic time that counts suspension (F18). The system's counter may stand still while the
- * machine sleeps, so what the wall clock ran ahead of it is added: a step forward of the wall clock
- * only ends leases early. Both are read at each call, since the first look at a lease after waking
- * counts too. Thread-safe.
- */
+/// Monotonic time that includes suspension (F18). The system's counter may stand still while the
+/// machine sleeps, so any lead of the wall clock is added; a forward step of the wall clock only
+/// ends leases early. Each call reads both clocks, because the first lease check after waking must
+/// be right too. Thread-safe.
 final class ElapsedTime {
-  /** Below this the two clocks are taken to agree; less than a lease is shorter than a promise. */
+  /// Smaller gaps are ignored. This is less than the margin by which a follower's promise outlasts
+  /// a lease.
   private static final long GAP_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final long CHECK_MILLIS = 20;
@@ -39,7 +38,7 @@ final class ElapsedTime {
       if (Math.abs(passedMillis) <= CHECK_MILLIS) {
         return nanos + before.offsetNanos;
       }
-      // A thread that was held up between the two clocks would take that for a gap.
+      // A thread that was delayed between reading the two clocks would mistake the delay for a gap.
       if (wall.getAsLong() - wallMillis <= 1) {
         long gap = TimeUnit.MILLISECONDS.toNanos(passedMillis) - (nanos - before.nanos);
         last.compareAndSet(

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 /** The system's clocks; monotonic time is {@link ElapsedTime}. Thread-safe. */
 public final class SystemClock implements Clock, AutoCloseable {
 
-  /** A wait no longer than this ends in time, whatever it costs. */
+  /// Waits up to this long use precise timers, despite their cost.
   private static final Duration SHORT_WAIT = Duration.ofMillis(25);
 
   private final ScheduledThreadPoolExecutor timers;
@@ -62,7 +62,8 @@ public final class SystemClock implements Clock, AutoCloseable {
     };
   }
 
-  /** Periodic work, such as Raft's ticks, sets its next timer itself and would end unnoticed. */
+  /// Reports an error, because periodic work such as Raft ticks schedules its own next timer and
+  /// would stop unnoticed.
   private void fire(Runnable action) {
     try {
       action.run();

@@ -14,15 +14,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Waits of virtual threads whose time limit hardly ever passes: answers of other nodes, consensus.
- *
- * <p>A timed park of a virtual thread wakes the JDK's timer thread twice, once to set the timer and
- * once to take it back: two hand-overs for nothing. Here waiting sets no timer. One thread looks
- * every {@link #STEP_NANOS} through what has come to wait since, drops what is over, and wakes what
- * is due; while nothing waits it sleeps. A limit passes up to one step late. After {@link #close}
- * waits are the JDK's; those that began before still end in time. Thread-safe.
- */
+/// Cheap timed waits for virtual threads whose timeout rarely expires, such as for RPC answers and
+/// consensus.
+///
+/// A timed park of a virtual thread wakes the JDK's timer thread twice, to set the timer and to
+/// cancel it. Here a wait sets no timer. Instead one thread scans the waits every [#STEP_NANOS],
+/// drops finished ones and wakes expired ones; it sleeps while there are none. A timeout fires up
+/// to one step late. After [#close], new waits use the JDK's timers, and earlier ones still end in
+/// time. Thread-safe.
 final class TimedWaits implements AutoCloseable {
   static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -37,7 +36,6 @@ final class TimedWaits implements AutoCloseable {
     watcher.start();
   }
 
-  /** One thread that waits for one future. */
   private static final class Wait implements BiConsumer<Object, @Nullable Throwable> {
     final Thread waiter = Thread.currentThread();
     final CompletableFuture<?> future;
@@ -86,7 +84,7 @@ final class TimedWaits implements AutoCloseable {
     }
   }
 
-  /** By the JDK's timers. */
+  /// Waits with the JDK's timers.
   static boolean isDoneWithin(CompletableFuture<?> future, long nanos) throws InterruptedException {
     try {
       var _ = future.get(nanos, TimeUnit.NANOSECONDS);
@@ -124,7 +122,7 @@ final class TimedWaits implements AutoCloseable {
       return;
     }
     resting.set(true);
-    // Whoever came before that did not wake us.
+    // A wait that began before the flag was set did not wake this thread.
     if (begun.isEmpty() && !closed) {
       LockSupport.park(this);
     }

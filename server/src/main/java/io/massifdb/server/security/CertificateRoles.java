@@ -83,7 +83,7 @@ public final class CertificateRoles {
     return name.contains("*") || (HOST_NAME.matcher(name).matches() && resolves.test(name));
   }
 
-  /** The most specific one, or empty. */
+  /// Returns the most specific common name, or an empty string.
   static String commonName(X509Certificate certificate) {
     try {
       LdapName subject = new LdapName(certificate.getSubjectX500Principal().getName());

@@ -58,13 +58,11 @@ public final class Certificates {
     return node;
   }
 
-  /** For the listening side between nodes. */
   public SslContext rpcServer() {
     return build(
         directory, server().trustManager(node.authorities()).clientAuth(ClientAuth.REQUIRE));
   }
 
-  /** For the connecting side between nodes. */
   public SslContext rpcClient() {
     return client(directory, node);
   }

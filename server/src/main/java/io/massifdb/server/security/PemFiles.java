@@ -83,7 +83,7 @@ public final class PemFiles {
         byte[] der = Base64.getMimeDecoder().decode(block.group(2));
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
       } catch (GeneralSecurityException | IllegalArgumentException _) {
-        // Of another algorithm, or damaged.
+        // The key is damaged or uses another algorithm.
       }
     }
     throw new IllegalArgumentException(file + " holds a damaged private key");

@@ -32,7 +32,7 @@ final class OtlpTracer implements Tracer {
   private final io.opentelemetry.api.trace.Tracer spans;
   private final long node;
 
-  /** On traces that begin here; null if a sampler is configured. */
+  /// Limits the traces that begin here; null if a sampler is configured.
   private final @Nullable RateLimit limit;
 
   private OtlpTracer(OpenTelemetrySdk sdk, long node, @Nullable RateLimit limit) {
@@ -51,7 +51,7 @@ final class OtlpTracer implements Tracer {
         "service.name=massifdb,service.version=%s,service.instance.id=%s-%d"
             .formatted(Version.NUMBER, identity.clusterId(), node),
         (given, own) -> own + "," + given);
-    // It would draw an id at each start, and warn that ours replaces it.
+    // This provider would generate an id at each start, and warn that ours replaces it.
     properties.merge(
         "otel.java.disabled.resource.providers",
         "io.opentelemetry.sdk.autoconfigure.ServiceInstanceIdResourceProvider",

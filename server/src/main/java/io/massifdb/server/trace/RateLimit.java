@@ -2,7 +2,7 @@ package io.massifdb.server.trace;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Lets so many events a second pass, and a burst of them after a quiet time. Thread-safe. */
+/// Admits a fixed number of events per second, with a burst after an idle period. Thread-safe.
 final class RateLimit {
   private final long intervalNanos;
   private final long burstNanos;

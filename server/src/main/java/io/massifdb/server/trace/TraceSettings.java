@@ -33,12 +33,11 @@ public record TraceSettings(Map<String, String> properties) {
     properties = Map.copyOf(properties);
   }
 
-  /**
-   * The options over the {@code OTEL_} variables. Tracing is on only if one of them names a
-   * collector. Variables may be meant for other programs, so a mistake in them is only a warning.
-   *
-   * @throws IllegalArgumentException for a mistake in an option
-   */
+  /// Reads the options, which override the `OTEL_` variables. Tracing is on only if one of them
+  /// names a collector. Variables may be meant for other programs, so a mistake in them is only a
+  /// warning.
+  ///
+  /// @throws IllegalArgumentException for a mistake in an option
   public static TraceSettings of(
       @Nullable String endpoint,
       @Nullable Double ratio,

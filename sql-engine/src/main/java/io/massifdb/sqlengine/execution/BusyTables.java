@@ -16,11 +16,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The tables that a session's unfinished statements write, or whose triggers are running. A routine
- * must not change their shape: the statement around it would go on writing the old one, and leave a
- * new index without entries. The same holds for the rows that deferred triggers wait with.
- */
+/// The tables that a session's unfinished statements write, or whose triggers are running. A
+/// routine must not alter them: the enclosing statement would keep writing the old shape, and leave
+/// a new index without entries. The same holds for tables whose rows are queued for deferred
+/// triggers.
 final class BusyTables {
   private final List<Long> ids = new ArrayList<>();
 
@@ -133,10 +132,8 @@ final class BusyTables {
         && old.foreignKeys().equals(changed.foreignKeys());
   }
 
-  /**
-   * The rows are written already, so names may change, and indexes may be rebuilt or, unless they
-   * are keys, dropped.
-   */
+  /// Whether the rows queued for deferred triggers still fit the table. They are already written,
+  /// so names may change, and indexes may be rebuilt or, unless they are keys, dropped.
   private static boolean fitsWaitingRows(TableDescriptor old, TableDescriptor changed) {
     List<Long> before = Each.map(old.allIndexes(), IndexDescriptor::oid);
     List<Long> after = Each.map(changed.allIndexes(), IndexDescriptor::oid);

@@ -20,13 +20,11 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks deferrable unique and primary keys. Their indexes admit duplicates, so the values that
- * rows were given are counted. That read is validated at the commit at every isolation level: of
- * two transactions that write the same value unseen by each other, only one commits. A lock on each
- * value makes the later one wait and see the other's row, so that it fails with 23505 rather than
- * 40001.
- */
+/// Checks deferrable unique and primary keys. Their indexes admit duplicates, so the check counts
+/// the rows that have each written value. That read is validated at commit at every isolation
+/// level, so of two concurrent transactions that write the same value only one commits. A lock on
+/// each value makes the later one wait and see the other's row, so that it fails with 23505 rather
+/// than 40001.
 record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
   /** Null when the key was dropped. */
   @Nullable IndexDescriptor find(long oid) {
@@ -37,7 +35,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
         .orElse(null);
   }
 
-  /** Fails if two rows have one of the values. */
+  /// Fails if two rows share one of the values.
   void check(KeyEvents keys) {
     IndexDescriptor index = find(keys.keyOid());
     if (index == null) {
@@ -79,7 +77,8 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
     }
   }
 
-  /** The keys are those of no entry. Many values go without, since each lock takes memory. */
+  /// Locks each value, using a key that no index entry has. A large set of values is not locked,
+  /// since each lock takes memory.
   void lock(KeyEvents keys) {
     IndexDescriptor key = find(keys.keyOid());
     if (key == null || key.excludes()) {
@@ -118,7 +117,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
           for (int i = 0; i < batch.size(); i++) {
             values.add(batch.datums(i));
           }
-          // The caller has the whole check repeated.
+          // The caller arranges for the whole check to be repeated.
           statements.guardedData().guardRepeatably(() -> exclusion.checkHolders(values), 0, null);
         });
   }

@@ -24,10 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/**
- * When a transaction checks its deferrable constraints: SET CONSTRAINTS, and what is left at
- * COMMIT.
- */
+/// Checks a transaction's deferrable constraints, at SET CONSTRAINTS and at COMMIT.
 public final class DeferredChecks {
   private final InternalExecutor statements;
   private final SessionTransaction transaction;
@@ -40,12 +37,12 @@ public final class DeferredChecks {
     this.session = session;
   }
 
-  /** Checks all that the transaction has put off. */
+  /// Runs all checks that the transaction has deferred.
   public void run() {
     run(_ -> true);
   }
 
-  /** The triggers come first: they may add keys to be checked, and mend those that are there. */
+  /// Triggers fire first, since they may add keys to check and repair pending violations.
   private void run(LongPredicate isDue) {
     DeferredReferences deferred = transaction.deferredReferences();
     if (!deferred.triggers().isEmpty()) {
@@ -73,7 +70,8 @@ public final class DeferredChecks {
             statements, transaction, new StatementTriggers(statements.triggers()));
     new DeferredParents(transaction, transaction.catalog(), statements.evaluation())
         .narrow(keys, actions::check);
-    // A rollback to a savepoint may take back the rows that made the check pass.
+    // Keep the keys while there are savepoints: a rollback may undo the rows that made the check
+    // pass.
     if (transaction.savepoints().isEmpty()) {
       transaction.deferredReferences().keys().remove(keys);
       keys.close();
@@ -131,10 +129,8 @@ public final class DeferredChecks {
     }
   }
 
-  /**
-   * The oids of the constraints of the name in the first schema that has any: each of its tables
-   * may have one.
-   */
+  /// Returns the oids of the constraints with this name in the first schema that has any. Each
+  /// table of the schema may have one.
   private Set<Long> constraints(List<String> parts, boolean toDeferred) {
     CatalogSnapshot catalog = transaction.catalog();
     SearchOrder order = session.searchPath().order();

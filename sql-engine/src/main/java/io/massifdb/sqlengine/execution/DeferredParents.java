@@ -12,10 +12,8 @@ import io.massifdb.txnlayer.IsolationLevel;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * At READ COMMITTED a deferred foreign key finds and locks its parents when it is checked. They are
- * read by key, so the child table is searched only for references that have none.
- */
+/// Finds and locks the parent rows of a deferred foreign key when it is checked at READ COMMITTED.
+/// Parents are read by key, so the child table is searched only for references without a parent.
 public record DeferredParents(
     SessionTransaction transaction, CatalogSnapshot catalog, EvaluationContext evaluation) {
   /** Whether keys of this foreign key still need their check. */
@@ -30,7 +28,7 @@ public record DeferredParents(
     return pending[0];
   }
 
-  /** Passes on the keys that no locked parent settles, if there are any. */
+  /// Passes on the keys for which no parent row was found and locked, if there are any.
   void narrow(KeyEvents keys, Consumer<KeyEvents> unsettled) {
     ReferenceCheck check =
         keys.kind() == KeyEvents.Kind.MISSING

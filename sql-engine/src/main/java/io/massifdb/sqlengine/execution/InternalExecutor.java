@@ -33,10 +33,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Statements that the server runs for itself inside the session's transaction: without output, and
- * without asking what the user may do. Each caller states as whom their expressions run.
- */
+/// Runs the server's own statements inside the session's transaction, without output and without
+/// checking the user's privileges. Each caller names the role under which the expressions run.
 public final class InternalExecutor {
   private final PlanExecutor executor;
   private final SessionPlans plans;
@@ -51,7 +49,8 @@ public final class InternalExecutor {
     this.transaction = transaction;
   }
 
-  /// For reading, printing and comparing values. It refuses to call routines; see [#run].
+  /// Returns a context for parsing, printing and comparing values. It refuses to call routines; see
+  /// [#run].
   public EvaluationContext evaluation() {
     return new WithoutRoutines(executor.evaluation(List.of()));
   }
@@ -71,7 +70,7 @@ public final class InternalExecutor {
     return roles.get(role, () -> work.apply(executor.evaluation(List.of())));
   }
 
-  /** Runs a statement that serves DDL: what it reads must hold at the commit. Returns the rows. */
+  /// Runs a statement for DDL, whose reads are validated at commit. Returns the row count.
   public long define(RunAs role, String sql) {
     transaction.ensure();
     return define(role, sql, transaction.catalog());
@@ -83,7 +82,7 @@ public final class InternalExecutor {
     return new TransactionAccess(transaction.open(), false, true, null);
   }
 
-  /** Under a catalog that is not the transaction's: that of a change which is half done. */
+  /// Runs a statement for DDL under the intermediate catalog of a schema change in progress.
   public long define(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
@@ -100,17 +99,15 @@ public final class InternalExecutor {
         });
   }
 
-  /**
-   * Runs a statement whose foreign keys somebody else has thought of, under a catalog that shows
-   * more than the transaction's; the rows written.
-   */
+  /// Runs a statement without foreign key actions, which are the caller's responsibility, under a
+  /// catalog that shows more than the transaction's. Returns the number of rows written.
   public long runUnwatched(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
     return roles.get(role, () -> runUnwatched(plan, Arguments.NONE));
   }
 
-  /** Runs a statement that holds a query of the user's, under his policies. */
+  /// Runs a statement that contains a user's query, under that user's policies.
   public long runUnwatched(
       RunAs role, String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
     transaction.ensure();
@@ -134,12 +131,12 @@ public final class InternalExecutor {
     return plans.indexedLayout(table, transaction.catalog());
   }
 
-  /** The types of a query's columns. */
   public List<SqlType> types(String sql, CatalogSnapshot catalog) {
     return plans.under(catalog, sql).types();
   }
 
-  /** The one value of a query that holds an expression of the user's, so privileges apply. */
+  /// Returns the single value of a query that contains a user's expression, so privileges are
+  /// checked.
   public @Nullable Object value(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
@@ -147,7 +144,7 @@ public final class InternalExecutor {
     return roles.<@Nullable Object>get(role, () -> firstValue(plan));
   }
 
-  /** The one value of a query of our own; null also when it finds no row. */
+  /// Returns the single value of an internal query, or null if it finds no row.
   public @Nullable Object ownValue(RunAs role, String sql) {
     transaction.ensure();
     PlannedStatement plan = plans.under(transaction.catalog(), sql);
@@ -166,16 +163,15 @@ public final class InternalExecutor {
     return executor.triggers();
   }
 
-  /**
-   * A statement that keeps a constraint: what it reads is validated at the commit. At READ
-   * COMMITTED the caller sees to that, by {@link io.massifdb.txnlayer.Transaction#checkRepeatably}.
-   */
+  /// Runs a statement that enforces a constraint, so its reads are validated at commit. At READ
+  /// COMMITTED the caller arranges that with `Transaction.checkRepeatably`.
   public <T extends @Nullable Object> T guard(
       RunAs role, String sql, KeyMatch match, Function<ResultCursor, T> reader) {
     return read(role, sql, match, () -> new ReferenceEvents(triggers()), reader);
   }
 
-  /** The same for the action of a foreign key, whose triggers fire with those of its cause. */
+  /// Like [#guard], for the action of a foreign key. Its triggers fire with those of the statement
+  /// that caused it.
   public void act(
       RunAs role,
       String sql,
@@ -201,9 +197,8 @@ public final class InternalExecutor {
                 ofCause.restorer());
   }
 
-  /**
-   * The events are made once the statement has begun, or its own write would count as another's.
-   */
+  /// The events must be created after the statement begins, or its own writes would count as
+  /// another statement's.
   private <T extends @Nullable Object> T read(
       RunAs role,
       String sql,
@@ -244,7 +239,8 @@ public final class InternalExecutor {
         && (it.privilege().equals("update") || it.privilege().equals("delete"));
   }
 
-  /// The session's context for work that has named no role for stored code, and so must run none.
+  /// An evaluation context that refuses to call routines, for work that has named no role to run
+  /// them as.
   private static final class WithoutRoutines extends ScopedEvaluation {
     WithoutRoutines(EvaluationContext session) {
       super(session);

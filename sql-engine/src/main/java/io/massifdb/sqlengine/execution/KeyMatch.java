@@ -14,19 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The SQL that matches the rows of {@code child_row} with the keys of some events. A few keys are
- * parameters, so the plan is cached. Many are joined from their spool, so one statement serves any
- * number and reads a table without an index once.
- */
+/// Builds the SQL that matches rows of `child_row` against the keys of some events. A few keys are
+/// passed as parameters, so the plan is cached. Many keys are joined from their spool, so one
+/// statement handles any number and scans an unindexed table only once.
 public final class KeyMatch {
-  /**
-   * A column of {@code child_row} that must equal a value of the events.
-   *
-   * @param column quoted
-   * @param place of the value in an event
-   * @param operand gives the SQL for either side as it is compared
-   */
+  /// A column of `child_row` that must equal a value of the events.
+  ///
+  /// @param column the quoted column name
+  /// @param place the index of the value in an event
+  /// @param operand wraps the SQL of either side for the comparison
   record Part(String column, int place, UnaryOperator<String> operand) {
     String own() {
       return operand.apply("child_row." + column);
@@ -60,7 +56,7 @@ public final class KeyMatch {
     return match;
   }
 
-  /** Also gives the statement the values of each event, as {@link #column}. */
+  /// Also exposes the values of each event to the statement, under the names from [#column].
   static KeyMatch joining(KeyEvents keys, List<Part> columns) {
     KeyMatch match = new KeyMatch(keys);
     List<@Nullable Object[]> few = keys.few();
@@ -114,7 +110,7 @@ public final class KeyMatch {
   private void list(List<@Nullable Object[]> rows, List<Part> columns) {
     boolean single = columns.size() == 1;
     List<String> all = new ArrayList<>();
-    // Filled up to a power of two, so that few texts are planned.
+    // Pad the list to a power of two, so that few distinct statements are planned.
     int count = Integer.highestOneBit(rows.size() * 2 - 1);
     for (int at = 0; at < count; at++) {
       @Nullable Object[] row = rows.get(Math.min(at, rows.size() - 1));
@@ -137,7 +133,8 @@ public final class KeyMatch {
     return "$" + parameters.size();
   }
 
-  /** The end of a statement: the joined keys, if any, after {@code joiner}, and WHERE. */
+  /// Returns the tail of a statement: `joiner` and the key source, if the keys are joined, then
+  /// WHERE.
   String clauses(String joiner) {
     return (source == null ? "" : joiner + source) + " WHERE (" + condition + ")";
   }

@@ -14,9 +14,9 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs work as the role that a [RunAs] names. Restricted work may leave nothing in the session
-/// would run or be read later, even if the owner is the current role: the session may return to a
-/// stronger one. PostgreSQL calls that a security-restricted operation.
+/// Runs work as the role that a [RunAs] names. Restricted work (PostgreSQL's security-restricted
+/// operation) may leave nothing in the session that would run or be read later. This holds even if
+/// the owner is the current role, because the session may later switch to a more privileged one.
 public record OwnerWork(SessionContext session, SessionTransaction transaction) {
   public <T extends @Nullable Object> T get(RunAs role, Supplier<T> work) {
     return switch (role) {

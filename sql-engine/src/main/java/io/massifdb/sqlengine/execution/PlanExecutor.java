@@ -160,11 +160,11 @@ public final class PlanExecutor {
     SessionSettings settings = session.settings();
     long query = Long.parseLong(settings.get("query_memory_limit")) << 10;
     long operator = Long.parseLong(settings.get("work_mem")) << 10;
-    // An operator has to go to disk before it, or a few of its kind, reach the query's limit.
+    // An operator must spill to disk before it, or a few like it, reach the query's limit.
     return new MemoryBudget(Math.min(operator, query / 4), query, memory);
   }
 
-  /** 42501 unless the user may do what the statement does. */
+  /// Throws 42501 unless the user has the privileges that the plan needs.
   public void requireRights(PlannedStatement plan) {
     requireRights(plan.accesses());
   }
@@ -186,7 +186,7 @@ public final class PlanExecutor {
   }
 
   public void requireWritable(PlannedStatement plan) {
-    // What a routine writes is refused when it does.
+    // A routine's writes are refused when it attempts them.
     if (!plan.readOnly()
         && transaction.isReadOnly()
         && (!plan.plan().isReadOnly() || plan.accesses().contains(new Access.LargeObjectWrite()))) {
@@ -212,9 +212,7 @@ public final class PlanExecutor {
     return open(plan, evaluation, false);
   }
 
-  /**
-   * @param guards what is read is validated at commit at every isolation level
-   */
+  /// @param guards whether the reads are validated at commit at every isolation level
   public ResultCursor open(PlannedStatement plan, EvaluationContext evaluation, boolean guards) {
     if (plan.plan() instanceof PhysicalPlan.Insert insert
         && !(insert.input() instanceof PhysicalPlan.Values)) {
@@ -224,12 +222,10 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(plan, evaluation, null, guards));
   }
 
-  /**
-   * Opens a statement of a routine.
-   *
-   * @param rows that it reads by name
-   * @param ownView false to see what the running statement sees
-   */
+  /// Opens a statement of a routine.
+  ///
+  /// @param rows the row sets that it can read by name
+  /// @param ownView false to see what the running statement sees
   public ResultCursor openNested(
       PlannedStatement plan,
       EvaluationContext evaluation,
@@ -251,7 +247,7 @@ public final class PlanExecutor {
     transaction.locks().require(plan);
   }
 
-  /** Records the writes and checks of an INSERT that stands for many runs of the plan. */
+  /// Records the writes and checks of one INSERT that combines many runs of the plan.
   public void recordTogether(
       PlannedStatement plan, PhysicalPlan.Insert all, PostponedWrites writes) {
     try (ResultCursor cursor =
@@ -262,11 +258,9 @@ public final class PlanExecutor {
     }
   }
 
-  /**
-   * Opens an INSERT whose writes and checks are only recorded.
-   *
-   * @param previous a finished run of this plan into these writes, whose operators run again
-   */
+  /// Opens an INSERT whose writes and checks are only recorded.
+  ///
+  /// @param previous a finished run of this plan into the same writes, whose operators are reused
   public ResultCursor openPostponed(
       PlannedStatement plan,
       EvaluationContext evaluation,
@@ -277,7 +271,7 @@ public final class PlanExecutor {
         : Executor.execute(plan.plan(), context(plan, evaluation, null, false).withData(writes));
   }
 
-  /** Runs a statement. One that others follow does not leave its checks to the commit. */
+  /// Runs a statement. If other statements follow it, it does not defer its checks to the commit.
   public void whileFollowed(boolean byOthers, Runnable statement) {
     followed = byOthers;
     try {
@@ -287,13 +281,13 @@ public final class PlanExecutor {
     }
   }
 
-  /** Begins a statement that keeps a constraint. */
+  /// Begins a statement that enforces a constraint.
   ExecutionContext beginGuarding(PlannedStatement plan, List<@Nullable Object> parameters) {
     beginStatement(plan);
     return context(plan, evaluation(parameters), null, true);
   }
 
-  /** Begins a statement that inserts; its data access is a {@link BulkLoad} where that may be. */
+  /// Begins an INSERT. Its data access is a [BulkLoad] if ingestion is possible.
   public ExecutionContext beginInsert(PlannedStatement plan) {
     if (plan.plan() instanceof PhysicalPlan.Insert insert) {
       return beginInsert(insert, plan, evaluation(List.of()), false);

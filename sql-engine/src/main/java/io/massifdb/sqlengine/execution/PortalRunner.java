@@ -59,7 +59,7 @@ public final class PortalRunner {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
     SessionPlans plans = executor.plans();
-    // A portal that resumes keeps its operators, so any plan tells what it needs to know.
+    // A resumed portal keeps its operators, so the generic plan is enough here.
     PlannedStatement plan =
         portal.cursor() == null
             ? plans.forRun(parsed, portal.statement().given(), portal.parameters())
@@ -86,7 +86,7 @@ public final class PortalRunner {
     executor.statement().runs(plan.plan());
     if (plan.readOnly() && attempts.isAlone()) {
       transaction.readOnlyHint();
-      // It never meets a conflict, so its rows need not wait for its end.
+      // It cannot conflict and be retried, so its rows can be sent before it ends.
       results.release();
     }
     if (describeRows && plan.givesRows()) {
@@ -113,10 +113,8 @@ public final class PortalRunner {
     }
   }
 
-  /**
-   * A statement that is its whole transaction and changes one row by key: done and committed by one
-   * request. False when it is not of that sort; then nothing was done.
-   */
+  /// Runs and commits in one request a statement that is its whole transaction and changes one row
+  /// by key. Returns false, having changed nothing, if that is not possible.
   private boolean isWrittenAtOnce(
       Portal portal,
       PlannedStatement plan,
@@ -180,7 +178,7 @@ public final class PortalRunner {
       ResultEncoder encoder,
       int maxRows) {
     long mark = results.mark();
-    boolean resumed = portal.cursor() != null; // then the client has some of its rows
+    boolean resumed = portal.cursor() != null; // if so, the client already has some of its rows
 
     boolean more =
         executor

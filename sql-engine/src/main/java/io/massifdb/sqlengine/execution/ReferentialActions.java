@@ -35,12 +35,10 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What foreign keys ask for after a statement: rows that refer to keys that went are looked for,
- * changed or removed, by statements of our own in the same transaction, which may have such
- * consequences themselves. What they read is validated at commit at every isolation level, so that
- * no reference can appear meanwhile.
- */
+/// Runs the checks and actions of foreign keys after a statement. Internal statements in the same
+/// transaction find, update or delete the rows that refer to removed keys, and may cause further
+/// actions. Their reads are validated at commit at every isolation level, so that no new reference
+/// can appear unnoticed.
 public final class ReferentialActions {
   private final InternalExecutor statements;
   private final SessionTransaction transaction;
@@ -52,15 +50,14 @@ public final class ReferentialActions {
   /** The keys to check when all actions have run. */
   private final ReferenceEvents unchecked = new ReferenceEvents();
 
-  /** Only then can one action remove a key to which another has just moved references. */
+  /// Whether the events have several parts. Only then can one action remove a key to which another
+  /// has just moved references.
   private boolean hasParts;
 
   /** The catalog under which the last action was planned. */
   private CatalogSnapshot actedUnder;
 
-  /**
-   * @param triggers gets those that the actions fire
-   */
+  /// @param triggers collects the triggers that the actions fire
   public ReferentialActions(
       InternalExecutor statements, SessionTransaction transaction, StatementTriggers triggers) {
     this.triggers = triggers;
@@ -69,7 +66,6 @@ public final class ReferentialActions {
     this.transaction = transaction;
   }
 
-  /** A foreign key with both of its tables. */
   private record Reference(ForeignKey key, TableDescriptor child, TableDescriptor parent) {
     List<String> childColumns() {
       return quoted(child, key.columnIds());
@@ -80,16 +76,17 @@ public final class ReferentialActions {
     return columnIds.stream().map(id -> Names.quoted(table.column(id).name())).toList();
   }
 
-  /** Does what the events of a finished statement ask for, to the end, and uses them up. */
+  /// Runs the actions and checks for the events of a finished statement, including cascaded ones,
+  /// and consumes the events.
   public void run(ReferenceEvents events) {
     if (Work.waits().hasWaitedForRow()
         && (events.has(KeyEvents.Kind.DELETED) || events.has(KeyEvents.Kind.UPDATED))) {
-      // The holder may have added a child: better 23503 now than 40001 at the commit.
+      // The lock holder may have added a child row: better 23503 now than 40001 at commit.
       transaction.open().catchUp();
     }
     queue.addAll(events.takeParts());
     hasParts = !queue.isEmpty();
-    queue.add(events); // what the actions cause comes after all parts
+    queue.add(events); // events caused by the actions are queued after all parts
     try (unchecked) {
       while (!queue.isEmpty()) {
         try (ReferenceEvents next = queue.removeFirst()) {
@@ -138,7 +135,7 @@ public final class ReferentialActions {
           holder.remove(keys);
           (isDeferred ? deferred.keys() : unchecked).add(keys);
         } else if (!isDeferred) {
-          // Now, or the action of a later part would delete or change the new row unnoticed.
+          // Check now, or the action of a later part would delete or change the new row unnoticed.
           guarded(keys, () -> withLeaving(reference, it -> requirePresent(it, keys)));
         }
       }
@@ -170,10 +167,8 @@ public final class ReferentialActions {
     leaving(reference, transaction.catalog()).forEach(work);
   }
 
-  /**
-   * The copies of the key in partitions whose detach is pending. The events may be from a plan that
-   * did not know them yet.
-   */
+  /// Returns the copies of the foreign key in partitions whose detach is pending. The events may
+  /// come from a plan that did not know of these copies.
   private static List<Reference> leaving(Reference reference, CatalogSnapshot catalog) {
     if (!reference.child().isPartitioned()) {
       return List.of();
@@ -208,7 +203,7 @@ public final class ReferentialActions {
           match);
       return;
     }
-    // In one statement: a key may become one that another row leaves.
+    // Use one statement, since a key may change to a value that another row is giving up.
     List<String> set = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
       set.add(columns.get(i) + " = " + KeyMatch.column(columns.size() + i));
@@ -246,7 +241,8 @@ public final class ReferentialActions {
                 cursor -> drain(reference, cursor)));
   }
 
-  /** Runs the statements that keep the constraint of the keys. */
+  /// Runs the statements that enforce the keys' constraint. At READ COMMITTED it also registers the
+  /// keys for a repeated check at commit.
   private void guarded(KeyEvents keys, Runnable work) {
     Transaction open = transaction.open();
     if (open.isolation() != IsolationLevel.READ_COMMITTED) {
@@ -270,7 +266,8 @@ public final class ReferentialActions {
     }
     cursor.drain();
     ReferenceEvents caused = cursor.references();
-    // Deletions share a statement. Key changes do not: one may go on from where another ended.
+    // Deletions can share a statement. Key updates cannot, since one may start from the result of
+    // another.
     if (queue.isEmpty()
         || caused.has(KeyEvents.Kind.UPDATED)
         || caused.has(KeyEvents.Kind.WRITTEN)
@@ -280,7 +277,8 @@ public final class ReferentialActions {
     queue.getLast().takeFrom(caused);
   }
 
-  /** Fails if a row refers to one of the keys and no row has it, or if two rows claim one. */
+  /// Fails if a row refers to one of the keys and no parent row has it, or if two rows have the
+  /// same deferrable unique key.
   void check(KeyEvents keys) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).lock(keys);
@@ -288,7 +286,8 @@ public final class ReferentialActions {
     guarded(keys, () -> verify(keys, awaitsChildren()));
   }
 
-  /** A child that another transaction is deleting counts only if that one rolls back. */
+  /// Whether a check waits for a child row that another transaction is deleting. The row counts
+  /// only if that transaction rolls back.
   private boolean awaitsChildren() {
     return transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
   }
@@ -340,7 +339,7 @@ public final class ReferentialActions {
     return parts;
   }
 
-  /** A row that still has one of the keys is found by any of its values that is not NULL. */
+  /// Finds a row that still has one of the partly null keys by any of its non-null values.
   private void requireNotPartlyNull(Reference reference, KeyEvents keys) {
     String own = String.join(", ", Each.map(reference.childColumns(), it -> "child_row." + it));
     for (KeyMatch.Part part : parts(reference)) {
@@ -367,12 +366,11 @@ public final class ReferentialActions {
     }
   }
 
-  /**
-   * One of the keys that a row refers to, in the types of that row; null when there is none.
-   *
-   * @param missing only a key that no row of the referenced table has
-   * @param locks whether the row is locked FOR KEY SHARE
-   */
+  /// Returns one of the keys that a child row refers to, in the child's column types, or null if
+  /// there is none.
+  ///
+  /// @param missing whether to consider only keys that the referenced table lacks
+  /// @param locks whether the row is locked FOR KEY SHARE
   private @Nullable List<Object> referenced(
       Reference reference, KeyEvents keys, boolean missing, boolean locks) {
     List<String> columns = reference.childColumns();

@@ -33,7 +33,7 @@ public final class SessionTriggers implements TriggerSession {
   private final BusyTables busy = new BusyTables();
   private @Nullable TriggerTimes times;
 
-  /** The count of writes at the last one to a table, by the hash of the table. */
+  /// The value of `writes` at the last write to each table, indexed by a hash of the table id.
   private final long[] lastWrites = new long[COUNTERS];
 
   private long writes;
@@ -58,7 +58,8 @@ public final class SessionTriggers implements TriggerSession {
     }
   }
 
-  /** The higher levels lock a parent at once, since they could not look past its removal later. */
+  /// Stronger isolation levels lock a parent row at once, since their snapshot would not show its
+  /// later removal.
   @Override
   public boolean defersParents(long keyOid, ForeignKey.Timing timing) {
     return transaction.deferredReferences().isDeferred(keyOid, timing)
@@ -83,7 +84,7 @@ public final class SessionTriggers implements TriggerSession {
         : measured.<@Nullable RecordValue>measure(call.site(), () -> invoke(call));
   }
 
-  /** Runs a statement, and notes what its triggers take. */
+  /// Runs a statement and records the time that its triggers take.
   public void measuring(TriggerTimes into, Runnable statement) {
     TriggerTimes before = times;
     times = into;
@@ -123,7 +124,7 @@ public final class SessionTriggers implements TriggerSession {
     }
   }
 
-  /** 55006 if the change of the catalog concerns a table that is busy. */
+  /// Throws 55006 if the catalog change affects a busy table.
   public void requireIdle(String command, CatalogSnapshot before, CatalogSnapshot after) {
     busy.requireUnchanged(
         command, before, after, transaction.deferredReferences().triggers().tables());
@@ -136,7 +137,7 @@ public final class SessionTriggers implements TriggerSession {
                 .isPending(key));
   }
 
-  /** Makes a call that was put off, unless its trigger was dropped meanwhile. */
+  /// Runs a deferred trigger call, unless its trigger was dropped in the meantime.
   public void callDeferred(TriggerCall call) {
     TableDescriptor table = transaction.catalog().table(call.site().table().tableId()).orElse(null);
     if (table != null && table.triggers().has(call.trigger().oid())) {
@@ -147,10 +148,8 @@ public final class SessionTriggers implements TriggerSession {
     }
   }
 
-  /**
-   * The table, its schema, its columns or the trigger may have been renamed since the call was put
-   * off.
-   */
+  /// The table, its schema, its columns or the trigger may have been renamed since the call was
+  /// deferred.
   private TriggerSite present(TriggerSite site, TableDescriptor table) {
     String schema = transaction.catalog().schema(table.schemaId()).orElseThrow().name();
     if (table.version() == site.table().version() && schema.equals(site.table().schemaName())) {

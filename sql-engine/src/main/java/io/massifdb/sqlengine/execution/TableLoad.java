@@ -15,10 +15,8 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Inserts batches of rows that come from outside of a plan, as those of COPY do: by ingestion where
- * the table allows it, else each batch as a statement.
- */
+/// Inserts batches of rows that do not come from a plan, such as those of COPY. It ingests them if
+/// the table allows that, and otherwise runs each batch as a statement.
 public final class TableLoad implements AutoCloseable {
   private final PlanExecutor executor;
   private final BatchInserter inserter;
@@ -26,14 +24,12 @@ public final class TableLoad implements AutoCloseable {
   private final @Nullable ExecutionContext ingesting;
   private final @Nullable EmptyTableLoad existing;
 
-  /** References that the batches left open: a row may refer to one of a later batch. */
+  /// References that are checked at the end, since a row may refer to one in a later batch.
   private final ReferenceEvents unchecked;
 
   private long rows;
 
-  /**
-   * @param statement of {@code INSERT INTO table (columns) VALUES ($1, $2 ...)}
-   */
+  /// @param statement the plan of `INSERT INTO table (columns) VALUES ($1, $2 ...)`
   public TableLoad(PlanExecutor executor, PlannedStatement statement) {
     this(executor, statement, false);
   }
@@ -81,7 +77,7 @@ public final class TableLoad implements AutoCloseable {
       if (locate == null) {
         throw e;
       }
-      // The rows that triggers or functions have made cannot be tested again.
+      // Rows that triggers or functions produced cannot be re-evaluated to find the rejected one.
       RejectedRows.Place place =
           inserter.plan().duties().mayChangeRows() || statement.writesRowByRow()
               ? inserter.unfinished()
@@ -98,7 +94,7 @@ public final class TableLoad implements AutoCloseable {
     return existing == null ? context : existing.forBatch(context);
   }
 
-  /** Data exceptions and constraint violations. */
+  /// Whether the error is a data exception or a constraint violation.
   private static boolean isAboutData(SqlException error) {
     String code = error.state().code();
     return code.startsWith("22") || code.startsWith("23");

@@ -37,10 +37,8 @@ public final class TransactionOpener {
     }
   }
 
-  /**
-   * A catalog lookup takes a transaction. Left open, it would make the statement that follows the
-   * second of its transaction, which is not retried after a conflict.
-   */
+  /// Runs a catalog lookup and ends the transaction that it opened. Left open, it would make the
+  /// next statement the second of its transaction, which is not retried after a conflict.
   public <T> T withoutBeginning(Supplier<T> lookup) {
     boolean opened = transaction.status() == SessionTransaction.Status.IDLE;
     try {
@@ -52,7 +50,8 @@ public final class TransactionOpener {
     }
   }
 
-  /** Makes the transaction read the past. It computes the clause's moment when it begins. */
+  /// Makes the transaction read the past. The clause's time is computed when the transaction
+  /// begins.
   public void readPast(AsOf asOf) {
     EvaluationContext context = executor.evaluation(List.of());
     transaction.readPast(asOf, now -> AsOfTimestamp.millis(asOf, now, context));

@@ -11,9 +11,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the triggers of one statement took, for EXPLAIN ANALYZE. Their own triggers are included.
- */
+/// The time that one statement's triggers took, including the triggers that they fired, for EXPLAIN
+/// ANALYZE.
 public final class TriggerTimes {
   private final LongSupplier nanos;
   private final Map<Name, Sum> sums = new LinkedHashMap<>();

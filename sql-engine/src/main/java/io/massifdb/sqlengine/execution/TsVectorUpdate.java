@@ -68,7 +68,8 @@ record TsVectorUpdate(TriggerCall call, PlanExecutor executor) {
     return new RecordValue(row.types(), values);
   }
 
-  /** The place of a column whose type, by its name in the catalog, must be of that kind. */
+  /// Returns the index of a column whose type name must pass `fits`. `kind` describes the expected
+  /// type in the error.
   private int column(String name, String kind, Predicate<String> fits) {
     RowType row = Objects.requireNonNull(call.site().rowType().row());
     int place = row.indexOf(name);

@@ -38,14 +38,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One client's conversation. It implements {@link SessionPort} by delegating to {@link
- * SimpleQueries}, {@link ExtendedQueries} and {@link CopySubprotocol}. They leave each statement to
- * {@link StatementRunner}. {@link SessionWiring} builds these parts.
- *
- * <p>Confined to its connection's thread, except {@link #cancel}, {@link #terminate} and {@link
- * #activity}.
- */
+/// One client's session. It implements [SessionPort] by delegating to [SimpleQueries],
+/// [ExtendedQueries] and [CopySubprotocol], which pass each statement to [StatementRunner].
+/// [SessionWiring] builds these components.
+///
+/// Confined to its connection's thread, except [#cancel], [#terminate] and [#activity].
 public final class Session implements SessionPort {
   private static final Logger LOG = LoggerFactory.getLogger(Session.class);
 
@@ -111,7 +108,7 @@ public final class Session implements SessionPort {
     context.usage().opened();
   }
 
-  // ---- facts
+  // ---- properties
 
   @Override
   public int processId() {
@@ -138,7 +135,7 @@ public final class Session implements SessionPort {
     return transaction.protocolStatus();
   }
 
-  /** From now on the session records into this log; its connection reports errors to the result. */
+  /// Starts auditing to this log. The connection reports errors to the returned object.
   public SessionAudit auditTo(AuditLog log, String client) {
     SessionAudit audit = transaction.audit();
     audit.start(log, event -> opening.identify(event, client));
@@ -150,7 +147,7 @@ public final class Session implements SessionPort {
     values.forEach(context.settings()::fix);
   }
 
-  /** {@code action} is run, on a foreign thread, when a notification has come. */
+  /// Sets an action that runs, on another thread, when a notification arrives.
   public void onNotifications(Runnable action) {
     resources.notifications().onArrival(action);
   }
@@ -160,12 +157,12 @@ public final class Session implements SessionPort {
     resources.notifications().deliver(writer);
   }
 
-  /** From any thread: what {@code pg_stat_activity} shows. */
+  /// Returns the session's row of `pg_stat_activity`. Callable from any thread.
   public SystemState.SessionActivity activity(@Nullable String address, int port) {
     return activity.show(processId, context.databaseId(), opening.login(), address, port);
   }
 
-  /** From any thread: the same, with what it holds and waits for. */
+  /// Returns the activity together with the locks held and awaited. Callable from any thread.
   public SessionReport report(SystemState.SessionActivity shown, Activity.Encryption encryption) {
     return transaction.shown().report(shown, encryption);
   }
@@ -189,7 +186,8 @@ public final class Session implements SessionPort {
     return interruption.mustEnd();
   }
 
-  /** How long to wait for the client, and the error to end with; null: for ever. */
+  /// Returns how long to wait for the client, and the error that then ends the session; null for no
+  /// limit.
   public Map.@Nullable Entry<Duration, SqlException> idleLimit() {
     Timeouts.Limit limit =
         timeouts.idle(transaction.protocolStatus(), services.clock().monotonicNanos());
@@ -336,18 +334,18 @@ public final class Session implements SessionPort {
 
   // ---- cancelling and closing
 
-  /** From any thread: the running statement ends with 57014; nothing happens when none runs. */
+  /// Cancels the running statement, if there is one, with 57014. Callable from any thread.
   public void cancel() {
     interruption.cancel();
   }
 
-  /** From any thread: as {@link #cancel}, and no later statement runs for long. */
+  /// Like [#cancel], and also stops later statements that run for long.
   public void clientDisconnected() {
     admission.clientDisconnected();
     interruption.cancel();
   }
 
-  /** From any thread: as {@link #cancel}, and no further statement begins. */
+  /// Like [#cancel], and also prevents further statements.
   public void terminate() {
     context.usage().killed();
     interruption.terminate();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionAdmission implements StopSignal {
   private static final SqlState INSUFFICIENT_RESOURCES = new SqlState("53000");
 
-  /** A short statement still completes when its client closes the socket right behind it. */
+  /// Lets a short statement complete even if its client closes the socket right after sending it.
   private static final long GRACE_NANOS = 100_000_000;
 
   private final Admission admission;
@@ -53,7 +53,7 @@ final class SessionAdmission implements StopSignal {
     }
   }
 
-  /** Nothing of this round is refused from now on. */
+  /// From now on, admission control refuses no work of this round.
   void commitBegins() {
     account.accept();
   }

@@ -75,7 +75,8 @@ final class SessionOpening {
     Map<String, String> defaults =
         new LinkedHashMap<>(DefaultSettings.of(services.catalog().latest(), databaseId, login));
     if (ChangeStreams.areAskedFor(parameters)) {
-      // Streams ignore policies, so a first copy that they filter must fail rather than lack rows.
+      // Streams ignore policies, so an initial copy that policies would filter must fail rather
+      // than miss rows.
       defaults.putIfAbsent("row_security", "off");
     }
     SessionStart start = new SessionStart(settings, defaults, parameters);
@@ -129,7 +130,7 @@ final class SessionOpening {
             usage);
   }
 
-  /** Privileges come from today's catalog, even if the transaction reads the past. */
+  /// Privileges come from the current catalog, even if the transaction reads the past.
   private CatalogSnapshot catalogOfRights() {
     return transaction.readsPast() || transaction.status() == SessionTransaction.Status.IDLE
         ? services.catalog().latest()
@@ -163,7 +164,7 @@ final class SessionOpening {
     return context;
   }
 
-  /** Adds to an audit event who the session is at this moment. */
+  /// Adds the session's current identity to an audit event.
   AuditEvent identify(AuditEvent event, String client) {
     return event
         .with("client", client)

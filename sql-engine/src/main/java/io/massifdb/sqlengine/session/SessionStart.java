@@ -15,10 +15,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The settings that a session begins with: defaults of its database and role, then what the
- * start-up message says. The role comes last, when it is known who the user is.
- */
+/// Applies a session's initial settings: the defaults of its database and role, then the start-up
+/// message. The settings that choose the role come last, once the user is known.
 public final class SessionStart {
   private static final Logger LOG = LoggerFactory.getLogger(SessionStart.class);
 
@@ -27,9 +25,7 @@ public final class SessionStart {
   private final Map<String, String> parameters;
   private final List<IgnoredNotice> notices = new ArrayList<>();
 
-  /**
-   * @param parameters of the start-up message
-   */
+  /// @param parameters the parameters of the start-up message
   public SessionStart(
       SessionSettings settings, Map<String, String> defaults, Map<String, String> parameters) {
     this.settings = settings;
@@ -51,7 +47,7 @@ public final class SessionStart {
     });
   }
 
-  /** About what the client asked for in vain. */
+  /// Returns notices about the requested settings that were ignored.
   public List<IgnoredNotice> notices() {
     return List.copyOf(notices);
   }
@@ -80,7 +76,7 @@ public final class SessionStart {
     }
   }
 
-  /** What was a value when it was set may be none any more: nobody is kept out by that. */
+  /// A stored default may no longer be valid, which must not prevent a login.
   private void applyDefault(String name, String value) {
     try {
       apply(name, value);
@@ -96,7 +92,8 @@ public final class SessionStart {
     }
   }
 
-  /** A role that the client asks for must be granted; a default one keeps nobody out. */
+  /// A role that the client requests must be permitted. A default role that is not permitted is
+  /// skipped.
   public void role(SessionUser user) {
     Map<String, String> given = new LinkedHashMap<>(parameters);
     given.putAll(StartupOptions.parse(given.getOrDefault("options", "")));

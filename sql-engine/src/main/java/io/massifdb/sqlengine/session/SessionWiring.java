@@ -66,7 +66,7 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Builds the parts of a session and connects them. {@link Session} calls those that are fields. */
+/// Builds and connects the components of a session. Those that [Session] calls are fields.
 final class SessionWiring {
   final Portals portals = new Portals();
   final RetryUndo round;
@@ -96,7 +96,7 @@ final class SessionWiring {
     long databaseId = session.databaseId();
     Map<String, PreparedStatement> statements = new LinkedHashMap<>();
 
-    // What surrounds a statement.
+    // The statement lifecycle.
     round = new RetryUndo(statements);
     admission = new SessionAdmission(services.admission(), interruption, transaction.waits());
     attempts =
@@ -437,9 +437,7 @@ final class SessionWiring {
         contexts);
   }
 
-  /**
-   * {@link Attempts} calls the commit, which is built later because its parts need the attempts.
-   */
+  /// Forwards to the commit, which is built after [Attempts] because its components need that.
   private void commitImplicit() {
     commit.commitImplicit();
   }

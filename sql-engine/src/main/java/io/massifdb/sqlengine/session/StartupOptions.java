@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/**
- * The start-up parameter {@code options}: {@code -c name=value} and {@code --name=value}; blanks
- * after a backslash.
- */
+/// Parses the start-up parameter `options`: `-c name=value` and `--name=value`. A backslash escapes
+/// a space.
 public final class StartupOptions {
   private StartupOptions() {}
 

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.nio.ByteBuffer;
 
-/** Keys that hold nothing and are there to be locked: {@code 03 20}, database, kind, number. */
+/// Keys that store nothing and exist only to be locked: `03 20`, database, kind, number.
 public final class AdvisoryKeys {
   private static final Key START = Key.of(0x03, 0x20);
 
@@ -14,7 +14,7 @@ public final class AdvisoryKeys {
 
   private AdvisoryKeys() {}
 
-  /** {@code pair}: the number was given as two of 32 bits. */
+  /// @param pair whether the number was given as two 32-bit halves
   public static Key key(long databaseId, boolean pair, long number) {
     return Keys.append(
         START,
@@ -29,7 +29,6 @@ public final class AdvisoryKeys {
     return key(advisory.scope(), advisory.kind() == LockName.Kind.ADVISORY_PAIR, advisory.id());
   }
 
-  /** What a lock on the key stands for. */
   public static LockTarget target(Key key) {
     // The catalog's shorter keys of dropped data have the same prefix.
     if (!key.startsWith(START) || key.length() != START.length() + 17) {
@@ -43,7 +42,8 @@ public final class AdvisoryKeys {
         : new LockTarget.Advisory(databaseId, kind == 1, rest.getLong());
   }
 
-  /** Where reads queue that lock the rows of a table speculatively and in no fixed order. */
+  /// Returns the key on which reads queue if they lock a table's rows speculatively and in no fixed
+  /// order.
   public static Key gate(long tableId) {
     return Keys.append(
         START, ByteBuffer.allocate(17).putLong(0).put(GATE).putLong(tableId).array());

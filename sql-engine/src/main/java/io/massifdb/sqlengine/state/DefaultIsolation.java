@@ -3,8 +3,8 @@ package io.massifdb.sqlengine.state;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import java.util.List;
 
-/// The cluster's default isolation level. A default of a database or a role, and what a client asks
-/// for, win over it.
+/// The cluster's default isolation level. The defaults of a database or role, and the client's own
+/// choice, override it.
 public final class DefaultIsolation {
   public static final ClusterSetting<String> SETTING =
       ClusterSetting.choice(

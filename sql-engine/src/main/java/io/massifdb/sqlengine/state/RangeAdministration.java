@@ -5,20 +5,22 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Locality;
 import java.util.List;
 
-/** What SQL can ask of ranges. */
+/// The range operations that SQL statements can request.
 public interface RangeAdministration {
-  /** Splits the range that holds the key so that it starts a range; nothing if it does already. */
+  /// Splits the range that holds the key, so that a range starts at the key. Does nothing if one
+  /// already does.
   void splitAt(Key key);
 
-  /** A border that was made there by hand may go from now on, when both sides are small. */
+  /// Removes the manual split point at the key, so that the two ranges may merge once both are
+  /// small.
   void unsplitAt(Key key);
 
-  /** The same for all borders in the span. */
+  /// Removes all manual split points in the span.
   void unsplitAll(KeySpan span);
 
   /** Whether a range starts inside the span, or once did. */
   boolean isSplit(KeySpan span);
 
-  /** Where the members that may get replicas stand. Asks them. */
+  /// Asks the members that may receive replicas for their localities.
   List<Locality> localities();
 }

@@ -25,7 +25,7 @@ import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.WriteBufferFullException;
 
-/** What a transaction's answers mean to an SQL client. */
+/// Translates transaction failures into SQL errors.
 public final class StatementErrors {
   private static final String CONFLICT_HINT =
       "The transaction might succeed if retried. For applications that expect READ COMMITTED, use"

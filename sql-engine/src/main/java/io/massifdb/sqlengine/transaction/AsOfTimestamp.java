@@ -10,12 +10,10 @@ import io.massifdb.sqlfrontend.tree.AsOf;
 import java.time.Instant;
 import java.time.ZoneOffset;
 
-/**
- * The millisecond that {@code AS OF SYSTEM TIME} chooses, given the oracle's present: what an
- * interval counts from is a drawn timestamp, never this node's clock.
- */
+/// Computes the millisecond that `AS OF SYSTEM TIME` selects. Intervals count from a timestamp that
+/// the oracle allocated, never from this node's clock.
 public final class AsOfTimestamp {
-  /** Behind the closed timestamps of active ranges, with room for their way to the followers. */
+  /// Older than the closed timestamps of active ranges, with time for them to reach the followers.
   static final long FOLLOWER_READ_MILLIS = 4_800;
 
   private static final long MICROS_PER_DAY = 86_400_000_000L;
@@ -28,7 +26,7 @@ public final class AsOfTimestamp {
           switch (asOf.kind()) {
             case FOLLOWER_READ -> nowMillis - FOLLOWER_READ_MILLIS;
             case EXACT -> exact(asOf.text().strip(), nowMillis, context);
-            // The oldest that is allowed is what a replica nearby most probably has.
+            // The oldest allowed time is the one that a nearby replica most likely has.
             case MAX_STALENESS -> before(asOf.text(), nowMillis, -1, context);
             case MIN_TIMESTAMP -> absolute(asOf.text(), context);
           };
@@ -57,7 +55,7 @@ public final class AsOfTimestamp {
     return absolute(text, context);
   }
 
-  /** Nanoseconds since 1970. */
+  /// Converts nanoseconds since 1970 to milliseconds.
   private static long nanos(String text) {
     try {
       return Long.parseLong(text) / 1_000_000;
@@ -83,7 +81,7 @@ public final class AsOfTimestamp {
               ? "AS OF SYSTEM TIME: interval value \"" + text + "\" must be negative"
               : "AS OF SYSTEM TIME: staleness \"" + text + "\" must not be negative");
     }
-    // With less than a millisecond of distance it would not lie in the past.
+    // An interval below one millisecond must still give a time in the past.
     return Math.min(millis, nowMillis - 1);
   }
 

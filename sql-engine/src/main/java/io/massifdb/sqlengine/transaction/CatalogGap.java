@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 /// Decides whether a transaction may begin to use an object under its own catalog, although the
 /// node has a newer one.
 ///
-/// @param settled for a table, the version below which an index job no longer waits for its users
+/// @param settled gives, for a table, the catalog version below which an index job no longer waits
+///   for the table's users
 /// @param wasInUse whether the transaction had a lock on the table before this statement
 /// @param keepsSnapshot whether the transaction cannot move to a newer snapshot
 record CatalogGap(
@@ -50,7 +51,8 @@ record CatalogGap(
                 && indexGap(old, table) <= (isAwaited ? 1 : 0)));
   }
 
-  /// The table that this one, or an ancestor of it, has begun to leave; 0 for none.
+  /// Returns the parent from which this table, or an ancestor, has begun to detach since the
+  /// transaction's catalog; 0 for none.
   private long leftSince(TableDescriptor table) {
     TableDescriptor root = PartitionTree.lineage(newest, table).getLast();
     return used.table(root.id()).filter(TableDescriptor::isPartition).isPresent()
@@ -58,13 +60,14 @@ record CatalogGap(
         : 0;
   }
 
-  /// Whether the transaction goes on reading the partitions that have left this table.
+  /// Whether the transaction keeps reading the partitions that were detached from this table.
   private boolean keepsPartitions(long tableId) {
     return keepsSnapshot || wasInUse.test(tableId);
   }
 
-  /// A detached child has copies of its parent's foreign keys. A writer that does not know them
-  /// finds its rows only while the detach is pending, and so must be one that it waits for.
+  /// Whether a writer of this table still finds all child rows. A detached child has copies of its
+  /// parent's foreign keys. A writer that does not know the copies finds its rows only while the
+  /// detach is pending, so the detach must be waiting for that writer.
   private boolean findsChildren(TableDescriptor table, boolean isAwaited) {
     return PartitionTree.lineage(newest, table).stream()
         .flatMap(it -> newest.referencing(it.id()).stream())
@@ -95,7 +98,7 @@ record CatalogGap(
         && routesAlike(old, table);
   }
 
-  /// Writers keep a constraint whether it is validated or not.
+  /// Writers enforce a constraint whether or not it is validated.
   private boolean writesAlike(TableDescriptor old, TableDescriptor table) {
     return keptTriggers(old, table).equals(table.triggers())
         && old.properties().checkOption() == table.properties().checkOption()
@@ -122,8 +125,8 @@ record CatalogGap(
     return old.unique() == index.unique() && old.predicateChanged() == index.predicateChanged();
   }
 
-  /// The keys from and to the table and its ancestors. They are listed by leaf and without their
-  /// identity, since a detached leaf has a copy.
+  /// Returns the foreign keys from and to the table and its ancestors. They are listed by leaf and
+  /// without their oids, since a detached leaf has a copy.
   private static Set<List<Object>> foreignKeys(CatalogSnapshot catalog, TableDescriptor table) {
     Set<List<Object>> keys = new HashSet<>();
     PartitionTree.foreignKeys(catalog, table).forEach(it -> keys.add(meaning(table, it)));
@@ -158,7 +161,8 @@ record CatalogGap(
         .orElse(0);
   }
 
-  /// How far the index is in this version of the table: 0 if absent, 2 if written, 3 if public.
+  /// Returns the index's state in this version of the table: 0 absent, 1 delete-only, 2 written, 3
+  /// public.
   private static int step(TableDescriptor table, IndexDescriptor index) {
     return table
         .findIndex(index.id())

@@ -63,7 +63,7 @@ public final class Characteristics {
     }
   }
 
-  /** For the next transaction of a chain. */
+  /// Returns the modes that AND CHAIN passes to the next transaction.
   public TransactionModes modes() {
     return new TransactionModes(settings.get("transaction_isolation"), readOnly, null);
   }
@@ -75,7 +75,7 @@ public final class Characteristics {
     show("transaction_read_only", only ? "on" : "off");
   }
 
-  /** Most transactions are as the settings say already. */
+  /// Sets the setting only if it differs, which it rarely does.
   private void show(String setting, String value) {
     if (!settings.get(setting).equals(value)) {
       settings.set(setting, value, true);

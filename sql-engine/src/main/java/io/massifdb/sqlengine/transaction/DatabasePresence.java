@@ -11,17 +11,17 @@ import io.massifdb.ddl.store.CatalogStore;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A session's weak lock on its database, from its first use of the catalog until it ends. Who
-/// holds that lock exclusively knows that no other session has a snapshot of the database, or can
-/// get one.
+/// A session's weak lock on its database, from its first use of the catalog until it ends. A
+/// session that holds this lock exclusively knows that no other session has, or can take, a
+/// snapshot of the database.
 ///
-/// The lock has an owner of its own, so it outlives transactions and does not show in `pg_locks`.
+/// The lock has its own owner, so it outlives transactions and does not show in `pg_locks`.
 public final class DatabasePresence implements AutoCloseable {
   private final CatalogStore store;
   private final LockOwner owner;
   private long databaseId;
 
-  /// A lock ends with the node's lease under which it was taken.
+  /// The node lease under which the lock was taken. The lock ends with that lease.
   private @Nullable NodeLease heldUnder;
 
   DatabasePresence(CatalogStore store, LockClient client) {
@@ -29,7 +29,7 @@ public final class DatabasePresence implements AutoCloseable {
     this.owner = store.locks().ownerFor(client);
   }
 
-  /// A lease on the catalog that was taken with the weak lock in hand.
+  /// Returns a catalog lease that was acquired while holding the weak lock.
   CatalogLease acquire(long database) {
     while (true) {
       CatalogLease lease = store.acquire();
@@ -46,7 +46,8 @@ public final class DatabasePresence implements AutoCloseable {
     }
   }
 
-  /// False if the database has another session. Else new ones wait until [#admitOthers].
+  /// Returns false if the database has another session. Otherwise new sessions wait until
+  /// [#admitOthers].
   boolean excludeOthers(CatalogLease lease) {
     return owner.lock(List.of(request(LockMode.ACCESS_EXCLUSIVE)), lease, false) == null;
   }

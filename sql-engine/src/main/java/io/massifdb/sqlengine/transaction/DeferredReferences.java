@@ -8,11 +8,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The constraints whose check a transaction puts off, the keys to be checked and the triggers to be
- * fired. A key that a savepoint took back does no harm here: what counts is what is there in the
- * end.
- */
+/// A transaction's deferred constraints, with the keys to check and the triggers to fire. Keys from
+/// work rolled back to a savepoint are harmless, since the check looks only at the final rows.
 public final class DeferredReferences {
   private final ReferenceEvents keys = new ReferenceEvents();
   private final Set<Long> deferred = new TreeSet<>();
@@ -38,7 +35,6 @@ public final class DeferredReferences {
     };
   }
 
-  /** SET CONSTRAINTS ALL. */
   public void setAll(boolean toDeferred) {
     all = toDeferred;
     deferred.clear();
@@ -51,7 +47,6 @@ public final class DeferredReferences {
     (toDeferred ? deferred : immediate).add(keyOid);
   }
 
-  /** The keys to be checked. */
   public ReferenceEvents keys() {
     return keys;
   }
@@ -67,7 +62,7 @@ public final class DeferredReferences {
     return triggers;
   }
 
-  /** What a rollback to a savepoint of now has to run. */
+  /// Returns the action that restores the current state on a rollback to a savepoint.
   public Runnable restorer() {
     Runnable calls = triggers.restorer();
     Set<Long> wereDeferred = Set.copyOf(deferred);

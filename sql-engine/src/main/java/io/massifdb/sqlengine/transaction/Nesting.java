@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.transaction;
 
-/** Whether a routine runs the session's statement, and what routines did that hinders a retry. */
+/// Tracks whether the current statement runs inside a routine, and the effects of routines that
+/// prevent a retry.
 public final class Nesting {
   private boolean nested;
   private long outerStatementMicros;
@@ -17,7 +18,7 @@ public final class Nesting {
     return nested;
   }
 
-  /** When the client's statement began, for one that begins now or is nested in it. */
+  /// Returns when the client's statement began: now, unless the current statement is nested.
   public long statementMicros(long nowMicros) {
     if (!nested) {
       outerStatementMicros = nowMicros;
@@ -25,9 +26,8 @@ public final class Nesting {
     return outerStatementMicros;
   }
 
-  /**
-   * A routine does what only a restart of the whole transaction undoes, not one of the statement.
-   */
+  /// Notes an effect of a routine that a restart of the transaction undoes, but a restart of the
+  /// statement does not.
   public void noteNestedEffect() {
     nestedEffects++;
   }
@@ -36,7 +36,7 @@ public final class Nesting {
     return nestedEffects;
   }
 
-  /** A routine has done what nothing undoes, such as a commit: its statement must not run again. */
+  /// Notes an effect that nothing undoes, such as a commit, so that the statement is not retried.
   public void neverRepeat() {
     nestedEffects++;
     lastingEffects++;

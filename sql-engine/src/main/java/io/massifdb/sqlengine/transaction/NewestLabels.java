@@ -5,7 +5,7 @@ import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.expression.type.NewerLabels;
 import java.util.Optional;
 
-/// Looks labels up in the newest catalog.
+/// Looks up enum labels in the newest catalog.
 record NewestLabels(CatalogStore store) implements NewerLabels {
   @Override
   public Optional<String> find(int enumOid, long place) {

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Repeats a transaction's table locks as the fences that nodes before format version 9 heed.
+/// Mirrors a transaction's table locks as the catalog fences that nodes before format version 9
+/// respect.
 final class OlderNodeFences {
   private final CatalogStore store;
   private final SessionTransaction transaction;
@@ -55,7 +56,7 @@ final class OlderNodeFences {
     }
   }
 
-  /// The transaction commits below this or not at all.
+  /// Returns the timestamp before which the transaction must commit.
   Timestamp deadline() {
     return fences.isEmpty()
         ? Timestamp.MAX

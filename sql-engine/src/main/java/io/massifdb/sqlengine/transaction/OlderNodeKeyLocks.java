@@ -17,8 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Repeats a session's advisory locks as the locks on keys that nodes before format version 9 heed.
-/// Each number has a transaction of its own, which keeps the strongest mode until all are released.
+/// Mirrors a session's advisory locks as the key locks that nodes before format version 9 respect.
+/// Each lock number has its own transaction, which keeps the strongest mode until all modes are
+/// released.
 final class OlderNodeKeyLocks {
   private final SessionTransaction session;
   private final TransactionCoordinator coordinator;

@@ -91,7 +91,8 @@ public final class Savepoints {
         SqlState.INVALID_SAVEPOINT_SPECIFICATION, "savepoint \"" + name + "\" does not exist");
   }
 
-  /** For a statement that may be restarted: takes back what its routines leave for the commit. */
+  /// Returns an action that undoes what a statement's routines queued for the commit, for a restart
+  /// of the statement.
   public Runnable statementRestorer() {
     Runnable deferred = transaction.deferredReferences().restorer();
     Runnable moves = transaction.rowMoves().restorer();
@@ -103,10 +104,8 @@ public final class Savepoints {
     };
   }
 
-  /**
-   * Whether this transaction created or truncated the table, no statement has used it since, and
-   * whatever undoes the next statement undoes that too.
-   */
+  /// Whether this transaction created or truncated the table, no statement has used it since, and
+  /// any rollback of the next statement would also undo the creation or truncation.
   public boolean isPrivateAndUnused(TableLayout table) {
     return transaction
         .schema()

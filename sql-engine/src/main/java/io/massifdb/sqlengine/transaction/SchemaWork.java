@@ -5,13 +5,11 @@ import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.ddl.SchemaChange;
 import java.util.List;
 
-/** What a committed definition still asks for: it runs before the statement is acknowledged. */
+/// Work that remains after DDL has committed. It runs before the statement is acknowledged.
 public sealed interface SchemaWork {
-  /**
-   * Bring a new index from DELETE_ONLY to PUBLIC.
-   *
-   * @param unlocks whether the statement's strong lock goes before the build
-   */
+  /// Bring a new index from DELETE_ONLY to PUBLIC.
+  ///
+  /// @param unlocks whether the statement's strong lock is released before the build
   record FillIndex(SchemaChange.NewIndex index, String statement, boolean unlocks)
       implements SchemaWork {}
 

@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A session as its locks see it.
+/// Adapts a session to the [LockClient] interface.
 public final class SessionLockClient implements LockClient {
   private final SessionTransaction transaction;
   private Runnable cancelled = () -> {};

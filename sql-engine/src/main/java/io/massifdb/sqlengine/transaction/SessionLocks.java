@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// A session's advisory locks. Each scope and each mode counts by itself, as in PostgreSQL.
+/// A session's advisory locks. Each scope and each mode is counted separately, as in PostgreSQL.
 public final class SessionLocks implements AdvisoryLocks {
   private final SessionTransaction transaction;
   private final LockOwner owner;
@@ -58,7 +58,8 @@ public final class SessionLocks implements AdvisoryLocks {
     }
     transaction.shown().locksAdvisory();
     if (transaction.nesting().isNested()) {
-      // The routine's next expression may ask for what the last holder created.
+      // Start a new statement, since the routine's next expression may need what the previous
+      // holder created.
       transaction.statementBegins();
     }
     return taken;
@@ -74,7 +75,8 @@ public final class SessionLocks implements AdvisoryLocks {
     return true;
   }
 
-  /// A second run of the statement that called a routine would count the session's lock again.
+  /// Prevents a retry of the statement that called a routine, which would count the session's lock
+  /// twice.
   private void noteLasting() {
     if (transaction.nesting().isNested()) {
       transaction.nesting().neverRepeat();

@@ -32,17 +32,16 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The transaction of a session as SQL sees it:
- *
- * <pre>
- * IDLE --statement--> IMPLICIT --Sync or end of the query text--> IDLE
- * IDLE, IMPLICIT --BEGIN--> BLOCK --error--> FAILED --ROLLBACK, COMMIT, ROLLBACK TO--> IDLE or BLOCK
- * </pre>
- *
- * <p>The transaction below begins with the first statement that needs it, and with it the catalog
- * lease. Confined to the session's thread, except {@link #cancel}.
- */
+/// A session's transaction as SQL sees it. Its status changes as follows:
+///
+/// - IDLE becomes IMPLICIT with a statement, and IDLE again at Sync or at the end of the query
+///   text.
+/// - IDLE or IMPLICIT becomes BLOCK with BEGIN.
+/// - BLOCK becomes FAILED on an error.
+/// - FAILED becomes IDLE with ROLLBACK or COMMIT, and BLOCK with ROLLBACK TO.
+///
+/// The underlying KV transaction, and with it the catalog lease, begins with the first statement
+/// that needs it. Confined to the session's thread, except [#cancel].
 public final class SessionTransaction {
   private final TransactionCoordinator coordinator;
   private final CatalogStore catalogStore;
@@ -57,7 +56,7 @@ public final class SessionTransaction {
   private final TransactionSchema schema;
   private final TransactionLocks locks;
 
-  /** Another transaction of the session, while it waits for an advisory lock. */
+  /// The session's auxiliary transaction that is waiting for an advisory lock, if any.
   private volatile @Nullable Transaction waitingAside;
 
   private boolean clientHasSeen;
@@ -69,7 +68,7 @@ public final class SessionTransaction {
   private final RowMoves rowMoves = new RowMoves();
   private final NotificationRequests notifications = new NotificationRequests();
 
-  /** Begins the transaction below at a time in the past; null when it reads the present. */
+  /// Begins the KV transaction at a past time; null if the transaction reads the present.
   private @Nullable Supplier<Transaction> past;
 
   private @Nullable AsOf pastClause;
@@ -102,7 +101,7 @@ public final class SessionTransaction {
     return shown;
   }
 
-  /** Of the session, over all its transactions. */
+  /// Returns the session's wait times, summed over all its transactions.
   public WaitAccount waits() {
     return shown.waits();
   }
@@ -127,7 +126,7 @@ public final class SessionTransaction {
     return status;
   }
 
-  /** A statement of a routine counts as in a block: it is never the whole of its transaction. */
+  /// A statement of a routine counts as being in a block, since it is never its whole transaction.
   public boolean inBlock() {
     return status == Status.BLOCK || status == Status.FAILED || nesting.isNested();
   }
@@ -142,13 +141,14 @@ public final class SessionTransaction {
 
   // ---- beginning
 
-  /** The token of the open transaction, or an empty text while it has not written. */
+  /// Returns the token of the open transaction, or an empty string if it has not written.
   String token() {
     Transaction open = transaction;
     if (open == null || !open.hasWrites()) {
       return "";
     }
-    var _ = open.id(); // a transaction of blind writes has none before its commit
+    // allocates the id, which a transaction of blind writes lacks before its commit
+    var _ = open.id();
     return open.token().map(TransactionToken::encode).orElse("");
   }
 
@@ -168,19 +168,19 @@ public final class SessionTransaction {
     return Duration.ofMillis(Long.parseLong(settings.get("lock_timeout")));
   }
 
-  /** Runs a wait of another transaction under the session's lock timeout and its cancellation. */
+  /// Runs a wait of an auxiliary transaction under the session's lock timeout and cancellation.
   void waitAside(Transaction other, Runnable wait) {
     other.setLockTimeout(lockTimeout());
     waitingAside = other;
     try {
-      Work.checkpoint(); // for a cancellation that came before
+      Work.checkpoint(); // catches a cancellation that arrived earlier
       wait.run();
     } finally {
       waitingAside = null;
     }
   }
 
-  /** {@code now()}: the time of the first statement that asks, or that leaves a block open. */
+  /// Returns `now()`: the time of the first statement that asks for it or that leaves a block open.
   public long beganMicros(long statementMicros) {
     if (status == Status.IDLE) {
       return statementMicros;
@@ -200,14 +200,15 @@ public final class SessionTransaction {
     }
   }
 
-  /** An implicit transaction that is known to read only takes no part in conflicts. */
+  /// Marks an implicit transaction that has not begun as read-only, so that it takes no part in
+  /// conflicts.
   public void readOnlyHint() {
     if (status == Status.IMPLICIT && transaction == null) {
       characteristics.setReadOnly(true);
     }
   }
 
-  /** BEGIN; statements of the same query text before it become part of the block. */
+  /// Runs BEGIN. Earlier statements of the same query text become part of the block.
   public void beginBlock(TransactionModes modes) {
     ensure();
     status = Status.BLOCK;
@@ -223,13 +224,11 @@ public final class SessionTransaction {
     return transaction != null;
   }
 
-  /**
-   * The whole transaction reads as of a time in the past: rows and catalog. Only as long as it has
-   * read nothing; from then on it is read-only.
-   */
+  /// Makes the whole transaction read rows and catalog as of a past time, and makes it read-only.
+  /// Allowed only before it has read anything.
   public void readPast(AsOf clause, LongUnaryOperator chosen) {
     if (status == Status.IMPLICIT && clause.equals(pastClause)) {
-      return; // the same statement, described before
+      return; // the same statement was already described
     }
     if (transaction != null || schema.hasLease()) {
       throw new SqlException(
@@ -248,20 +247,22 @@ public final class SessionTransaction {
     settings.set("transaction_read_only", "on", true);
   }
 
-  /** As AS OF SYSTEM TIME, at another transaction's snapshot. Only while {@link #isUntouched}. */
+  /// Reads as under AS OF SYSTEM TIME, at another transaction's snapshot. Allowed only while
+  /// [#isUntouched].
   void readImported(Supplier<Transaction> begin) {
     readPast(begin);
     open();
-    seen(); // a silent new attempt might not find the exporter any more
+    seen(); // a silent retry might no longer find the exporter
   }
 
-  /** Except at READ COMMITTED, rows and catalog stay from now on as they are. */
+  /// Exports the snapshot. Except at READ COMMITTED, this freezes the transaction's view of rows
+  /// and catalog.
   ExportedSnapshot exportSnapshot() {
     exported = true;
     return open().exportSnapshot();
   }
 
-  /** The transaction below; begins it. */
+  /// Returns the KV transaction, beginning it if necessary.
   public Transaction open() {
     Transaction open = transaction;
     Supplier<Transaction> inPast = past;
@@ -281,12 +282,12 @@ public final class SessionTransaction {
     return open;
   }
 
-  /** Nothing was done below yet, nor defined. */
+  /// Whether the transaction has neither begun its KV transaction nor run DDL.
   public boolean isUntouched() {
     return transaction == null && !schema.isChanged();
   }
 
-  /** Before a long wait of a transaction that {@link #isUntouched}: it needs no catalog for now. */
+  /// Releases the catalog lease before a long wait, if the transaction [#isUntouched].
   public void releaseCatalog() {
     if (isUntouched()) {
       schema.releaseLease();
@@ -315,22 +316,21 @@ public final class SessionTransaction {
     return past != null;
   }
 
-  /// Whether the client chose the time. A follower read lags by a few seconds that it cannot
-  /// choose.
+  /// Whether the client chose the read time. A follower read lags by a fixed few seconds instead.
   public boolean readsChosenPast() {
     return past != null && (pastClause == null || pastClause.kind() != AsOf.Kind.FOLLOWER_READ);
   }
 
-  /**
-   * REPEATABLE READ may only in its first statement, and a read-only transaction cannot refresh.
-   */
+  /// Whether the snapshot may advance. At REPEATABLE READ it may only in the first statement, and a
+  /// read-only transaction cannot refresh.
   boolean mayMoveSnapshot(boolean inFirstStatement) {
     return !exported
         && !open().isReadOnly()
         && (isolation() == IsolationLevel.SERIALIZABLE || inFirstStatement);
   }
 
-  /** Before a move to a newer catalog: rows must not be older than their descriptors. */
+  /// Advances the snapshot before a move to a newer catalog, since rows must not be older than
+  /// their descriptors.
   boolean tryToMoveSnapshot(boolean inFirstStatement) {
     if (!mayMoveSnapshot(inFirstStatement)) {
       return false;
@@ -340,7 +340,7 @@ public final class SessionTransaction {
     return open().readTimestamp().isAfter(before);
   }
 
-  /** What was read ahead is too old for a statement that has waited. */
+  /// Discards the rows read ahead, which are too old for a statement that has waited.
   void endReadAhead() {
     Transaction open = transaction;
     if (open != null) {
@@ -348,7 +348,7 @@ public final class SessionTransaction {
     }
   }
 
-  /** DDL took effect in this transaction: {@code after} was made from {@link #catalog}. */
+  /// Applies DDL in this transaction. `after` must be derived from [#catalog].
   public void change(CatalogSnapshot after, List<SchemaWork> work) {
     schema.change(open(), after, work);
   }
@@ -373,9 +373,8 @@ public final class SessionTransaction {
     return characteristics.isReadOnly();
   }
 
-  /**
-   * Whether a write of a later statement would fail if a row that is read now changed before it.
-   */
+  /// Whether a later write of this transaction would fail if another changed a row that is read
+  /// now.
   public boolean mayConflictLater() {
     return status == Status.BLOCK && !isReadOnly() && isolation() != IsolationLevel.READ_COMMITTED;
   }
@@ -384,10 +383,8 @@ public final class SessionTransaction {
     return characteristics.isolation();
   }
 
-  /**
-   * Something of this transaction's results may have reached the client: it cannot be run again
-   * silently.
-   */
+  /// Notes that results may have reached the client, so that the transaction cannot be retried
+  /// silently.
   public void seen() {
     clientHasSeen = true;
   }
@@ -404,7 +401,7 @@ public final class SessionTransaction {
 
   // ---- ending
 
-  /** Commits; afterwards IDLE in any case. Returns what remains to be done for definitions. */
+  /// Commits, and leaves the status IDLE even on failure. Returns the DDL work that remains.
   public Committed commit() {
     Transaction open = transaction;
     try {
@@ -439,7 +436,7 @@ public final class SessionTransaction {
     }
   }
 
-  /** What was defined by a committed transaction; null and empty when nothing was. */
+  /// The DDL of a committed transaction; null and empty lists if it had none.
   public record Committed(
       @Nullable CatalogCommit ddl, List<SchemaWork> work, List<TableFence> fences) {}
 
@@ -451,10 +448,8 @@ public final class SessionTransaction {
     end(false);
   }
 
-  /**
-   * Drops the attempt and stands as before the first statement: the same block, a new begin
-   * timestamp.
-   */
+  /// Discards the attempt and returns to before the first statement: the same block, with a new
+  /// begin timestamp.
   public void restart() {
     Transaction open = transaction;
     if (open != null) {
@@ -464,20 +459,19 @@ public final class SessionTransaction {
     forget();
   }
 
-  /** {@code listener} is told of each transaction that ends whether it has committed. */
+  /// Adds a listener that is told, at the end of each transaction, whether it committed.
   public void onEnd(Consumer<Boolean> listener) {
     ends.add(listener);
   }
 
-  /**
-   * Ends an implicit transaction that only looked into the catalog, and is none of the client's.
-   */
+  /// Ends an internal implicit transaction that only read the catalog.
   public void endLookup() {
     status = Status.IDLE;
     rollback();
   }
 
-  /** The same, but a statement that has waited for its locks keeps them for its run. */
+  /// Like [#endLookup], but a statement that waited for its locks while being prepared keeps them
+  /// for its run.
   public void endPreparation() {
     if (locks.owner().hasQueuedLocks()) {
       locks.retain();
@@ -489,7 +483,7 @@ public final class SessionTransaction {
     }
   }
 
-  /** The client has prepared a statement and not run it. */
+  /// Releases the locks of a statement that the client prepared but did not run.
   public void releaseUnusedLocks() {
     if (status == Status.IDLE) {
       locks.releaseTo(0);
@@ -526,7 +520,7 @@ public final class SessionTransaction {
     exported = false;
   }
 
-  /** A statement of a block failed. */
+  /// Handles a failed statement: rolls back an implicit transaction, or marks a block as failed.
   public void fail() {
     switch (status) {
       case IMPLICIT -> rollback();
@@ -543,9 +537,8 @@ public final class SessionTransaction {
     }
   }
 
-  /**
-   * After a failure. If no savepoint can save the transaction, others need not wait for its end.
-   */
+  /// Rolls back the KV transaction after a failure if no savepoint can rescue it, so that others
+  /// need not wait for its row locks.
   public void releaseRows() {
     Transaction open = transaction;
     if (open != null && savepoints.isEmpty()) {
@@ -553,7 +546,7 @@ public final class SessionTransaction {
     }
   }
 
-  /** From any thread: ends what the transaction waits for. */
+  /// Aborts the transaction's current wait. Callable from any thread.
   public void cancel() {
     Transaction open = transaction;
     if (open != null) {

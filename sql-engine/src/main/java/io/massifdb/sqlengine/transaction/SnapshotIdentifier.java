@@ -9,10 +9,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * What {@code pg_export_snapshot()} returns: database, gateway, exporter and timestamp, in
- * hexadecimal with hyphens between them. It says all that an importer needs, so nothing is stored.
- */
+/// The result of `pg_export_snapshot()`: database, gateway, exporter and timestamp, in hexadecimal
+/// and separated by hyphens. It contains all that an importer needs, so nothing is stored.
 public record SnapshotIdentifier(long databaseId, ExportedSnapshot snapshot) {
   private static final Pattern FORM =
       Pattern.compile("([0-9A-F]{1,16})-([0-9A-F]{1,8})-([0-9A-F]{1,16})-([0-9A-F]{1,16})");

@@ -33,12 +33,10 @@ public record SnapshotSharing(
     return new SnapshotIdentifier(databaseId, snapshot).text();
   }
 
-  /**
-   * The exporter leased its catalog before it drew its snapshot, and importers read theirs at the
-   * snapshot. DDL that committed in between would show to them alone.
-   */
+  /// The exporter leased its catalog before it took its snapshot, while importers read their
+  /// catalog at the snapshot. DDL that committed in between would be visible only to the importers.
   private void requireSameCatalog(ExportedSnapshot snapshot) {
-    // Not the exporter's own read: that would make it conflict with all later DDL.
+    // Use a separate reader: a read by the exporter would conflict with all later DDL.
     Transaction reader =
         transactions.borrow(
             new TransactionHeader(

@@ -31,7 +31,7 @@ public final class TransactionLocks {
   private final OlderNodeFences fences;
   private Runnable afterRelease = () -> {};
 
-  /// So many locks outlive their transaction for now.
+  /// The number of locks that currently outlive their transaction.
   private int retained;
 
   TransactionLocks(CatalogStore store, SessionTransaction transaction, int processId) {
@@ -59,7 +59,7 @@ public final class TransactionLocks {
     return take(locks, waits, !transaction.schema().isInDdl());
   }
 
-  /// For a plan that cannot be made again; 40001 if it is outdated.
+  /// Takes the locks of a plan that cannot be replanned. Fails with 40001 if it is outdated.
   public void require(PlannedStatement plan) {
     require(locksOf(plan));
     transaction.shown().uses(plan.locks().tables());
@@ -69,7 +69,8 @@ public final class TransactionLocks {
     var _ = take(locks, true, false);
   }
 
-  /// For a statement that runs already. The transaction may be under a newer catalog afterwards.
+  /// Takes locks for a statement that is already running. This may move the transaction to a newer
+  /// catalog.
   public void takeInStatement(List<LockRequest> locks) {
     takeInStatement(locks, true);
   }
@@ -105,8 +106,8 @@ public final class TransactionLocks {
     owner.releaseTo(mark);
   }
 
-  /// Whether what was planned for a locked partition under the older catalog fits the
-  /// transaction's.
+  /// Whether a plan made for a locked partition under an older catalog is still valid under the
+  /// transaction's catalog.
   public boolean isUnchangedSince(CatalogSnapshot planned, LockRequest lock) {
     return new CatalogGap(
             planned,
@@ -117,8 +118,8 @@ public final class TransactionLocks {
         .permits(lock);
   }
 
-  /// Keeps DETACH CONCURRENTLY away from a leaf whose rows the transaction refers to. False if it
-  /// has left the table already.
+  /// Blocks DETACH CONCURRENTLY of a leaf whose rows the transaction refers to. Returns false if
+  /// the leaf is already detached.
   public boolean keepAttached(long leafId, long tableId) {
     var _ = acquire(List.of(LockName.partitions(leafId).in(LockMode.ACCESS_SHARE)), true);
     Predicate<CatalogSnapshot> hasIt =
@@ -128,13 +129,13 @@ public final class TransactionLocks {
                 .filter(leaf ->
                     Each.any(PartitionTree.lineage(catalog, leaf), it -> it.id() == tableId))
                 .isPresent();
-    // The transaction may have attached it itself.
+    // The transaction may have attached the leaf itself.
     return hasIt.test(transaction.catalog())
         && (hasIt.test(store.latest()) || !hasIt.test(transaction.schema().committed()));
   }
 
-  /// Locks a sequence for `nextval` or `setval`, and returns its newest definition: its values do
-  /// not belong to a snapshot.
+  /// Locks a sequence for `nextval` or `setval`, and returns its newest definition, since its
+  /// values do not belong to a snapshot.
   public SequenceDescriptor lockToDraw(SequenceDescriptor seen) {
     LockRequest lock = LockName.object(seen.id()).in(LockMode.ROW_EXCLUSIVE);
     if (!owner.holds(lock)) {
@@ -154,8 +155,8 @@ public final class TransactionLocks {
                     SqlState.UNDEFINED_TABLE, "relation \"" + seen.name() + "\" does not exist"));
   }
 
-  /// A transaction with one snapshot would miss the conflicts in a partition that is attached
-  /// meanwhile.
+  /// A transaction with a single snapshot also locks the partition lists, or it would miss
+  /// conflicts in a partition that is attached meanwhile.
   private List<LockRequest> locksOf(PlannedStatement plan) {
     boolean validates =
         transaction.isolation() != IsolationLevel.READ_COMMITTED
@@ -175,15 +176,15 @@ public final class TransactionLocks {
     try {
       return fitsCatalog(locks, lease, mark, waits, mayMove);
     } catch (StatementRetryException e) {
-      // The statement runs again under the old catalog, and would take a held lock for a checked
-      // one.
+      // The statement is retried under the old catalog, and would assume that a held lock was
+      // already checked.
       owner.releaseTo(mark);
       throw e;
     }
   }
 
-  /// Checks the locks since the mark against the newest catalog. False if the transaction has moved
-  /// to that.
+  /// Checks the locks taken since the mark against the newest catalog. Returns false if the
+  /// transaction moved to that catalog.
   private boolean fitsCatalog(
       List<LockRequest> locks, CatalogLease lease, int mark, boolean waits, boolean mayMove) {
     try {
@@ -269,18 +270,19 @@ public final class TransactionLocks {
 
   void beforeCommit() {
     if (owner.hasQueuedLocks()) {
-      // A transaction that has written nothing must also learn that its locks went to others.
+      // Even a transaction that has written nothing must fail if it has lost its locks.
       var _ = usableLease();
     }
     if ((owner.hasQueuedLocks() || owner.limit().isBefore(Timestamp.MAX))
         && transaction.hasWritten()
         && !transaction.schema().isChanged()) {
-      // The commit then lies above the snapshots of the statements that wait for its locks.
+      // This puts the commit timestamp above the snapshots of the statements that wait for its
+      // locks.
       transaction.open().catchUp();
     }
   }
 
-  /// The locks stay beyond the transaction's end, until [#releaseRetained].
+  /// Keeps the locks beyond the transaction's end, until [#releaseRetained].
   void retain() {
     retained = owner.mark();
   }
@@ -296,7 +298,6 @@ public final class TransactionLocks {
     afterRelease.run();
   }
 
-  /// The retained locks become those of the next transaction.
   void passOn() {
     retained = 0;
   }
@@ -316,7 +317,8 @@ public final class TransactionLocks {
     releaseTo(0);
   }
 
-  /// The transaction may yet commit, so what it holds stays until it cannot any more.
+  /// After an ambiguous commit, leaves the lease, locks and fences in place until the transaction
+  /// can no longer commit.
   void abandon(CatalogLease lease) {
     lease.abandon();
     owner.abandon(lease.expiry());

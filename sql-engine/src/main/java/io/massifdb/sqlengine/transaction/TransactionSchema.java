@@ -20,14 +20,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a {@link SessionTransaction} holds of the catalog: its lease and its own DDL. */
+/// The catalog state of a [SessionTransaction]: its lease and its own DDL.
 public final class TransactionSchema {
   private final CatalogStore catalogStore;
   private final SessionTransaction transaction;
   private final DatabasePresence presence;
   private @Nullable CatalogLease lease;
 
-  /** From the first DDL on. Its base is the lease's snapshot. */
+  /// Null before the first DDL. Its base is the lease's snapshot.
   private @Nullable CatalogDraft draft;
 
   private boolean inDdl;
@@ -35,7 +35,8 @@ public final class TransactionSchema {
   /** Whether the running DDL statement is the first of its transaction. */
   private boolean ddlIsFirst;
 
-  /** The catalog of the client's statement, if a routine has moved on from it. */
+  /// The catalog with which the client's statement began, if a routine has since moved to a newer
+  /// one.
   private @Nullable CatalogSnapshot atStatementStart;
 
   /** Tables that statements have used since the first DDL, each with its primary index's id. */
@@ -43,7 +44,7 @@ public final class TransactionSchema {
 
   private List<SchemaWork> schemaWork = new ArrayList<>();
 
-  /** How far its DDL had come at a savepoint. */
+  /// The state of the transaction's DDL at a savepoint.
   record Mark(CatalogDraft.@Nullable Mark draft, int work) {}
 
   TransactionSchema(CatalogStore catalogStore, SessionTransaction transaction) {
@@ -57,7 +58,6 @@ public final class TransactionSchema {
     return presence;
   }
 
-  /** See {@link DatabasePresence#excludeOthers}. */
   public boolean excludeOtherSessions() {
     return presence.excludeOthers(transaction.locks().usableLease());
   }
@@ -101,16 +101,13 @@ public final class TransactionSchema {
     }
     if (lease != null && !inDdl && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
       if (!isChanged()) {
-        draft = null; // what earlier statements read need not hold
+        draft = null; // the catalog reads of earlier statements need not stay valid
       }
       var _ = tryToMove();
     }
   }
 
-  /**
-   * Whether the transaction has no snapshot that a move to a newer catalog would have to take
-   * along.
-   */
+  /// Whether the transaction can move to a newer catalog without having to advance a snapshot.
   boolean movesFreely() {
     return transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isUntouched();
   }
@@ -153,10 +150,8 @@ public final class TransactionSchema {
     }
   }
 
-  /**
-   * Whether the snapshot of the client's statement may be too old for the present form of the
-   * tables.
-   */
+  /// Whether any of the tables was altered after the client's statement began, so that its snapshot
+  /// may be too old for them.
   public boolean areNewerThanStatement(Set<Long> tables) {
     CatalogSnapshot first = atStatementStart;
     return first != null
@@ -168,10 +163,9 @@ public final class TransactionSchema {
     return inDdl;
   }
 
-  /**
-   * Runs a DDL statement, on the newest catalog if the isolation level allows it. If that changes
-   * while the statement waits for its locks, it is undone and runs again with the locks in hand.
-   */
+  /// Runs a DDL statement, on the newest catalog if the isolation level allows it. If the catalog
+  /// changes while the statement waits for its locks, the statement is undone and retried while
+  /// keeping the locks.
   public void runDdl(Runnable statement) {
     if (inDdl) {
       transaction.open().beginStatement();
@@ -253,7 +247,7 @@ public final class TransactionSchema {
     }
   }
 
-  /** Takes locks without waiting or a look at the catalog. False if one is not free. */
+  /// Takes locks without waiting or checking the catalog. Returns false if one is not free.
   public boolean tryToLock(List<LockRequest> locks) {
     return transaction.locks().owner().lock(locks, transaction.locks().usableLease(), false)
         == null;
@@ -264,7 +258,7 @@ public final class TransactionSchema {
     return draft().reads().takeRecent();
   }
 
-  /** The catalog beneath this transaction's DDL. */
+  /// Returns the committed catalog on which this transaction's DDL is based.
   public CatalogSnapshot committed() {
     return heldLease().snapshot();
   }
@@ -329,7 +323,7 @@ public final class TransactionSchema {
     return null;
   }
 
-  /** A statement may write these tables, or keep a cursor on them. */
+  /// Notes that a statement may write these tables, or keep a cursor on them.
   public void noteUse(Set<Long> tables) {
     if (isChanged()) {
       for (long id : tables) {

@@ -8,13 +8,11 @@ import io.massifdb.txnlayer.Fate;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
-/**
- * How a client gets the token of its transaction, and what it learns with it when the connection
- * was lost in COMMIT. {@code SHOW massif.transaction_token} always tells it; with {@code
- * massif.report_transaction_token} on, a ParameterStatus does, with the answer to the statement
- * that gave the transaction its anchor, and an empty one when the transaction has ended. Confined
- * to the session's thread.
- */
+/// Gives a client the token of its transaction, with which it can learn the outcome if the
+/// connection is lost during COMMIT. `SHOW massif.transaction_token` always returns the token. With
+/// `massif.report_transaction_token` on, it is also sent as a ParameterStatus with the reply to the
+/// statement that gave the transaction its anchor, and an empty one is sent when the transaction
+/// ends. Confined to the session's thread.
 public final class TransactionTokens {
 
   private final SessionSettings settings;
@@ -43,7 +41,7 @@ public final class TransactionTokens {
     }
   }
 
-  /** After each statement. */
+  /// Reports the token if it has changed. Called after each statement.
   public void report() {
     if (settings.get(SettingDefinition.REPORT_TRANSACTION_TOKEN).equals("on")) {
       String present = transaction.inBlock() ? transaction.token() : "";
@@ -54,7 +52,7 @@ public final class TransactionTokens {
     }
   }
 
-  /** What became of a transaction; an open one is aborted by the question. */
+  /// Returns the outcome of a transaction. Asking aborts one that is still open.
   public static String status(TransactionCoordinator coordinator, String text) {
     TransactionToken token;
     try {

@@ -15,9 +15,9 @@ import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.util.Optionality;
 import org.jspecify.annotations.Nullable;
 
-/// An aggregate of the library by its name. The entry follows from the types of its operands, which
-/// have the types that it takes: `FunctionLibrary.resolve(name, types)` gives it again. `count` is
-/// Calcite's own operator, since Calcite's rules know it.
+/// A built-in aggregate, identified by name. Its operands are already converted, so
+/// `FunctionLibrary.resolve(name, types)` finds the overload again. `count` uses Calcite's own
+/// operator, which Calcite's rules know.
 public final class AggregateOperator extends SqlAggFunction {
   private final @Nullable ResolvedFunction routine;
 
@@ -25,7 +25,7 @@ public final class AggregateOperator extends SqlAggFunction {
     this(name, null);
   }
 
-  /// Of a user's aggregate, which the library does not have.
+  /// For a user-defined aggregate.
   public AggregateOperator(ResolvedFunction routine) {
     this(routine.function().name(), routine);
   }
@@ -57,7 +57,7 @@ public final class AggregateOperator extends SqlAggFunction {
     };
   }
 
-  /// Every aggregate but count may be NULL: over no row.
+  /// Every aggregate except count is nullable, because its input may be empty.
   private static RelDataType resultType(SqlOperatorBinding binding) {
     List<SqlType> types = new ArrayList<>();
     for (int i = 0; i < binding.getOperandCount(); i++) {

@@ -6,9 +6,9 @@ import org.apache.calcite.plan.hep.HepProgramBuilder;
 import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexExecutor;
 
-/// Makes the clusters in which algebra lives.
+/// Creates a Calcite `RelOptCluster` for each statement.
 public final class Clusters {
-  /// Calcite would calculate by its own rules of arithmetic and casts.
+  /// Disables constant folding: Calcite's rules for arithmetic and casts differ from ours.
   private static final RexExecutor NO_FOLDING =
       (builder, constants, reduced) -> reduced.addAll(constants);
 
@@ -18,7 +18,6 @@ public final class Clusters {
 
   private Clusters() {}
 
-  /// For one statement.
   public static RelOptCluster create() {
     HepPlanner planner = new HepPlanner(new HepProgramBuilder().build());
     planner.setExecutor(NO_FOLDING);

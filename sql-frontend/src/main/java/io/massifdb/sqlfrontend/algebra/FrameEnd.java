@@ -1,8 +1,8 @@
 package io.massifdb.sqlfrontend.algebra;
 
-/// What the offset of a window frame counts. Calcite knows no GROUPS and wants less of RANGE than
-/// PostgreSQL, so to it every written frame is of ROWS, and the offset of each end is a call of one
-/// of these: with `n`, or with nothing for the current row and its peers.
+/// The unit of a window frame's offset. Calcite lacks GROUPS and supports less of RANGE than
+/// PostgreSQL, so every explicit frame is given to it as ROWS. Each bound's offset is a call of one
+/// of these operators: with `n`, or without an operand for the current row and its peers.
 public final class FrameEnd extends NamedOperator {
   /// Counts rows.
   public static final FrameEnd ROWS = new FrameEnd("ROWS");

@@ -26,7 +26,8 @@ public final class LockingScan extends TableScan {
     return lock;
   }
 
-  /// The same scan when a node above it takes the locks, of the rows that get there.
+  /// Returns the same scan, but leaves locking to a node above it, which locks only the rows that
+  /// reach it.
   public LockingScan deferred() {
     return new LockingScan(this, lock, true);
   }
@@ -40,7 +41,7 @@ public final class LockingScan extends TableScan {
     return new LockingScan(this, lock, deferred);
   }
 
-  /// Planners take nodes with equal terms for one.
+  /// Calcite's planners treat nodes with equal terms as the same node.
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer).item("lock", lock.strength()).item("wait", lock.waiting());

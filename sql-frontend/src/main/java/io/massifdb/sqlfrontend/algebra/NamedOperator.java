@@ -6,8 +6,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.type.OperandTypes;
 import org.apache.calcite.sql.type.ReturnTypes;
 
-/// An operator of which Calcite knows nothing but the name, by which it compares them. The binder
-/// gives each call its type.
+/// An operator that Calcite knows and compares only by name. The binder gives each call its type.
 class NamedOperator extends SqlFunction {
   NamedOperator(String name) {
     super(

@@ -17,7 +17,6 @@ public final class QuantifiedOperator extends NamedOperator {
     this.all = all;
   }
 
-  /// Of the operator between the left side and each element.
   public String symbol() {
     return symbol;
   }

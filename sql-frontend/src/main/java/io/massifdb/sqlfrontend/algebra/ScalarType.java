@@ -63,7 +63,7 @@ public final class ScalarType extends AbstractSqlType {
     describe(sb, sqlType);
   }
 
-  /// Calcite keeps one instance for each text, in the whole process. Names are not enough: they are
+  /// Builds the digest, by which Calcite interns types process-wide. Names are not enough: they are
   /// not unique, and a type may change between two statements.
   private static void describe(StringBuilder text, SqlType type) {
     text.append(type.sqlName());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Scans of what has rows. `RelOptTable.unwrap` gives the [TableDescriptor], the [SystemRelation],
 /// the [StoredRows] or, of the working table of a recursion, a `TransientTable`.
 public final class Scans {
-  /// By the identity of descriptors, which never change.
+  /// Caches row types by descriptor identity; descriptors are immutable.
   private static final ConcurrentMap<TableDescriptor, RelDataType> ROW_TYPES =
       new MapMaker().weakKeys().makeMap();
 
@@ -61,7 +61,7 @@ public final class Scans {
     return scan(cluster, row, rows, StoredRows.SCHEMA, rows.name());
   }
 
-  /// Of the rows of a step that are of this type.
+  /// Scans the rows that a step of the statement stored.
   public static TableScan of(RelOptCluster cluster, String step, RelDataType row) {
     List<SqlType> types =
         row.getFieldList().stream().map(it -> TypeFactory.sqlType(it.getType())).toList();

@@ -5,9 +5,9 @@ import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
 
-/// Passes on the rows of its input, which has dropped those that the role must not see. No rule
-/// matches it, so nothing above it is evaluated for a dropped row, unless the planner knows that it
-/// cannot give the row away.
+/// Wraps an input that has filtered out the rows that the role must not see. No rule matches this
+/// node, so nothing above it is evaluated for a hidden row, unless the planner knows that the
+/// expression cannot leak the row.
 public final class SecurityBarrier extends SingleRel {
   public SecurityBarrier(RelNode input) {
     super(input.getCluster(), input.getCluster().traitSet(), input);

@@ -35,7 +35,7 @@ public final class SharedScan extends AbstractRelNode {
     return new SharedScan(query);
   }
 
-  /// Planners take nodes with equal terms for one.
+  /// Calcite's planners treat nodes with equal terms as the same node.
   @Override
   public RelWriter explainTerms(RelWriter writer) {
     return super.explainTerms(writer).item("query", query.id());

@@ -7,7 +7,6 @@ import java.util.List;
 ///
 /// @param name unique within the statement
 public record StoredRows(String name, List<String> columns, List<SqlType> types) {
-  /// The schema's name.
   public static final String SCHEMA = "?stored?";
 
   public StoredRows {

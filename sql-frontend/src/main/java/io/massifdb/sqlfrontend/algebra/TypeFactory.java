@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// Makes {@link ScalarType} of our types, and of the types that Calcite asks for by itself.
 /// Confined to one thread.
 public final class TypeFactory extends SqlTypeFactoryImpl {
-  /// Most types are nothing but their kind, and interning one takes its text and a lock.
+  /// Caches types without modifiers, because interning builds a digest and takes a lock.
   private static final AtomicReferenceArray<@Nullable RelDataType> PLAIN =
       new AtomicReferenceArray<>(2 * TypeKind.values().length);
 
@@ -36,8 +36,8 @@ public final class TypeFactory extends SqlTypeFactoryImpl {
     super(new TypeSystem());
   }
 
-  /// The binder and Calcite's rules ask for types at every step, which makes this the place where
-  /// they give way, hear of a cancel and stop before the heap is full.
+  /// Yields, checks for cancellation and checks free heap. This happens here because the binder and
+  /// Calcite's rules ask for types at every step.
   void checkpoint() {
     Work.checkpoint();
     Headroom.requireForStep(steps++);

@@ -38,7 +38,6 @@ public final class Binder {
   private final RelOptCluster cluster;
   private final Resolutions resolutions;
 
-  /// @param cluster in which the algebra is built
   public Binder(BindContext context, RelOptCluster cluster) {
     this(context, cluster, Resolutions.NONE);
   }
@@ -113,7 +112,7 @@ public final class Binder {
         scope -> TriggerCondition.bind(table, sql, scope));
   }
 
-  /// What the table itself computes of a new row, and demands of it.
+  /// Binds the table's generated columns and check constraints.
   public BoundStatement.NewRow newRow(TableDescriptor table) {
     return TableExpressions.newRow(table, new Binding(context, cluster, resolutions));
   }

@@ -26,8 +26,8 @@ final class CallPrinter {
   private static final Set<String> KEYWORDS =
       Set.of("coalesce", "nullif", "greatest", "least", "grouping");
 
-  /// From which argument on PostgreSQL's function takes "any": a string keeps its unknown type
-  /// there.
+  /// The index of the first argument that PostgreSQL declares as "any". Strings keep their unknown
+  /// type from there on.
   private static final Map<String, Integer> ANY_FROM =
       Map.ofEntries(
           Map.entry("concat", 0),
@@ -55,7 +55,7 @@ final class CallPrinter {
     this.conversions = conversions;
   }
 
-  /// CURRENT_DATE and its kin.
+  /// Whether the call is a keyword such as CURRENT_DATE.
   static boolean isSessionValue(Expr.Call call) {
     return call.has(Expr.Call.Flag.SQL_SYNTAX)
         && call.arguments().isEmpty()
@@ -133,7 +133,8 @@ final class CallPrinter {
         : (call.has(Expr.Call.Flag.DISTINCT) ? "DISTINCT " : "") + String.join(", ", texts);
   }
 
-  /// Only a conversion shows that a function takes a domain's value as the type below.
+  /// An argument of a domain type is shown as its base type only if the binder recorded a
+  /// conversion.
   private Printed argument(Expr argument) {
     return printer.resolutions.conversion(argument) == null
         ? printer.expressions.print(argument)

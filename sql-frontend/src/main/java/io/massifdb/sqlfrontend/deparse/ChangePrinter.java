@@ -161,7 +161,7 @@ final class ChangePrinter {
     begin("MERGE INTO", " ", merge.with(), List.of(merge.source()));
     new FromPrinter(printer).append(" USING ", List.of(merge.source()), text);
     text.append(layout.clause(" ON ", 2)).append(printer.expressions.text(merge.condition()));
-    // The binder ignores the clauses behind one that takes all rows of its kind.
+    // The binder ignores clauses that follow an unconditional one of the same kind.
     Set<Boolean> exhausted = new HashSet<>();
     for (Statement.MergeClause clause : merge.clauses()) {
       if (exhausted.contains(clause.matched())) {

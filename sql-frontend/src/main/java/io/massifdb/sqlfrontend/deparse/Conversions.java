@@ -30,7 +30,7 @@ final class Conversions {
     return COMPARISONS.contains(symbol);
   }
 
-  /// The type of the value that the context gets.
+  /// The expression's type after any implicit conversion.
   SqlType converted(Expr expression) {
     SqlType conversion = printer.resolutions.conversion(expression);
     return conversion == null ? printer.type(expression) : conversion;
@@ -55,7 +55,7 @@ final class Conversions {
         : cast(own, from, type.withoutModifiers(), printer.objects.of(type.withoutModifiers()));
   }
 
-  /// As an argument, whose conversion is shown.
+  /// Prints the expression with its implicit conversion.
   Printed shown(Expr expression) {
     return to(expression, converted(expression));
   }

@@ -56,7 +56,6 @@ public record DefinitionTree(@Nullable Statement statement, @Nullable Expr expre
             : null);
   }
 
-  /// Whether a node of the definition passes the test.
   public static boolean any(Definition definition, Predicate<Node> test) {
     return Each.any(of(definition), tree -> Each.any(tree.roots(), root -> Trees.any(root, test)));
   }

@@ -42,15 +42,16 @@ public final class Deparser {
   private final BindContext context;
   private final EvaluationContext session;
 
-  /// @param session reads and writes constants: its time zone, its styles, its time
+  /// @param session supplies the time zone, styles and current time for reading and writing
+  ///   constants
   public Deparser(BindContext context, EvaluationContext session) {
     this.context = context;
     this.session = session;
   }
 
-  /// The stored form of a text as its author wrote it.
+  /// Converts a definition as its author wrote it to the stored form.
   ///
-  /// @throws SqlException what the binder finds wrong with it
+  /// @throws SqlException if the definition does not bind
   public String stored(Definition definition) {
     return store(
         definition,
@@ -71,9 +72,9 @@ public final class Deparser {
         retyped);
   }
 
-  /// The stored form of a text that an earlier release kept as written; the text itself if it is
-  /// stored already or cannot be bound. A name without schema is taken to mean what is beside the
-  /// owner, or else in `public`; a routine's body has kept its own search path.
+  /// Converts a text that an earlier release stored as written. Returns it unchanged if it is
+  /// already in stored form or does not bind. Unqualified names are looked up in the owner's
+  /// schema, then in `public`; a routine's body uses its saved search path.
   public String migrated(Definition definition) {
     if (StoredText.isResolved(definition.text())) {
       return definition.text();
@@ -124,7 +125,7 @@ public final class Deparser {
     return TextFormat.format(value, type, session);
   }
 
-  /// As the key of an index: in parentheses unless it looks like a call or is a collated column.
+  /// Prints an index key, in parentheses unless it looks like a call or is a collated column.
   public String indexKey(Definition definition, Style style) {
     if (DefinitionTree.of(definition).getFirst().expression() instanceof Expr.Collate it
         && it.operand() instanceof Expr.ColumnRef) {
@@ -241,7 +242,8 @@ public final class Deparser {
     }
   }
 
-  /// Beside a table, a parameter is named with its routine: a column of its name would win.
+  /// Returns the text of each parameter. If the body reads a table, names are qualified by the
+  /// routine, because a column of the same name would win.
   private static List<String> parameters(
       RoutineDescriptor routine, DefinitionTree body, Style style) {
     String prefix = body.hasTable() ? Printer.name(routine.name()) + "." : "";

@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What the items of FROM and their columns are called in the text. Each item gets a name that no
-/// other has in its query or in those around it, so that a qualified column cannot be captured.
+/// Chooses the printed names of FROM items and their columns. An item's name is unique within its
+/// query and the enclosing ones, so that a qualified column cannot be captured.
 final class EntryNames {
   private final boolean stores;
   private final Resolutions resolutions;
@@ -54,7 +54,7 @@ final class EntryNames {
     taken.add(table);
   }
 
-  /// A query with this FROM begins.
+  /// Enters a query with these FROM items.
   void enter(List<FromItem> from) {
     levels.push(new ArrayList<>());
     from.forEach(item -> declare(item, false));
@@ -148,7 +148,7 @@ final class EntryNames {
     return requireNonNull(resolutions.entry(item));
   }
 
-  /// The names of an entry's columns, made different.
+  /// Returns unique names for the entry's columns.
   List<String> columns(FromItem item) {
     List<String> known = columns.get(item);
     if (known != null) {
@@ -190,7 +190,6 @@ final class EntryNames {
     return stores ? StoredText.column(origin.tableId(), origin.columnId()) : entry.nameOf(column);
   }
 
-  /// What the column is called within its entry.
   String nameOf(Attribute column) {
     FromItem item = column.item();
     if (item == null || !names.containsKey(item)) {
@@ -210,7 +209,7 @@ final class EntryNames {
   String reference(Attribute column) {
     FromItem item = column.item();
     if (item == null) {
-      // Of a table's own expression, or the value of a domain.
+      // A column in a table's own expression, or a domain's VALUE.
       Heading.Origin origin = column.origin();
       return origin == null
           ? column.name().equals("value") ? "VALUE" : Printer.name(column.name())
@@ -225,7 +224,8 @@ final class EntryNames {
     return side != null ? reference(side) : Printer.name(column.name());
   }
 
-  /// The column that a merged one of a join without alias is; null when it is computed.
+  /// For a merged column of a join without alias, returns the input column that it equals, or null
+  /// if it is computed.
   private @Nullable Attribute sideOf(Attribute column) {
     if (column.item() instanceof FromItem.Join join && join.kind() != FromItem.Join.Kind.FULL) {
       for (Resolutions.Merged pair : merged(join)) {

@@ -36,7 +36,7 @@ final class ExpressionPrinter {
     this.predicates = new PredicatePrinter(printer, conversions);
   }
 
-  /// Without the conversion that its context applies.
+  /// Prints the expression without its implicit conversion.
   Printed print(Expr expression) {
     Work.checkpoint();
     return switch (expression) {
@@ -87,7 +87,7 @@ final class ExpressionPrinter {
     return print(expression).text();
   }
 
-  /// With the conversion that its context applies.
+  /// Prints the expression with its implicit conversion.
   String argument(Expr expression) {
     return conversions.shown(expression).text();
   }
@@ -113,7 +113,7 @@ final class ExpressionPrinter {
       if (wholeRow(name) == null) {
         return new Printed((entry.item() == null ? "" : row + ".") + "tableoid", Shape.NAME);
       }
-      // Where the author wrote no star, one might be expanded.
+      // Add no star that the author did not write, since it might be expanded.
       return new Printed(
           printer.stores() && name instanceof Expr.ColumnRef ? row : row + ".*", Shape.NAME);
     }

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The names of what belongs to extensions and to text search. The stored style puts an extension's
-/// object in `pg_catalog`; the others give it its schema unless the search path has that.
+/// Prints the names of extension and text search objects. The stored style puts an extension's
+/// object in `pg_catalog`; other styles add its schema unless that is on the search path.
 final class ExtensionTexts {
   private final CatalogExtensions extensions;
   private final List<String> searchPath;
@@ -70,7 +70,7 @@ final class ExtensionTexts {
     }
   }
 
-  /// What stands before the name of a function of the library.
+  /// Returns the schema prefix of a built-in function, or an empty string.
   String functionQualifier(String name, Supplier<List<SqlType>> arguments) {
     return stores && Extension.alwaysKnownFunctions().contains(name)
         ? ""

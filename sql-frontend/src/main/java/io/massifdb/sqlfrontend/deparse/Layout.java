@@ -31,17 +31,17 @@ final class Layout {
     level = other;
   }
 
-  /// Goes one step in, for a SELECT or a WITH.
+  /// Indents one step, for a SELECT or WITH.
   String enter() {
     level += STEP;
     return indents ? " " : "";
   }
 
-  /// The word in a new line.
+  /// Starts a new line with the word.
   ///
   /// @param before added to the level before the word
-  /// @param after added to the level behind it
-  /// @param plus further blanks in this line alone
+  /// @param after added to the level after it
+  /// @param plus extra indentation for this line only
   String line(String word, int before, int after, int plus) {
     if (!indents) {
       return word.startsWith(" ") ? word : " " + word;

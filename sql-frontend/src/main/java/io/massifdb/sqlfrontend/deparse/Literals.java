@@ -19,9 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// Prints constants. A string is read as the type that its context gives it, and its value is
 /// written anew.
 final class Literals {
-  /// What the text of a value is made of.
+  /// Normalizes the text of a constant.
   interface Spelling {
-    /// The text for the value that a string means.
     String of(String text, SqlType type);
   }
 
@@ -42,7 +41,7 @@ final class Literals {
         && (literal.kind() == Expr.Literal.Kind.STRING || literal.kind() == Expr.Literal.Kind.NULL);
   }
 
-  /// A number or a truth value.
+  /// Prints a number or a boolean.
   Printed typed(Expr.Literal literal, SqlType type) {
     if (!literal.isNumber() || stores) {
       boolean negative = literal.text().startsWith("-");
@@ -128,7 +127,7 @@ final class Literals {
               ? objects.find(name)
               : SqlType.fromName(text) == null ? objects.findType(name) : null;
     } catch (SqlException _) {
-      // No name: reading it as its type says what is wrong.
+      // Not a valid name. Parsing it as its type reports the error.
       return null;
     }
     if (named != null) {

@@ -173,7 +173,7 @@ final class ObjectTexts {
     return (visible ? "" : Quoting.identifier(schemas.getFirst()) + ".") + Quoting.identifier(name);
   }
 
-  /// Of a type as the parser or the binder has it.
+  /// Prints a type, whether resolved or as parsed.
   String of(SqlType type) {
     if (type.isArray() && type.domain() == null) {
       return of(type.elementWithDomain()) + "[]";

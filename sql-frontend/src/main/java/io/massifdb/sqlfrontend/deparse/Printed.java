@@ -10,7 +10,7 @@ record Printed(String text, Shape shape) {
     SUBSCRIPT,
     /// A function, an aggregate or a window function.
     CALL,
-    /// COALESCE, CURRENT_DATE and their kin, which look like calls and are none to PostgreSQL.
+    /// COALESCE, CURRENT_DATE and similar keywords, which PostgreSQL does not treat as calls.
     KEYWORD_CALL,
     /// A cast that calls a function.
     CONVERSION,
@@ -27,9 +27,9 @@ record Printed(String text, Shape shape) {
     OPEN
   }
 
-  /// As the operand of a construct of this shape, in the styles that leave parentheses out.
+  /// Returns the text as an operand of `parent`, with parentheses only if needed.
   ///
-  /// @param first whether it stands on the left
+  /// @param first whether it is the left operand
   String within(Shape parent, boolean first) {
     return isSimple(parent, first) ? text : "(" + text + ")";
   }

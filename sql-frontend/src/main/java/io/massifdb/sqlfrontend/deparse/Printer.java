@@ -13,7 +13,7 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/// One printing of one definition: what the printers of its parts share.
+/// The state that the printers share while printing one definition.
 
 final class Printer {
   final Style style;
@@ -24,10 +24,10 @@ final class Printer {
   final EntryNames entries;
   final ExpressionPrinter expressions;
 
-  /// What a type is about to become; mostly itself.
+  /// Maps a type that is being altered to its new form; usually the identity.
   final UnaryOperator<SqlType> retyped;
 
-  /// The names of the CTEs in sight.
+  /// The names of the visible CTEs.
   final List<String> ctes = new ArrayList<>();
 
   /// While a key is printed: the text for each name of a result that the key may read.
@@ -69,7 +69,7 @@ final class Printer {
     return style == Style.PLAIN ? operand.text() : operand.within(parent, first);
   }
 
-  /// As the operand of a construct that binds tighter than any operator.
+  /// Prints an operand of a construct that binds tighter than any operator.
   String operand(Printed operand) {
     return operand(operand, Printed.Shape.OPEN, false);
   }

@@ -25,10 +25,10 @@ final class QueryPrinter {
   private final CallPrinter calls;
   private final StringBuilder text = new StringBuilder();
 
-  /// Of the SELECT, for the keys that mean one of them.
+  /// The select list, for keys that refer to a result column.
   private final List<ExpressionPrinter.Item> results = new ArrayList<>();
 
-  /// From the name that each result was written with to the one that it is printed with.
+  /// Maps each result column's written name to its printed name.
   private final Map<String, String> resultNames = new HashMap<>();
 
   QueryPrinter(Printer printer) {
@@ -46,8 +46,8 @@ final class QueryPrinter {
     return print(query, List.of(), true);
   }
 
-  /// @param names that the results have in place of their own; may be empty
-  /// @param visible whether anybody reads the names
+  /// @param names replace the result columns' own names; may be empty
+  /// @param visible whether the names matter to the enclosing query or the user
   String print(QueryExpr query, List<String> names, boolean visible) {
     int level = layout.level();
     int ctes = printer.ctes.size();
@@ -208,7 +208,7 @@ final class QueryPrinter {
       return String.valueOf(place + 1);
     }
     Printed result = place != null ? results.get(place).value() : overResults(key);
-    // A bare number would be read as a place.
+    // A bare number would be read as a column position.
     if (result.shape() == Printed.Shape.CONSTANT && !result.text().contains("::")) {
       return result.text()
           + (result.text().contains(".")
@@ -229,7 +229,6 @@ final class QueryPrinter {
     return printed;
   }
 
-  /// @param parent null at the top of GROUP BY
   private String group(GroupItem item, GroupItem.@Nullable Kind parent) {
     if (item.kind() != GroupItem.Kind.KEYS) {
       String word = item.kind() == GroupItem.Kind.SETS ? "GROUPING SETS " : item.kind().name();

@@ -17,12 +17,12 @@ public record Fingerprint(String text, List<Literal> literals) {
     literals = List.copyOf(literals);
   }
 
-  /// What a literal is before the statement around it says more.
+  /// A literal's type before its context is considered.
   public enum Kind {
     INT4,
     INT8,
     NUMERIC,
-    /// In quotes: its type is decided by where it stands.
+    /// A quoted string, whose type depends on its context.
     STRING
   }
 

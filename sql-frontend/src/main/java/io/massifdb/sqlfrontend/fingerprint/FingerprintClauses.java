@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Which literals of a statement may become parameters; see {@link FingerprintLexer}. Confined to
+/// Decides which literals of a statement may become parameters; see [FingerprintLexer]. Confined to
 /// one statement.
 final class FingerprintClauses {
 
@@ -19,11 +19,11 @@ final class FingerprintClauses {
   private static final Set<String> COMPARING =
       Set.of("group", "distinct", "union", "intersect", "except", "having", "window", "over");
 
-  /// Words whose presence means that only the parser knows what the literals are.
+  /// A statement with one of these words is left to the parser.
   private static final Set<String> BEYOND =
       Set.of("with", "system", "grouping", "within", "filter");
 
-  /// In parentheses behind these stand modifiers of a type.
+  /// Parentheses after these words hold type modifiers.
   private static final Set<String> TYPES =
       Set.of(
           "varying",
@@ -44,7 +44,7 @@ final class FingerprintClauses {
           "interval",
           "over");
 
-  /// A literal behind these is not a value by itself.
+  /// A literal after one of these words is not a plain value.
   private static final Set<String> BOUND =
       Set.of(
           "interval",
@@ -162,9 +162,9 @@ final class FingerprintClauses {
     return literals.isEmpty() ? null : new Fingerprint(text.toString(), literals);
   }
 
-  // ---- where we are
+  // ---- tracking the current clause
 
-  /// False when the parentheses do not fit, or a SELECT makes a table.
+  /// Advances over a token. Returns false for unbalanced parentheses or SELECT INTO.
   private boolean follow(int i) {
     String word = tokens.words[i];
     if (word != null) {
@@ -243,12 +243,12 @@ final class FingerprintClauses {
     }
   }
 
-  /// Behind a dot every word is a name.
+  /// After a dot, every word is a name.
   private boolean isName(int i) {
     return i > 0 && tokens.kinds[i - 1] == SqlScanner.Kind.PUNCTUATION && first(i - 1) == '.';
   }
 
-  // ---- what may go
+  // ---- choosing the literals to replace
 
   private @Nullable Literal literal(int i) {
     return switch (tokens.kinds[i]) {
@@ -287,7 +287,7 @@ final class FingerprintClauses {
     return new Literal(value <= Integer.MAX_VALUE ? Kind.INT4 : Kind.INT8, text);
   }
 
-  /// Whether nothing before the number gives it another meaning than that of a value.
+  /// Whether the preceding token lets the number be a plain value.
   private boolean isFree(int i) {
     if (i == 0) {
       return false;

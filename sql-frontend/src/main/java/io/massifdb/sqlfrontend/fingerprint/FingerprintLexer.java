@@ -79,7 +79,7 @@ public final class FingerprintLexer {
         && (SqlScanner.isWordStart(sql.charAt(position)) || sql.charAt(position) == '.');
   }
 
-  /// A name that would be cut gives a notice, which only the lexer writes.
+  /// Whether the name may be truncated. That needs a notice, which only [Lexer] produces.
   private static boolean mayBeCut(String sql, int from, int to) {
     if (3 * (to - from) <= Lexer.IDENTIFIER_BYTES_MAX) {
       return false;

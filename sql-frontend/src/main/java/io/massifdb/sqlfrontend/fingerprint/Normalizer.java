@@ -49,7 +49,7 @@ final class Normalizer {
           "returning",
           "on");
 
-  /// Behind these words a minus is a sign, not a subtraction.
+  /// After these words a minus is a sign, not a subtraction.
   private static final Set<String> BEFORE_VALUE =
       Set.of(
           "select",
@@ -238,7 +238,7 @@ final class Normalizer {
     }
   }
 
-  /// FNV-1a, with a zero behind each token.
+  /// FNV-1a, with a zero after each token.
   private void mix(String token, int from, int to) {
     for (int i = from; i < to; i++) {
       hash = (hash ^ token.charAt(i)) * FNV_PRIME;

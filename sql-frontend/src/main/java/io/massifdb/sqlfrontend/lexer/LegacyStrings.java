@@ -10,7 +10,7 @@ import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 public final class LegacyStrings {
   private LegacyStrings() {}
 
-  /// The same statements with `E` before each string that has a backslash.
+  /// Puts `E` before each string that has a backslash.
   public static String conforming(String sql) {
     if (sql.indexOf('\\') < 0) {
       return sql;

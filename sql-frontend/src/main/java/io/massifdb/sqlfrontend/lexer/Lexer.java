@@ -39,7 +39,6 @@ public final class Lexer {
     this.scanner = new SqlScanner(sql, alwaysEscapes);
   }
 
-  /// What a text consists of.
   public record Result(List<SqlToken> tokens, List<String> notices) {}
 
   public static Result tokens(String sql) {
@@ -48,7 +47,7 @@ public final class Lexer {
     return new Result(lexer.tokens, lexer.notices);
   }
 
-  /// With backslash escapes in plain strings too.
+  /// Treats backslashes as escapes in plain strings too.
   static List<SqlToken> tokensWithEscapes(String sql) {
     Lexer lexer = new Lexer(sql, true);
     lexer.run();
@@ -206,7 +205,7 @@ public final class Lexer {
     return text.toString();
   }
 
-  /// Reads one backslash escape of an E'' string; the answer is where it ends.
+  /// Reads one backslash escape of an E'' string and returns its end.
   private int escape(int backslash, StringBuilder text) {
     char c = sql.charAt(backslash + 1);
     switch (c) {

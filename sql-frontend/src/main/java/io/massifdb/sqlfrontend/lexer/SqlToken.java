@@ -14,13 +14,13 @@ public final class SqlToken extends Token {
   public final int start;
   public final int end;
 
-  /// The place in the list of tokens.
+  /// The token's index in the token list.
   public int index;
 
   /// For an opening parenthesis or bracket the index of the closing one, else -1.
   public int partner = -1;
 
-  /// Of an operator that is written with its schema.
+  /// The schema of a qualified operator.
   public @Nullable String schema;
 
   /// Whether it is part of a stored definition, which names users' objects by id. All other names

@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// ALTER.
+/// Parses ALTER statements.
 final class AlterParser {
   private final StatementParser statements;
   private final QueryParser in;

@@ -17,15 +17,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Takes `AS OF SYSTEM TIME x` out of the tokens before the grammar sees them. The clause stands
-/// behind the tables of a query, where its first word would begin an alias, and it concerns the
-/// whole transaction: so it is no part of the trees.
+/// Removes `AS OF SYSTEM TIME x` from the tokens before the grammar sees them. The clause follows a
+/// query's tables, where AS would begin an alias, and it applies to the whole transaction, so it is
+/// not part of the parse tree.
 final class AsOfClause {
   private final String sql;
   private final List<SqlToken> tokens;
   private final List<SqlToken> kept = new ArrayList<>();
 
-  /// By the index, in what is left, of the first token of the statement.
+  /// Keyed by the index in `kept` of the statement's first token.
   private final Map<Integer, Found> found = new TreeMap<>();
 
   private AsOfClause(String sql, List<SqlToken> tokens) {
@@ -33,7 +33,7 @@ final class AsOfClause {
     this.tokens = tokens;
   }
 
-  /// What is left of the tokens, and the clauses by the first tokens of their statements.
+  /// The remaining tokens, and each clause by the index of its statement's first token.
   record Result(List<SqlToken> tokens, Map<Integer, Found> clauses) {}
 
   /// @param end where the clause's text ends, in characters from 0
@@ -100,7 +100,7 @@ final class AsOfClause {
     }
   }
 
-  /// Reads the time; returns the index behind it.
+  /// Reads the time and returns the index after it.
   private int clause(int at, int first) {
     SqlToken token = token(at);
     if (token.is("follower_read_timestamp")) {
@@ -129,7 +129,7 @@ final class AsOfClause {
     return last + 1;
   }
 
-  /// The index of the constant that stands here, perhaps behind its type.
+  /// Returns the index of the constant, skipping a type name before it.
   private int constant(int at) {
     int place = at;
     SqlToken token = token(place);
@@ -156,7 +156,7 @@ final class AsOfClause {
     return tokens.get(at);
   }
 
-  /// Places and pairs of parentheses count in what is left.
+  /// Recomputes token indexes and parenthesis partners for the remaining tokens.
   private void renumber() {
     int[] moved = new int[tokens.size()];
     for (int i = 0; i < kept.size(); i++) {

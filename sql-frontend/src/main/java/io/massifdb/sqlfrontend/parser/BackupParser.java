@@ -48,7 +48,7 @@ final class BackupParser {
     return new JobStatement.Restore(targets, chain(), argument(), asOf(), options());
   }
 
-  /// Whether [#show] applies, behind SHOW.
+  /// Whether [#show] applies; SHOW has been read.
   static boolean isShown(QueryParser in) {
     return (in.word(1, "backups") || in.word(1, "backup")) && in.peek(2).kind != DOT;
   }

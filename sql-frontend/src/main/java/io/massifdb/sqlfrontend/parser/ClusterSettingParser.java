@@ -47,7 +47,7 @@ final class ClusterSettingParser {
         name, in.accept(DEFAULT_) ? null : statements.optionValue());
   }
 
-  /// Its parts may be reserved words.
+  /// Reads a setting's name, whose parts may be reserved words.
   private String name() {
     StringJoiner name = new StringJoiner(".");
     do {

@@ -22,7 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// CREATE, ALTER and DROP COLLATION, and COLLATE behind a type.
+/// CREATE, ALTER and DROP COLLATION, and COLLATE after a type.
 final class CollationParser {
   private final StatementParser statements;
   private final QueryParser in;
@@ -32,7 +32,7 @@ final class CollationParser {
     this.in = statements.in;
   }
 
-  /// The type with the collation whose name stands here, behind COLLATE.
+  /// Reads the name after COLLATE and returns the type with that collation.
   static SqlType collated(SqlType type, QueryParser in) throws ParseException {
     return type.withCollation(Collation.named(in.CollationName().names));
   }
@@ -59,7 +59,6 @@ final class CollationParser {
     return token.kind == SCONST || token.kind == IDENT ? token.value : token.image;
   }
 
-  /// ALTER COLLATION, whose words were read.
   Statement alter() throws ParseException {
     SqlIdentifier name = statements.name();
     if (in.accept("owner")) {
@@ -82,7 +81,6 @@ final class CollationParser {
     return new Ddl.DefineType(new TypeChange.AlterCollation(name, newName, newSchema));
   }
 
-  /// DROP COLLATION, whose words were read.
   Statement drop() throws ParseException {
     boolean ifExists = statements.ifExists();
     List<SqlIdentifier> names = statements.names();

@@ -15,7 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Statements about statements: EXPLAIN, PREPARE and its kin, cursors.
+/// Parses EXPLAIN, PREPARE, EXECUTE, DEALLOCATE and cursor statements.
 final class CursorParser {
   private final StatementParser statements;
   private final QueryParser in;

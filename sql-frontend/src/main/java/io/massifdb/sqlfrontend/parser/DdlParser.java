@@ -247,7 +247,7 @@ final class DdlParser {
         PolicyParser.securityOf(options));
   }
 
-  /// What a recursive view is short for.
+  /// Rewrites a recursive view as a WITH RECURSIVE query.
   private static String recursion(SqlIdentifier view, List<SqlIdentifier> columns, String query) {
     String names =
         columns.stream()
@@ -307,7 +307,7 @@ final class DdlParser {
       options.merge(
           key, in.accept(DEFAULT_) ? "default" : statements.optionValue(), StatementParser::agreed);
     }
-    // The caller would take an empty database for the copy.
+    // Ignoring TEMPLATE would give the user an empty database instead of a copy.
     if (!Set.of("default", "template0", "template1")
         .contains(options.getOrDefault("template", "default"))) {
       throw in.unsupported("copying a database with TEMPLATE", in.peek(0));
@@ -378,7 +378,7 @@ final class DdlParser {
     return new Ddl.Drop(kind, names, ifExists, cascade, concurrently);
   }
 
-  /// `WITH (FORCE)` behind DROP DATABASE.
+  /// Reads the optional `WITH (FORCE)` of DROP DATABASE.
   private boolean forced() {
     boolean with = in.accept(WITH);
     if (!with && !in.at(LPAREN)) {

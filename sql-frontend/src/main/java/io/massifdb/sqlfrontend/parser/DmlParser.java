@@ -64,7 +64,6 @@ final class DmlParser {
     return statements.columnList();
   }
 
-  /// By which name a statement calls the row that it changes.
   static String rowName(SqlIdentifier table, @Nullable SqlIdentifier alias) {
     return alias == null ? table.names.getLast() : alias.getSimple();
   }
@@ -169,8 +168,8 @@ final class DmlParser {
     return assignments;
   }
 
-  /// `column[i] = value` assigns the whole column with that part changed; a further part of the
-  /// same column is set in what came out.
+  /// Rewrites `column[i] = value` as an assignment of the whole column with that part changed.
+  /// Assignments to further parts of the column nest around it.
   private void assignPart(
       String row, SqlIdentifier column, List<Assignment> assignments, Map<String, Integer> parts)
       throws ParseException {

@@ -26,8 +26,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
-/// CREATE, ALTER and DROP of extensions and of the objects of text search, from behind the word
-/// EXTENSION or TEXT.
+/// Parses CREATE, ALTER and DROP of extensions and text search objects.
 final class ExtensionParser {
   private final StatementParser statements;
   private final QueryParser in;
@@ -50,7 +49,7 @@ final class ExtensionParser {
         schema = statements.word();
       } else if (in.accept("version")) {
         version = statements.optionValue();
-      } else if (!in.accept("cascade")) { // None of them needs another.
+      } else if (!in.accept("cascade")) { // CASCADE has no effect: no extension requires another.
         break;
       }
     }

@@ -81,19 +81,18 @@ final class IgnoredClauses {
     options.forEach((name, value) -> rule.apply(name, value).ifPresent(this::add));
   }
 
-  /// The parentheses behind WITH, SET or RESET.
+  /// Reads the option list after WITH, SET or RESET.
   Map<String, String> storageParameters() throws ParseException {
     Map<String, String> options = new DdlParser(statements).options();
     judge(options, IgnoredOptions::storageParameter);
     return options;
   }
 
-  /// The name behind TABLESPACE.
   void tablespace() throws ParseException {
     IgnoredOptions.tablespace(statements.word()).ifPresent(this::add);
   }
 
-  /// The name behind USING or ACCESS METHOD.
+  /// Reads the name after USING or ACCESS METHOD.
   void accessMethod() throws ParseException {
     IgnoredOptions.accessMethod(statements.word()).ifPresent(this::add);
   }
@@ -138,7 +137,7 @@ final class IgnoredClauses {
     add(Ignored.RULE.of(in.textSince(verb)));
   }
 
-  /// What follows SET or RESET in ALTER COLUMN.
+  /// Reads the option after SET or RESET in ALTER COLUMN.
   void columnOption() throws ParseException {
     if (in.at(LPAREN)) {
       new DdlParser(statements)

@@ -8,10 +8,11 @@ import io.massifdb.sqlfrontend.tree.Trees;
 /// Keeps a statement within the limits of nesting and depth while it is parsed. Every later stage
 /// walks the tree by recursion, and relies on them for its stack.
 final class Nesting {
-  /// The levels of the statement itself around what its author counts: query, FROM, alias.
+  /// Levels that the statement itself adds (query, FROM, alias), which do not count against the
+  /// limit.
   private static final int OWN_LEVELS = 4;
 
-  /// No token adds more levels to the tree.
+  /// The most tree levels that one token can add.
   private static final int LEVELS_PER_TOKEN = 4;
 
   private final boolean mayBeDeep;

@@ -110,7 +110,7 @@ final class PolicyParser {
     return new Ddl.AlterAction.SetViewOptions(switches, check);
   }
 
-  /// What the options of CREATE VIEW switch on.
+  /// Returns the security options that CREATE VIEW enables.
   static Set<RowSecurity.Option> securityOf(Map<String, String> options) {
     Set<RowSecurity.Option> on = EnumSet.noneOf(RowSecurity.Option.class);
     options.forEach((name, value) -> {

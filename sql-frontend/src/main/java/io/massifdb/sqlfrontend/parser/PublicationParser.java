@@ -74,7 +74,6 @@ final class PublicationParser {
     return new Ddl.DefinePublication(new PublicationChange.Drop(names, ifExists));
   }
 
-  /// What follows REPLICA in ALTER TABLE.
   Ddl.AlterAction replicaIdentity() throws ParseException {
     in.expect("identity");
     SqlToken word = in.next();

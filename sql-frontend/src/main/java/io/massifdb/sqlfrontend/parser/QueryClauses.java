@@ -124,7 +124,7 @@ final class QueryClauses {
     return new With.Cycle(keys, mark, yes, no, in.SimpleIdentifier().getSimple());
   }
 
-  /// Up to and with SET.
+  /// Reads the column list and the SET after it.
   private static List<String> keys(QueryParser in) throws ParseException {
     List<String> keys = new ArrayList<>();
     do {

@@ -113,7 +113,7 @@ public class QueryParser extends MassifGrammar {
     return peek(1).kind == kind;
   }
 
-  /// Reads the word if it stands here.
+  /// Consumes the word if it is next.
   public boolean accept(String lowerCase) {
     if (word(1, lowerCase)) {
       next();
@@ -122,7 +122,7 @@ public class QueryParser extends MassifGrammar {
     return false;
   }
 
-  /// Reads the words if all of them stand here.
+  /// Consumes both words if they are next.
   public boolean accept(String first, String second) {
     if (word(1, first) && word(2, second)) {
       next();
@@ -163,7 +163,7 @@ public class QueryParser extends MassifGrammar {
     return sql.substring(first.start, ((SqlToken) getToken(0)).end);
   }
 
-  /// The text from one token to the last one read, but for what lies from `from` to `to`.
+  /// Returns the text from `first` to the last token read, omitting the tokens `from` to `to`.
   String textWithout(SqlToken first, SqlToken from, SqlToken to) {
     return sql.substring(first.start, from.start)
         + sql.substring(to.end, ((SqlToken) getToken(0)).end);

@@ -40,7 +40,7 @@ final class RoleParser {
     this.in = statements.in;
   }
 
-  /// A role's name; CURRENT_USER and its kin stand for themselves.
+  /// Reads a role's name, or a keyword such as CURRENT_USER.
   SqlIdentifier role() throws ParseException {
     if (in.at(CURRENT_USER) || in.at(SESSION_USER) || in.at(CURRENT_ROLE)) {
       return new RoleKeyword(in.Label());

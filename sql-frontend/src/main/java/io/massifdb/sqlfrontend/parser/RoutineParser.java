@@ -42,8 +42,8 @@ final class RoutineParser {
     this.signatures = new SignatureParser(statements);
   }
 
-  /// The END of a BEGIN ATOMIC that stands at a token, whose semicolons end no statement; else that
-  /// token.
+  /// If BEGIN ATOMIC starts at `at`, returns the index of its END, because semicolons in the body
+  /// end no statement. Otherwise returns `at`.
   static int pastBody(List<SqlToken> tokens, int first, int at) {
     if (at + 1 >= tokens.size()
         || !tokens.get(at).is("begin")
@@ -272,7 +272,7 @@ final class RoutineParser {
     return new RoutineChange.CreateAggregate(orReplace, name, parameters, state, functions, values);
   }
 
-  /// Scripts also give it as a string, or with its types.
+  /// Reads a function name, which scripts also write as a string or with argument types.
   SqlIdentifier supportFunction() throws ParseException {
     SqlIdentifier name =
         in.peek(1).image.startsWith("'")
@@ -290,7 +290,6 @@ final class RoutineParser {
     }
   }
 
-  /// From the name on.
   Statement alter(Word word) throws ParseException {
     Name routine = signatures.name(word);
     if (word != Word.OPERATOR && in.accept("rename", "to")) {
@@ -312,14 +311,12 @@ final class RoutineParser {
     return new Ddl.DefineRoutine(new RoutineChange.SetOptions(routine, options()));
   }
 
-  /// From IF EXISTS on.
   Statement drop(Word word) throws ParseException {
     boolean ifExists = statements.ifExists();
     return new Ddl.DefineRoutine(
         new RoutineChange.Drop(signatures.names(word), ifExists, statements.cascade()));
   }
 
-  /// From the name on.
   Statement comment(Word word) throws ParseException {
     Name routine = signatures.name(word);
     in.expect("is");

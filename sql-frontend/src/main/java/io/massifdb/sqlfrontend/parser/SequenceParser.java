@@ -43,7 +43,6 @@ final class SequenceParser {
     return new Ddl.CreateSequence(name, temporary, ifNotExists, options());
   }
 
-  /// Reads options as long as there are any.
   SequenceOptions options() throws ParseException {
     while (option()) {
       // Everything happens in the condition.

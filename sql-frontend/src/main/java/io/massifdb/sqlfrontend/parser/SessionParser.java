@@ -177,7 +177,7 @@ final class SessionParser {
         .statement();
   }
 
-  /// SET or RESET behind ALTER ROLE and ALTER DATABASE.
+  /// Reads the SET or RESET of ALTER ROLE and ALTER DATABASE.
   Statement defaultSetting(
       Ddl.ObjectKind kind, @Nullable SqlIdentifier role, @Nullable SqlIdentifier database)
       throws ParseException {

@@ -33,7 +33,7 @@ final class SignatureParser {
     this.in = statements.in;
   }
 
-  /// Null unless the token is FUNCTION or its kin.
+  /// Returns null unless the token is a kind of routine, such as FUNCTION.
   static @Nullable Word word(SqlToken token) {
     return Stream.of(Word.values()).filter(it -> token.is(it.lowerCase())).findFirst().orElse(null);
   }

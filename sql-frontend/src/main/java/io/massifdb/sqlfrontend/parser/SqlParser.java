@@ -46,7 +46,6 @@ public final class SqlParser {
     }
   }
 
-  /// Parses a string that holds exactly one statement.
   public static ParsedStatement parseOne(String sql) {
     List<ParsedStatement> statements = parse(sql);
     if (statements.size() != 1) {

@@ -26,7 +26,7 @@ final class StatementParser {
   final QueryParser in;
   final IgnoredClauses ignored;
 
-  /// A clause AS OF SYSTEM TIME belongs to the statement.
+  /// Whether the statement has AS OF SYSTEM TIME.
   final boolean readsThePast;
 
   StatementParser(String sql, List<SqlToken> tokens, int from, int to, boolean readsThePast) {
@@ -72,8 +72,8 @@ final class StatementParser {
     }
   }
 
-  /// Reads a statement within another. That of a job must stand alone: the audit log and the hiding
-  /// of its secrets go by a text's first words.
+  /// Reads a nested statement. Job statements cannot be nested, because the audit log and secret
+  /// redaction look at a text's first words.
   Statement statement() throws ParseException {
     SqlToken first = in.peek(1);
     Statement statement = anyStatement();
@@ -83,7 +83,6 @@ final class StatementParser {
     return statement;
   }
 
-  /// Reads one statement, up to where it cannot go on.
   private Statement anyStatement() throws ParseException {
     SqlToken first = in.peek(1);
     if (first.kind == LPAREN || first.is("select") || first.is("values") || first.is("table")) {
@@ -223,7 +222,6 @@ final class StatementParser {
     return name;
   }
 
-  /// One word as a name.
   String word() throws ParseException {
     return in.SimpleIdentifier().getSimple();
   }
@@ -262,8 +260,8 @@ final class StatementParser {
     return withText(first, in.ComparisonExpression(), "DEFAULT expression");
   }
 
-  /// The server puts such texts into statements of its own, which ask for no rights. So none may
-  /// read a table.
+  /// Pairs an expression with its text. Sub-queries are rejected, because the server embeds such
+  /// texts in internal statements that check no privileges.
   Statement.Expression withText(SqlToken first, Expr node, String place) {
     if (Trees.any(node, QueryExpr.class::isInstance)) {
       throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "cannot use subquery in " + place);
@@ -290,7 +288,6 @@ final class StatementParser {
     return false;
   }
 
-  /// CASCADE or RESTRICT or nothing.
   boolean cascade() {
     if (in.accept("cascade")) {
       return true;

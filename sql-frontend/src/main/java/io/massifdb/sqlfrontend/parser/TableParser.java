@@ -148,7 +148,7 @@ final class TableParser {
     }
   }
 
-  /// Whether the parentheses hold names alone, as before AS and what may stand between.
+  /// Whether the parentheses hold only column names, as in CREATE TABLE AS.
   private boolean plainColumnList() {
     int i = 2;
     while (in.peek(i).kind == IDENT) {
@@ -165,7 +165,6 @@ final class TableParser {
     return false;
   }
 
-  /// CREATE MATERIALIZED VIEW.
   Statement createMaterializedView() throws ParseException {
     in.expect("materialized");
     in.expect("view");
@@ -206,7 +205,7 @@ final class TableParser {
     return column(state);
   }
 
-  /// What a partition says of a column that it has from its parent.
+  /// Reads a partition's options for a column inherited from its parent.
   private ColumnDefinition columnOptions() throws ParseException {
     SqlIdentifier name = in.SimpleIdentifier();
     if (in.accept(WITH)) {
@@ -360,7 +359,7 @@ final class TableParser {
     in.expect("stored");
   }
 
-  /// The parentheses behind AS IDENTITY, which may be missing.
+  /// Reads the optional parentheses after AS IDENTITY.
   Ddl.@Nullable SequenceOptions identityOptions() throws ParseException {
     if (!in.accept(LPAREN)) {
       return null;

@@ -7,7 +7,7 @@ import io.massifdb.sqlfrontend.parser.generated.Token;
 import io.massifdb.sqlfrontend.parser.generated.TokenManager;
 import java.util.List;
 
-/// Hands one statement's tokens to the generated parser, and an end token for ever after.
+/// Feeds one statement's tokens to the generated parser, followed by EOF tokens.
 final class TokenStream implements TokenManager {
   private final List<SqlToken> tokens;
   private final int to;

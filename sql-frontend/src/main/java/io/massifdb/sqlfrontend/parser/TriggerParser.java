@@ -30,7 +30,6 @@ final class TriggerParser {
     this.in = statements.in;
   }
 
-  /// Behind CREATE [OR REPLACE].
   Statement create(boolean orReplace) throws ParseException {
     SqlToken first = in.peek(1);
     boolean constraint = in.accept("constraint");
@@ -172,7 +171,6 @@ final class TriggerParser {
     return arguments;
   }
 
-  /// Behind ALTER TRIGGER.
   Statement alter() throws ParseException {
     String name = statements.word();
     in.expect("on");
@@ -185,7 +183,7 @@ final class TriggerParser {
     return new Ddl.DefineTrigger(new TriggerChange.Rename(name, table, statements.word()));
   }
 
-  /// Behind DROP TRIGGER. Nothing depends on a trigger, so CASCADE has nothing to take along.
+  /// CASCADE has no effect, since nothing depends on a trigger.
   Statement drop() throws ParseException {
     boolean ifExists = statements.ifExists();
     String name = statements.word();

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads type names: one word or several, a schema before, modifiers, time zone words, `[]` behind.
+/// Reads type names, with their schema, modifiers, time zone words and `[]`.
 final class TypeNames {
   /// @param serial whether it was serial, bigserial or smallserial; the type is the integer then
   record Read(SqlType type, boolean serial) {}
@@ -29,7 +29,7 @@ final class TypeNames {
     return readAfter(in, first);
   }
 
-  /// Reads on when the first word was read.
+  /// Reads the rest of a type name whose first word is already consumed.
   static Read readAfter(QueryParser in, SqlToken first) {
     Read read = element(in, first);
     SqlType type = read.type();
@@ -91,7 +91,7 @@ final class TypeNames {
     };
   }
 
-  /// One of the system's, or else a name that the catalog may know.
+  /// Returns a built-in type, or an unresolved name to look up in the catalog.
   private static SqlType named(QueryParser in, SqlToken word, String name, List<String> parts) {
     SqlType type = SqlType.fromName(name);
     if (type == null) {
@@ -204,7 +204,7 @@ final class TypeNames {
     return new SqlType(kind, Math.min(precision, 6), -1, null);
   }
 
-  /// The fields and the precision behind INTERVAL, or behind the string of an interval literal.
+  /// Reads the fields and precision after INTERVAL, or after an interval literal's string.
   static SqlType intervalFields(QueryParser in, SqlType type) {
     if (in.at(MassifGrammarConstants.LPAREN)) {
       return interval(modifiers(in).getFirst(), IntervalFields.ALL);
@@ -285,7 +285,7 @@ final class TypeNames {
     return values;
   }
 
-  /// Whether a type name stands here and a string behind it.
+  /// Whether a type name followed by a string is next.
   static boolean literalAhead(QueryParser in) {
     SqlToken first = in.peek(1);
     if (first.kind != MassifGrammarConstants.IDENT) {

@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// CREATE, ALTER and DROP of types and domains.
 final class TypeParser {
   private final StatementParser statements;
   private final QueryParser in;
@@ -268,7 +267,6 @@ final class TypeParser {
     return new Ddl.DefineType(new TypeChange.CreateCast(types[0], types[1], context));
   }
 
-  /// DROP CAST, whose word was read.
   Statement dropCast() throws ParseException {
     boolean ifExists = statements.ifExists();
     SqlType[] types = castTypes();
@@ -286,7 +284,6 @@ final class TypeParser {
     return new SqlType[] {source, target};
   }
 
-  /// DROP TYPE and DROP DOMAIN, whose word was read.
   Statement drop(boolean domain) throws ParseException {
     boolean ifExists = statements.ifExists();
     List<SqlIdentifier> names = statements.names();

@@ -179,7 +179,7 @@ final class UtilityParser {
     return new Ddl.Comment(kind.toString(), name, text);
   }
 
-  /// Behind ALTER DEFAULT.
+  /// Reads the rest of ALTER DEFAULT PRIVILEGES.
   Statement grantByDefault() throws ParseException {
     in.expect("privileges");
     List<SqlIdentifier> roles = new ArrayList<>();
@@ -200,7 +200,7 @@ final class UtilityParser {
     return new Ddl.GrantByDefault(roles, schemas, (Ddl.Grant) grant(revoke, true));
   }
 
-  /// @param byDefault on a kind of objects that will be made
+  /// @param byDefault whether this is part of ALTER DEFAULT PRIVILEGES
   private Statement grant(boolean revoke, boolean byDefault) throws ParseException {
     boolean adminOnly = revoke && in.word(1, "admin") && in.word(2, "option");
     boolean grantOnly = revoke && !adminOnly && in.accept(GRANT);

@@ -33,7 +33,6 @@ final class ZoneParser {
     return in.word(1, "configure") && in.word(2, "zone");
   }
 
-  /// Behind ALTER RANGE.
   Statement alterRange() throws ParseException {
     requireDefaultRange();
     return configure(ZoneOwner.RANGE, new SqlIdentifier("default", SqlParserPos.ZERO), false);
@@ -91,7 +90,7 @@ final class ZoneParser {
         && (in.word(zone + 1, "configuration") || in.word(zone + 1, "configurations"));
   }
 
-  /// Behind SHOW. It is short for a query, and the name is looked up when that runs.
+  /// Rewrites SHOW ZONE CONFIGURATION as a query, which looks up the name when it runs.
   Statement show() throws ParseException {
     in.accept("all");
     in.expect("zone");

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A statement of PL/pgSQL. Blocks and loops have numbers, by which [Exit] names them.
 public sealed interface Command {
-  /// A command where it stands.
+  /// A command with its line number.
   ///
-  /// @param kind as the context of an error calls it
+  /// @param kind its name in an error's context
   record Line(int number, String kind, Command command) {}
 
-  /// @param errorSlot of SQLSTATE; SQLERRM has the next
+  /// @param errorSlot the slot of SQLSTATE; SQLERRM has the next one
   record Block(
       int id, List<Variable> variables, List<Line> body, List<Handler> handlers, int errorSlot)
       implements Command {}
@@ -31,15 +31,14 @@ public sealed interface Command {
       @Nullable Sql operand, int temporary, List<Branch> branches, @Nullable List<Line> otherwise)
       implements Command {}
 
-  /// A branch of a [Choice].
   record Branch(Sql condition, List<Line> body) {}
 
   /// @param mayCommit the body has a statement that may end the transaction
   record Loop(int id, Turns turns, List<Line> body, boolean mayCommit) implements Command {}
 
-  /// For what a loop runs its body.
+  /// The values or condition that a loop iterates over.
   sealed interface Turns {
-    /// @param condition null for ever
+    /// @param condition null for an unconditional loop
     record While(@Nullable Sql condition) implements Turns {}
 
     record Integers(int slot, boolean reverse, Sql from, Sql to, @Nullable Sql step)

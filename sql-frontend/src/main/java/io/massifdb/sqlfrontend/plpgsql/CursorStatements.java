@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Reads OPEN, FETCH, MOVE and CLOSE, behind their first word.
+/// Reads OPEN, FETCH, MOVE and CLOSE, after their first word.
 final class CursorStatements {
   private final Source in;
 
@@ -16,7 +16,7 @@ final class CursorStatements {
     this.in = in;
   }
 
-  /// Rows are kept for going back unless NO SCROLL is said.
+  /// A cursor is scrollable unless it is declared NO SCROLL.
   static boolean scrolls(Source in) {
     if (in.accept("no")) {
       in.expect("scroll");

@@ -6,7 +6,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 
-/// Derives from the definition of a routine what its body is told.
+/// Builds the [Program.Heading] of a routine from its descriptor.
 public final class Headings {
   public static final List<String> TRIGGER_VARIABLES =
       List.of(

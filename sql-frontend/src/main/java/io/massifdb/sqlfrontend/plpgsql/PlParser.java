@@ -42,7 +42,7 @@ public final class PlParser {
     try {
       return new PlParser(text, heading).program(precedence, printsStrictParameters);
     } catch (SqlException e) {
-      throw e.withPosition(0); // it would count in the body, which the client does not know
+      throw e.withPosition(0); // the position is relative to the body, not to the client's text
     }
   }
 

@@ -23,10 +23,10 @@ public record Program(
     return statements.size();
   }
 
-  /// What the body is told by the definition around it.
+  /// The parts of a routine's definition that parsing its body needs.
   ///
   /// @param label the routine's name, which qualifies its parameters
-  /// @param parameters their names, empty where there is none
+  /// @param parameters their names, empty for an unnamed one
   /// @param specials further variables that the caller sets, such as NEW
   public record Heading(
       String label,
@@ -35,7 +35,6 @@ public record Program(
       Returns returns,
       boolean returnsSet) {}
 
-  /// What RETURN gives.
   public enum Returns {
     VALUE,
     OUTPUTS,

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// Reads RAISE, ASSERT, GET DIAGNOSTICS and the conditions of a handler, behind their first word.
+/// Reads RAISE, ASSERT, GET DIAGNOSTICS and the conditions of a handler, after their first word.
 final class Reports {
   private static final Set<String> CURRENT_ITEMS = Set.of("row_count", "pg_context");
   private static final Set<String> STACKED_ITEMS =

@@ -124,7 +124,7 @@ final class Source {
     return peek(0).kind == MassifGrammarConstants.SCONST;
   }
 
-  /// Of the next token; it must not be asked for an earlier one afterwards.
+  /// Returns the line of the next token. Later calls must not be for earlier tokens.
   int line() {
     for (; lineStart < peek(0).start; lineStart++) {
       line += text.charAt(lineStart) == '\n' ? 1 : 0;
@@ -171,12 +171,12 @@ final class Source {
     return text.regionMatches(true, start, "create", 0, "create".length());
   }
 
-  /// Up to the last token that was read.
+  /// Returns the text from `start` to the end of the last token read.
   String textSince(int start) {
     return text.substring(start, Math.max(start, peek(-1).end));
   }
 
-  /// What follows the two dots of a range, of which the lexer may have made part of a number.
+  /// Reads the bound after `..`. The lexer may have made the dots part of a number.
   Sql upperBound() {
     int start = next().start + 2;
     var _ = textUntil("loop", "by");
@@ -205,7 +205,7 @@ final class Source {
     return statement("SELECT " + expression);
   }
 
-  /// What is well-formed and not supported is refused only if it runs.
+  /// Checks only the syntax. A well-formed but unsupported statement fails when it runs.
   Sql statement(String sql) {
     try {
       var _ = SqlParser.parseOne(sql);
@@ -220,7 +220,7 @@ final class Source {
 
   // ---- variables
 
-  /// One that is not in sight by a name.
+  /// Adds a variable that no name resolves to.
   Variable hidden(String name, Variable.Type type) {
     Variable variable = new Variable(variables.size(), name, type, false, false, null, null, line);
     variables.add(variable);

@@ -16,7 +16,6 @@ final class SqlStatements {
     return new Command.Query(text, true, in.accept("using") ? in.expressionsUntil(end) : List.of());
   }
 
-  /// Behind the word EXECUTE.
   static Command.Run execute(Source in) {
     in.dynamic = true;
     Sql text = in.expressionUntil(";", "into", "using");

@@ -25,7 +25,7 @@ public record Variable(
     }
   }
 
-  /// How the type is said.
+  /// How the variable's type is declared.
   public sealed interface Type {
     /// Whether it may differ from call to call.
     default boolean dependsOnCall() {
@@ -34,10 +34,10 @@ public record Variable(
           : this instanceof Given || this instanceof OfVariable;
     }
 
-    /// The caller says it, or the value.
+    /// The type comes from the caller or from the assigned value.
     record Given() implements Type {}
 
-    /// A user's type is still a name.
+    /// A named type. A user-defined one is not resolved yet.
     record Named(SqlType type) implements Type {}
 
     /// `table.column%TYPE`.
@@ -46,7 +46,6 @@ public record Variable(
     /// `table%ROWTYPE`.
     record OfRow(List<String> table) implements Type {}
 
-    /// With COLLATE.
     record Collated(Type type, String collation) implements Type {}
 
     /// `variable%TYPE`.

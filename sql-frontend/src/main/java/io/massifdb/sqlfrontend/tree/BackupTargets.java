@@ -7,7 +7,6 @@ import org.apache.calcite.sql.SqlIdentifier;
 ///
 /// @param names empty for the cluster; that of a table may end in a star
 public record BackupTargets(Kind kind, List<SqlIdentifier> names) {
-  /// What the names stand for.
   public enum Kind {
     CLUSTER,
     DATABASES,

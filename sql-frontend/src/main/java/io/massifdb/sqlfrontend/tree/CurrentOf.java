@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `WHERE CURRENT OF cursor`. In a tree it is the call of a function that does not exist, so that
-/// whoever does not know it fails, and does not change all rows.
+/// `WHERE CURRENT OF cursor`, represented as a call of a nonexistent function. Code that does not
+/// handle it then fails instead of changing all rows.
 public final class CurrentOf {
   private static final List<String> NAME = List.of("pg_catalog", "current of");
 

@@ -221,18 +221,14 @@ public sealed interface Ddl extends Statement {
       Set<RowSecurity.Option> security)
       implements Ddl {}
 
-  /// CREATE, ALTER and DROP of types and domains.
   record DefineType(TypeChange change) implements Ddl {}
 
-  /// CREATE, ALTER or DROP TRIGGER.
   record DefineTrigger(TriggerChange change) implements Ddl {}
 
-  /// CREATE, ALTER or DROP POLICY.
   record DefinePolicy(PolicyStatement change) implements Ddl {}
 
   record DefineRoutine(RoutineChange change) implements Ddl {}
 
-  /// CREATE, ALTER or DROP PUBLICATION.
   record DefinePublication(PublicationChange change) implements Ddl {}
 
   /// CREATE, ALTER and DROP of extensions and of text search configurations.
@@ -326,7 +322,6 @@ public sealed interface Ddl extends Statement {
       boolean concurrently)
       implements Ddl {}
 
-  /// What a statement drops, comments on or renames.
   enum ObjectKind {
     TABLE,
     VIEW,
@@ -386,7 +381,6 @@ public sealed interface Ddl extends Statement {
 
     record DropExpression(SqlIdentifier column, boolean ifExists) implements AlterAction {}
 
-    /// ADD GENERATED ... AS IDENTITY.
     record AddIdentity(
         SqlIdentifier column, ColumnDescriptor.Filling filling, SequenceOptions sequence)
         implements AlterAction {}
@@ -431,15 +425,16 @@ public sealed interface Ddl extends Statement {
     record SetReplicaIdentity(TableReplication.Identity identity, String index)
         implements AlterAction {}
 
-    /// ALLOW_CONNECTIONS and CONNECTION LIMIT of a database, named as in {@link CreateDatabase}.
+    /// ALLOW_CONNECTIONS and CONNECTION LIMIT of a database, named as in [CreateDatabase].
     record SetLimits(Map<String, String> options) implements AlterAction {}
 
     /// SPLIT AT VALUES (a, b), (c, d): split points of the primary key, or of the index.
     record SplitAt(List<List<Expr>> points) implements AlterAction {}
 
-    /// UNSPLIT AT VALUES (a, b), (c, d) or UNSPLIT ALL: such borders may go.
+    /// UNSPLIT AT VALUES (a, b), (c, d) or UNSPLIT ALL: allows ranges to merge across these split
+    /// points.
     ///
-    /// @param points empty: all of the table
+    /// @param points empty for all of the table's
     record Unsplit(List<List<Expr>> points) implements AlterAction {}
 
     /// ALTER PRIMARY KEY USING COLUMNS, as in CockroachDB.
@@ -491,9 +486,9 @@ public sealed interface Ddl extends Statement {
 
   /// ALTER DEFAULT PRIVILEGES.
   ///
-  /// @param roles who makes the objects; empty for the user
-  /// @param schemas where; empty for everywhere
-  /// @param grant its kind of object is the singular, it names none
+  /// @param roles the creators of the objects; empty for the current user
+  /// @param schemas empty for all schemas
+  /// @param grant has its object kind in the singular and names no objects
   record GrantByDefault(List<SqlIdentifier> roles, List<SqlIdentifier> schemas, Grant grant)
       implements Ddl {}
 
@@ -533,7 +528,6 @@ public sealed interface Ddl extends Statement {
   /// @param name null for the session's database
   record Reindex(Scope scope, @Nullable SqlIdentifier name, boolean concurrently, boolean verbose)
       implements Ddl {
-    /// What the name stands for.
     public enum Scope {
       INDEX,
       TABLE,

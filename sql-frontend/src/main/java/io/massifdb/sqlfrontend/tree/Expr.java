@@ -66,9 +66,8 @@ public sealed interface Expr extends Node {
 
   record Not(Expr operand, int position) implements Expr {}
 
-  /// `IS [NOT] NULL` and its kin.
+  /// `IS [NOT]` NULL, TRUE, FALSE or UNKNOWN.
   record Test(Expr operand, Test.Kind kind, boolean negated, int position) implements Expr {
-    /// The word behind IS.
     public enum Kind {
       NULL,
       TRUE,
@@ -94,7 +93,6 @@ public sealed interface Expr extends Node {
       implements Expr {}
 
   record SubQuery(SubQuery.Kind kind, QueryExpr query, int position) implements Expr {
-    /// What the expression makes of the rows.
     public enum Kind {
       SCALAR,
       EXISTS,
@@ -102,7 +100,7 @@ public sealed interface Expr extends Node {
     }
   }
 
-  /// @param type a user's type is still a name
+  /// @param type a user-defined type is not resolved yet
   record Cast(Expr operand, SqlType type, int position) implements Expr {}
 
   record Collate(Expr operand, List<String> name, int position) implements Expr {
@@ -115,7 +113,6 @@ public sealed interface Expr extends Node {
   record Case(@Nullable Expr operand, List<When> branches, @Nullable Expr otherwise, int position)
       implements Expr {}
 
-  /// A branch of CASE.
   record When(Expr test, Expr result) {}
 
   record Row(List<Expr> fields, int position) implements Expr {}
@@ -155,7 +152,6 @@ public sealed interface Expr extends Node {
       @Nullable WindowSpec over,
       int position)
       implements Expr {
-    /// What else the call says.
     public enum Flag {
       /// `count(*)`, which has no arguments.
       STAR,
@@ -163,17 +159,17 @@ public sealed interface Expr extends Node {
       /// The last argument is an array of arguments.
       VARIADIC,
       WITHIN_GROUP,
-      /// It means a procedure.
+      /// The call is of a procedure.
       PROCEDURE,
       /// It means a procedure, which is not called: see [Utility.Call#argumentsQuery].
       ARGUMENTS,
-      /// It never means a user's routine.
+      /// The call never resolves to a user-defined routine.
       BUILT_IN,
       /// It has a syntax of its own: `CURRENT_DATE`, `EXTRACT(… FROM …)`, `AT TIME ZONE`.
       SQL_SYNTAX
     }
 
-    /// Of a built-in function.
+    /// Creates a call of a built-in function.
     public static Call of(String name, List<Expr> arguments, int position, Flag... flags) {
       return new Call(
           List.of(name),

@@ -7,8 +7,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE, ALTER and DROP say of extensions and of text search configurations and
-/// dictionaries.
+/// CREATE, ALTER and DROP of extensions and of text search configurations and dictionaries.
 public sealed interface ExtensionChange {
 
   /// The command tag.
@@ -48,7 +47,6 @@ public sealed interface ExtensionChange {
       SearchObject.Kind kind, List<SqlIdentifier> names, boolean ifExists, boolean cascade)
       implements ExtensionChange {}
 
-  /// What ALTER TEXT SEARCH does.
   sealed interface Action {}
 
   sealed interface MappingChange extends Action {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What stands in FROM.
+/// An item of a FROM clause.
 public sealed interface FromItem extends Node {
   @Nullable Alias alias();
 
@@ -55,7 +55,6 @@ public sealed interface FromItem extends Node {
       @Nullable Alias alias,
       int position)
       implements FromItem {
-    /// Whose rows are kept without a partner.
     public enum Kind {
       INNER,
       LEFT,

@@ -63,7 +63,6 @@ public sealed interface JobStatement extends Statement {
     }
   }
 
-  /// A statement about schedules of backups.
   sealed interface ScheduleStatement extends JobStatement {}
 
   /// @param full null without FULL BACKUP, and with ALWAYS
@@ -82,7 +81,6 @@ public sealed interface JobStatement extends Statement {
   /// @param schedule its name or id
   record ControlSchedule(Verb action, TextArgument schedule, boolean ifExists)
       implements ScheduleStatement {
-    /// The word before SCHEDULE.
     public enum Verb {
       PAUSE,
       RESUME,

@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.tree;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// `FOR UPDATE [OF a, b] [NOWAIT | SKIP LOCKED]` and its kin.
+/// A locking clause, such as `FOR UPDATE [OF a, b] [NOWAIT | SKIP LOCKED]`.
 ///
-/// @param tables behind OF; empty means all
+/// @param tables those after OF; empty means all
 public record LockingClause(RowLock lock, List<SqlIdentifier> tables) {}

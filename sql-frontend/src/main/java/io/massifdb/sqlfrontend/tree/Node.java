@@ -2,6 +2,6 @@ package io.massifdb.sqlfrontend.tree;
 
 /// A part of a query's tree.
 public sealed interface Node permits Expr, FromItem, QueryBody, QueryExpr {
-  /// Of the token that errors about the node point to: the operator of `a + b`, say.
+  /// The position that errors about the node point to, such as the operator of `a + b`.
   int position();
 }

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.tree;
 
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// The name of a table behind ONLY, which leaves its partitions out.
+/// A table name after ONLY, which excludes its partitions.
 public final class Only extends SqlIdentifier {
   private Only(SqlIdentifier name) {
     super(name.names, name.getParserPosition());

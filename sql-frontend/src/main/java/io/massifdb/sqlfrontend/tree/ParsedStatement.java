@@ -26,13 +26,14 @@ public record ParsedStatement(
     ignored = List.copyOf(ignored);
   }
 
-  /// A statement that reads the present.
+  /// Creates a statement without AS OF SYSTEM TIME.
   public ParsedStatement(
       Statement statement, String sql, int offset, int parameterCount, List<String> notices) {
     this(statement, sql, offset, parameterCount, notices, null, List.of());
   }
 
-  /// What a cursor over this statement runs: a plain SELECT also gives the keys of its rows.
+  /// Returns the statement that a cursor runs. A plain SELECT also outputs its rows' keys, for
+  /// WHERE CURRENT OF.
   public ParsedStatement forCursor() {
     if (!(statement instanceof Statement.Query query && givesRowsOfTables(query.node()))) {
       return this;

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 public record PartitionClauses(@Nullable Of of, @Nullable By by) {
   public static final PartitionClauses NONE = new PartitionClauses(null, null);
 
-  /// The statement's columns have no type then; they say more about those of the parent.
+  /// PARTITION OF. The statement's columns then have no types; they only add options to the
+  /// parent's columns.
   public record Of(SqlIdentifier parent, Bound bound) {}
 
   public record By(Partitioning.Strategy strategy, List<Statement.IndexElement> keys) {}
@@ -23,7 +24,7 @@ public record PartitionClauses(@Nullable Of of, @Nullable By by) {
 
     record In(List<Statement.Expression> values) implements Bound {}
 
-    /// MINVALUE and MAXVALUE look like columns.
+    /// MINVALUE and MAXVALUE are parsed as column references.
     record Range(List<Statement.Expression> from, List<Statement.Expression> to) implements Bound {}
 
     record Hash(long modulus, long remainder) implements Bound {}

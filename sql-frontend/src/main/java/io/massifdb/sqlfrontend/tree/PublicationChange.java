@@ -5,7 +5,7 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE, ALTER and DROP PUBLICATION say.
+/// CREATE, ALTER and DROP PUBLICATION.
 public sealed interface PublicationChange {
   /// The command tag.
   default String tag() {

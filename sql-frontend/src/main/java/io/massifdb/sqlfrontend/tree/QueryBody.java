@@ -42,7 +42,6 @@ public sealed interface QueryBody extends Node {
   /// parentheses that has a WITH of its own, inside another WITH.
   record SetOperation(Kind kind, boolean all, List<QueryExpr> operands, int position)
       implements QueryBody {
-    /// The operator.
     public enum Kind {
       UNION,
       INTERSECT,

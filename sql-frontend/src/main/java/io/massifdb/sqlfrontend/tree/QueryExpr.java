@@ -23,7 +23,7 @@ public record QueryExpr(
     return body.position();
   }
 
-  /// Whether it is its body and nothing else.
+  /// Whether the query has no clauses besides its body.
   public boolean isBare() {
     return with == null && order.isEmpty() && offset == null && limit == null && locks.isEmpty();
   }

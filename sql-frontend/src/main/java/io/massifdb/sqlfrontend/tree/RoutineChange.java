@@ -94,7 +94,6 @@ public sealed interface RoutineChange {
     }
   }
 
-  /// ALTER of one routine.
   sealed interface Alter extends RoutineChange {
     Name routine();
 
@@ -126,7 +125,7 @@ public sealed interface RoutineChange {
     }
   }
 
-  /// @param routines what the objects of the grant are
+  /// @param routines the objects of the grant
   record Grant(Ddl.Grant grant, List<Name> routines) implements RoutineChange {
     @Override
     public String tag() {

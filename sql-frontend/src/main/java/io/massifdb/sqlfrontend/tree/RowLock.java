@@ -3,7 +3,7 @@ package io.massifdb.sqlfrontend.tree;
 import java.util.Collections;
 import java.util.List;
 
-/// How the rows of a table reference are locked: FOR UPDATE and its kin.
+/// How the rows of a table reference are locked, as by FOR UPDATE or FOR SHARE.
 public record RowLock(Strength strength, Wait waiting) {
   /// A row whose key turns out to change is locked again, more strongly.
   public static final RowLock OF_UPDATE = new RowLock(Strength.NO_KEY_UPDATE, Wait.BLOCK);
@@ -18,14 +18,15 @@ public record RowLock(Strength strength, Wait waiting) {
     UPDATE
   }
 
-  /// What to do when somebody else has a lock; the most patient first.
+  /// What to do if another transaction holds the lock, from most to least willing to wait.
   public enum Wait {
     BLOCK,
     SKIP_LOCKED,
     NOWAIT
   }
 
-  /// Two clauses on one table, as PostgreSQL has it: the stronger lock, the lesser patience.
+  /// Combines two clauses on one table as PostgreSQL does: the stronger lock and the stricter wait
+  /// policy win.
   public RowLock and(RowLock other) {
     return new RowLock(
         Collections.max(List.of(strength, other.strength)),

@@ -105,7 +105,6 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       @Nullable With with)
       implements Change {}
 
-  /// MERGE.
   record Merge(
       SqlIdentifier table,
       @Nullable SqlIdentifier alias,
@@ -118,7 +117,6 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
   /// WHEN [NOT] MATCHED [AND condition] THEN action.
   record MergeClause(boolean matched, @Nullable Expr condition, MergeAction action) {}
 
-  /// What MERGE does to a row.
   sealed interface MergeAction {
     record Nothing() implements MergeAction {}
 

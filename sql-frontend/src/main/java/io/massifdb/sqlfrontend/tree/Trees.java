@@ -53,7 +53,7 @@ public final class Trees {
     return false;
   }
 
-  /// Where the text of an expression begins.
+  /// Returns the position of the expression's first token.
   public static int start(Expr expression) {
     int first = expression.position();
     List<Node> below = children(expression);
@@ -64,7 +64,7 @@ public final class Trees {
     return first;
   }
 
-  /// The nodes right below one; of an expression in the order of the text.
+  /// Returns a node's direct children; those of an expression are in text order.
   public static List<Node> children(Node node) {
     Children children = new Children();
     switch (node) {

@@ -7,7 +7,6 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// CREATE, ALTER or DROP TRIGGER.
 public sealed interface TriggerChange {
   String name();
 

@@ -9,12 +9,10 @@ import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE, ALTER and DROP say of types and domains.
+/// CREATE, ALTER and DROP of types and domains.
 public sealed interface TypeChange {
-  /// CREATE TYPE ... AS ENUM.
   record CreateEnum(SqlIdentifier name, List<String> labels) implements TypeChange {}
 
-  /// CREATE TYPE ... AS (name type, ...).
   record CreateComposite(SqlIdentifier name, RowType fields) implements TypeChange {}
 
   /// CREATE TYPE ... AS RANGE.

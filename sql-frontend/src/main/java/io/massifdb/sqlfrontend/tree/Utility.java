@@ -58,7 +58,7 @@ public sealed interface Utility extends Statement {
   /// BEGIN or START TRANSACTION, which the command tag tells apart.
   record Begin(TransactionModes modes, boolean started) implements TransactionControl {}
 
-  /// What BEGIN, SET TRANSACTION and SET SESSION CHARACTERISTICS say; null where nothing was said.
+  /// The modes of BEGIN, SET TRANSACTION and SET SESSION CHARACTERISTICS; null if not given.
   record TransactionModes(
       @Nullable String isolation, @Nullable Boolean readOnly, @Nullable Boolean deferrable) {
     public static final TransactionModes NONE = new TransactionModes(null, null, null);
@@ -97,7 +97,6 @@ public sealed interface Utility extends Statement {
   /// SHOW; `all` for SHOW ALL.
   record Show(String name) implements Utility {}
 
-  /// A statement about cluster settings.
   sealed interface ClusterSettingStatement extends Utility {
     /// SET CLUSTER SETTING; a null value for RESET and DEFAULT.
     record Set(String name, @Nullable String value) implements ClusterSettingStatement {}
@@ -133,7 +132,7 @@ public sealed interface Utility extends Statement {
   /// FETCH or MOVE.
   ///
   /// @param direction one of `forward`, `backward`, `absolute`, `relative`
-  /// @param count {@link Long#MAX_VALUE} for ALL
+  /// @param count [Long#MAX_VALUE] for ALL
   record Fetch(String cursor, String direction, long count, boolean move) implements Utility {}
 
   /// CLOSE; null for ALL.

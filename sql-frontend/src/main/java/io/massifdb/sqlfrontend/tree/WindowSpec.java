@@ -3,11 +3,11 @@ package io.massifdb.sqlfrontend.tree;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What stands behind OVER, or behind AS in a WINDOW clause.
+/// A window after OVER, or after AS in a WINDOW clause.
 ///
-/// @param name that the WINDOW clause gives it
+/// @param name its name in the WINDOW clause
 /// @param base the window that it builds on
-/// @param bare `OVER w`: it is its base, frame included
+/// @param bare true for `OVER w`, which uses the base unchanged, including its frame
 public record WindowSpec(
     @Nullable String name,
     @Nullable String base,
@@ -20,7 +20,6 @@ public record WindowSpec(
   /// The rows of a partition that a function sees.
   public record Frame(Unit unit, Bound lower, Bound upper, Exclusion exclusion) {}
 
-  /// What an offset counts.
   public enum Unit {
     ROWS,
     RANGE,
@@ -39,7 +38,6 @@ public record WindowSpec(
     }
   }
 
-  /// What EXCLUDE leaves out.
   public enum Exclusion {
     NO_OTHERS,
     CURRENT_ROW,

@@ -42,7 +42,7 @@ public final class PgLocks extends ListedTable {
     }
   }
 
-  /// A table that another transaction is creating is of no database yet.
+  /// The database is NULL for a table that another transaction is still creating.
   private static void setRelation(RowSet.Row row, long id, DatabaseView database) {
     row.set("relation", id)
         .set(

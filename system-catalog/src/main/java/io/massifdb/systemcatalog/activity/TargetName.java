@@ -74,7 +74,8 @@ public record TargetName(
     return of(table, rights.catalog(), null, null);
   }
 
-  /// Null if it cannot be printed: that must not take the place of a conflict's error.
+  /// Returns null if the key cannot be printed, so that a printing error never replaces a
+  /// conflict's error.
   private static @Nullable String text(
       Key key, TableLayout table, IndexLayout index, EvaluationContext context) {
     try {
@@ -121,7 +122,6 @@ public record TargetName(
     return catalog.database(id).map(DatabaseDescriptor::name).orElse(null);
   }
 
-  /// `schema.table`.
   public @Nullable String qualified() {
     return table == null ? null : schema + "." + table;
   }

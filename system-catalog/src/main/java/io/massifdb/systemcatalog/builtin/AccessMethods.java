@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What the catalog says of an index's access method and operator classes.
+/// The oids of index access methods and operator classes.
 public final class AccessMethods {
   private static final long BTREE = 403;
   private static final Map<String, Long> OIDS =

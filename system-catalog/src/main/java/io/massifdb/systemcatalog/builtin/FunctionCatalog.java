@@ -55,7 +55,6 @@ public final class FunctionCatalog {
 
   private FunctionCatalog() {}
 
-  /// Every function that `pg_proc` lists.
   public static List<Entry> functions() {
     return List.copyOf(ENTRIES.values());
   }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What `pg_type` and `pg_opclass` say of a type, for the tables that repeat it.
+/// Looks up a type's `pg_type` and `pg_opclass` properties, for other tables that repeat them.
 public final class TypeCatalog {
   public static final FixedTable TYPES = new FixedTable("pg_type", TypeCatalog::isKnown);
   static final FixedTable OPERATOR_CLASSES = new FixedTable("pg_opclass");
@@ -58,7 +58,7 @@ public final class TypeCatalog {
     return found;
   }
 
-  /// A domain is as the type below, but for its name.
+  /// A domain has the properties of its base type, apart from its name and oid.
   private static PgType user(SqlType type, UserType user) {
     UserType named = user instanceof UserType.DomainArray(DomainType element) ? element : user;
     String name = Quoting.parseIdentifier(named.name()).getLast();

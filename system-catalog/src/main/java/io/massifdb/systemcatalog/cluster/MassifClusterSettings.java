@@ -6,7 +6,7 @@ import io.massifdb.systemcatalog.state.ClusterSettingRow;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 
-/// `massif_internal.massif_cluster_settings`: the values at this node. Empty but for superusers.
+/// `massif_internal.massif_cluster_settings`: the values at this node. Only superusers see rows.
 public final class MassifClusterSettings extends ListedTable {
   public MassifClusterSettings() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_cluster_settings");

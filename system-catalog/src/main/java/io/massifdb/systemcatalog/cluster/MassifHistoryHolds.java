@@ -48,7 +48,7 @@ public final class MassifHistoryHolds extends ListedTable {
     return unixMillis * 1000;
   }
 
-  /// Those that exist today, of all databases.
+  /// Returns the names of the existing tables, in any database, that the hold covers.
   private static List<String> tables(HoldStatus hold, CatalogSnapshot catalog) {
     List<String> names = new ArrayList<>();
     for (Relation relation : catalog.relations()) {

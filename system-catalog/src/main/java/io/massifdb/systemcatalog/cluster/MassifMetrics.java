@@ -6,8 +6,8 @@ import io.massifdb.systemcatalog.state.NodeMetrics;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 
-/// `massif_internal.massif_metrics`: what `/metrics` of each node says. That route is open to
-/// anybody, so every role may read this too.
+/// `massif_internal.massif_metrics`: each node's `/metrics`. That route needs no login, so every
+/// role may read this too.
 public final class MassifMetrics extends ListedTable {
   public MassifMetrics() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_metrics");

@@ -15,8 +15,8 @@ import java.util.HexFormat;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/// `massif_internal.massif_ranges`: the ranges of the cluster and where their copies are. A key
-/// holds values of a row, so it is NULL for a role that may not read the table in which it lies.
+/// `massif_internal.massif_ranges`: the cluster's ranges and their replicas. A key contains row
+/// values, so it is NULL for a role that may not read its table.
 public final class MassifRanges extends ListedTable {
   public MassifRanges() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_ranges");

@@ -12,8 +12,8 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.List;
 
-/// `massif_internal.massif_storage_keys`: under what the rows of each table of the database lie,
-/// and the statement that puts them under their primary key.
+/// `massif_internal.massif_storage_keys`: whether each table's rows are stored by primary key or by
+/// row number, and the statement that converts a table to its primary key.
 public final class MassifStorageKeys extends ListedTable {
   public MassifStorageKeys() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_storage_keys");

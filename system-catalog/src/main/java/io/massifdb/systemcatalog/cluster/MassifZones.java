@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/// `massif_internal.massif_zones`, for which SHOW ZONE CONFIGURATION stands: what holds for the
-/// cluster, each database, each table of this database, and the configured tables of others.
+/// `massif_internal.massif_zones`, which implements SHOW ZONE CONFIGURATION. It lists the cluster,
+/// each database, each table of this database, and explicitly configured tables of other databases.
 public final class MassifZones extends ListedTable {
   public MassifZones() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_zones");
@@ -54,7 +54,7 @@ public final class MassifZones extends ListedTable {
     Descriptor source = source(catalog, object);
     String target = Zones.target(catalog, object);
     String sourceTarget = Zones.target(catalog, source);
-    // The default lists what is built in too, as there is nothing to inherit from.
+    // The cluster's row also lists the built-in defaults, since it has nothing to inherit from.
     ZoneConfiguration own = object instanceof ClusterDescriptor ? full : Zones.own(object);
     row.set("target", target)
         .set("inherited_from", sourceTarget)

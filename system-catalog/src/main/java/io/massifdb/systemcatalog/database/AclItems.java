@@ -20,15 +20,15 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Privileges in the text form of type aclitem, `grantee=letters/grantor`: a star behind a letter
-/// is the grant option, no grantee means everybody.
+/// Formats privileges as aclitem text, `grantee=letters/grantor`. A star after a letter is the
+/// grant option, and an empty grantee is PUBLIC.
 public final class AclItems {
   static final SqlType ITEM = SqlType.of(TypeKind.ACLITEM);
 
   /// The letters in the order in which they are printed, with the privileges that they mean.
   private static final Map<Character, String> LETTERS = letters();
 
-  /// What an owner has, by kind of object.
+  /// An owner's privileges, by kind of object.
   private static final Map<String, String> OF_OWNERS =
       Map.of("r", "arwdDxt", "s", "rwU", "n", "UC", "d", "CTc", "f", "X", "T", "U", "l", "U");
 
@@ -97,7 +97,7 @@ public final class AclItems {
         : items("c", owner, held, columnId, database);
   }
 
-  /// `defaclacl`. Only what holds everywhere says what the owner has.
+  /// `defaclacl`. Only entries that are not limited to a schema list the owner's privileges.
   public static ArrayValue ofDefaults(
       DefaultPrivileges defaults, Owner owner, DatabaseView database) {
     String kind =

@@ -15,7 +15,6 @@ public sealed interface ConstraintView {
 
   String name();
 
-  /// Ids of the columns that it constrains.
   List<Integer> columnIds();
 
   default ForeignKey.Timing timing() {
@@ -50,7 +49,6 @@ public sealed interface ConstraintView {
     }
   }
 
-  /// A CHECK constraint.
   record Check(long oid, TableDescriptor table, CheckConstraint check) implements ConstraintView {
     public Definition condition() {
       return new Definition(
@@ -68,7 +66,6 @@ public sealed interface ConstraintView {
     }
   }
 
-  /// A FOREIGN KEY constraint.
   record Reference(long oid, TableDescriptor table, ForeignKey foreignKey)
       implements ConstraintView {
     @Override
@@ -82,14 +79,13 @@ public sealed interface ConstraintView {
     }
   }
 
-  /// Those that the SQL standard knows: all but EXCLUDE.
+  /// Returns the constraints that the SQL standard knows: all but EXCLUDE.
   static List<ConstraintView> standardOf(TableDescriptor table) {
     return of(table).stream()
         .filter(it -> !(it instanceof KeyConstraint key && key.key().index().excludes()))
         .toList();
   }
 
-  /// The constraints of a table: keys, checks, references.
   static List<ConstraintView> of(TableDescriptor table) {
     List<ConstraintView> constraints = new ArrayList<>();
     for (TableIndex index : DatabaseView.indexes(table)) {

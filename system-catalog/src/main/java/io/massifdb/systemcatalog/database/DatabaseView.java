@@ -46,7 +46,7 @@ public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
   static final Owner SYSTEM_OWNER = Owner.named("postgres");
 
-  /// A schema, from a descriptor or part of the program.
+  /// A user-defined or system schema.
   public record SchemaView(long oid, String name, Owner owner) {}
 
   static final List<SchemaView> SYSTEM_SCHEMAS =
@@ -67,7 +67,7 @@ public final class DatabaseView {
     this.context = context;
   }
 
-  /// Without a session, for what all sessions share.
+  /// Creates a view without a session, for results that all sessions share.
   public DatabaseView(CatalogSnapshot catalog, long id) {
     this.catalog = catalog;
     this.id = id;
@@ -109,7 +109,7 @@ public final class DatabaseView {
         state().values());
   }
 
-  /// As PostgreSQL shows it; null for null.
+  /// Prints the definition as PostgreSQL does; returns null for null.
   public @Nullable String text(@Nullable Definition definition) {
     return definition == null ? null : deparser().shown(definition, Style.PLAIN);
   }
@@ -160,8 +160,8 @@ public final class DatabaseView {
     return schema(oid).map(SchemaView::name).orElse("");
   }
 
-  /// The users' objects that have this oid, or may have a part with it: an index, a constraint, a
-  /// default, a rule, a trigger, a policy, the type of their arrays.
+  /// Returns the user objects that have this oid or may own a part with it: an index, constraint,
+  /// default, rule, trigger, policy or array type.
   public List<Relation> owners(long oid) {
     List<Relation> owners = new ArrayList<>(catalog.ownersOfPart(oid));
     catalog.relation(oid).ifPresent(owners::add);
@@ -182,7 +182,7 @@ public final class DatabaseView {
         .map(TableDescriptor.class::cast);
   }
 
-  /// The oid of a role, the bootstrap one's where there is no role of this name.
+  /// Returns the role's oid, or the bootstrap role's if the role does not exist.
   public long roleOid(Owner owner) {
     return owner.role(catalog()).map(RoleDescriptor::id).orElse(BOOTSTRAP_ROLE);
   }
@@ -211,7 +211,7 @@ public final class DatabaseView {
     return catalog().types(id);
   }
 
-  /// The user's type, or the row type of a table, that has this oid, or whose array has.
+  /// Finds the user-defined type or table row type by its own oid or its array type's.
   public Optional<TypeDescriptor> type(long oid) {
     return CatalogTypes.descriptor(oid, catalog, id)
         .or(() -> table(RowType.tableOf((int) oid)).map(DatabaseView::rowType));
@@ -280,7 +280,7 @@ public final class DatabaseView {
     }
   }
 
-  /// Empty for what `pg_class` does not list.
+  /// Returns the relation's `pg_class` entry, if it has one.
   private Optional<RelationView> listed(Relation relation) {
     return switch (relation) {
       case TableDescriptor table -> Optional.of(cache().relation(table.id(), () -> view(table)));
@@ -358,7 +358,7 @@ public final class DatabaseView {
         .map(this::listed);
   }
 
-  /// The relation that this name means without a schema, by the search path.
+  /// Resolves an unqualified relation name along the search path.
   public Optional<RelationView> visible(String name) {
     return SearchOrder.first(
         ListedRelations.ALL.schemas(List.of(name), order()), schema -> relation(schema, name));
@@ -368,7 +368,7 @@ public final class DatabaseView {
     return new SearchOrder(catalog(), id, context().searchPath());
   }
 
-  /// The user's type that this name means without a schema.
+  /// Resolves an unqualified name to a user-defined type.
   public Optional<TypeDescriptor> visibleType(String name) {
     return CatalogTypes.defined(List.of(name), order()).flatMap(found -> type(found.id()));
   }
@@ -458,7 +458,7 @@ public final class DatabaseView {
         null);
   }
 
-  /// Operators among them, with their types as they are now.
+  /// Includes operators. Parameter and result types are resolved in the current catalog.
   public List<RoutineDescriptor> routines() {
     return catalog.schemas(id).stream()
         .flatMap(schema -> catalog.routinesIn(schema.id()).stream())

@@ -17,7 +17,7 @@ public record DomainConstraint(long oid, TypeDescriptor type, DomainType.Check c
     return new Definition(type, Definition.Kind.DOMAIN_CHECK, place, check.sql());
   }
 
-  /// Those of the domains among these objects.
+  /// Returns the checks of the domains among `owners`.
   public static List<DomainConstraint> of(List<? extends Relation> owners, DatabaseView database) {
     List<DomainConstraint> constraints = new ArrayList<>();
     for (Relation owner : owners) {

@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Says what keys and spans of the store mean in SQL: tables, indexes and values. A key holds
-/// values of a row, so these are told only to a role that may read the table. For one thread.
+/// Translates keys and spans of the store to SQL tables, indexes and values. Keys contain row
+/// values, so values are shown only to a role that may read the table. Confined to one thread.
 public final class KeyNames {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
@@ -108,8 +108,9 @@ public final class KeyNames {
     return catalog.database(relation.databaseId()).map(DatabaseDescriptor::name).orElse(null);
   }
 
-  /// A key of the index as `(7, 'a')`; a border may have fewer values than the index has columns.
-  /// Null if the key has no values, lies elsewhere, or is not for this role to see.
+  /// Formats an index key as `(7, 'a')`; a range boundary may have fewer values than the index has
+  /// columns. Returns null if the key has no values, is outside the index, or the role may not see
+  /// it.
   public @Nullable String values(TableDescriptor table, IndexDescriptor index, Key key) {
     if (!span(table, index).contains(key)
         || !rights.may("select", table)
@@ -128,7 +129,7 @@ public final class KeyNames {
       try {
         values.add(literal(reader.read(column), column.type()));
       } catch (RuntimeException _) {
-        // A border need not be a key that any row could have.
+        // A range boundary need not be a valid row key.
         values.add("...");
         break;
       }
@@ -136,7 +137,8 @@ public final class KeyNames {
     return values.isEmpty() ? null : "(" + String.join(", ", values) + ")";
   }
 
-  /// As [#values] for a key anywhere in the table; one in a secondary index begins with its name.
+  /// Like [#values], for a key in any index of the table. A secondary index's key is prefixed with
+  /// the index name.
   public @Nullable String border(TableDescriptor table, Key key) {
     IndexDescriptor index = index(table, key);
     if (index == null) {

@@ -34,7 +34,7 @@ public final class NodeTrees {
     return "{" + ROW_FILTER + " :owner " + table.id() + " :number " + publicationId + "}";
   }
 
-  /// The definitions that a value names, as far as they exist.
+  /// Returns the definitions that a value refers to and that still exist.
   public static List<Definition> definitions(String tree, DatabaseView database) {
     List<Definition> found = new ArrayList<>();
     for (MatchResult node : NODE.matcher(tree).results().toList()) {

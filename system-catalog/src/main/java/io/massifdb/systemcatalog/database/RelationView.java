@@ -79,7 +79,7 @@ public record RelationView(
     return descriptor == null;
   }
 
-  /// The user's table or view behind this, null for everything else.
+  /// Returns the user's table or view, or null for any other relation.
   public @Nullable TableDescriptor table() {
     return index == null && descriptor instanceof TableDescriptor table ? table : null;
   }

@@ -17,7 +17,7 @@ public final class SyntheticOids {
     return (HIGH_BIT | (tableOid << NUMBER_BITS) | number) & OID_MASK;
   }
 
-  /// The ids, up to the highest one in use, of which the oid can have been made.
+  /// Returns the ids, up to `highestId`, from which the oid could have been derived.
   static LongStream owners(long oid, long highestId) {
     long period = HIGH_BIT >> NUMBER_BITS;
     return (oid & HIGH_BIT) == 0

@@ -9,7 +9,7 @@ public record TableIndex(TableDescriptor table, IndexDescriptor index) {
     return table.primaryKey().filter(key -> key.id() == index.id()).isPresent();
   }
 
-  /// Whether a PRIMARY KEY or UNIQUE constraint stands behind it.
+  /// Whether the index backs a PRIMARY KEY or UNIQUE constraint.
   public boolean isConstraint() {
     return isPrimary() || index.constraint();
   }

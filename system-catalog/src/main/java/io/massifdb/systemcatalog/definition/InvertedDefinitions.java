@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// The text of an inverted index or an exclusion constraint behind its name.
+/// Prints the USING clause of an inverted index or an exclusion constraint.
 final class InvertedDefinitions {
   private InvertedDefinitions() {}
 

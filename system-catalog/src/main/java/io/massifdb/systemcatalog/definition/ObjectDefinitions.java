@@ -101,7 +101,7 @@ public final class ObjectDefinitions {
     };
   }
 
-  /// From USING to before WHERE.
+  /// Prints the part from USING up to, but not including, WHERE.
   private String keys(TableIndex found, boolean asExclusion, boolean pretty) {
     IndexDescriptor index = found.index();
     List<String> keys = new ArrayList<>();
@@ -199,7 +199,7 @@ public final class ObjectDefinitions {
     return view(view, false, 0);
   }
 
-  /// @param width beyond which lists go on in a new line
+  /// @param width the line width at which lists wrap
   public String view(TableDescriptor view, boolean pretty, int width) {
     return database.deparser().shown(Definition.queryOf(view), style(pretty), width) + ";";
   }
@@ -237,7 +237,7 @@ public final class ObjectDefinitions {
         .orElseGet(() -> ExtensionCatalog.typeName(type, database));
   }
 
-  /// A relation's name as the search path allows it.
+  /// Returns the relation's name, qualified unless the search path finds it.
   public String visibleName(String schema, String name) {
     boolean visible =
         database.visible(name).filter(found -> found.schema().equals(schema)).isPresent();

@@ -65,7 +65,7 @@ public final class ReachedCode {
     this.searchPath = searchPath;
   }
 
-  /// For a call under this search path. The result includes the routine.
+  /// Analyzes a call under this search path. The result includes the routine itself.
   public static ReachedCode of(
       RoutineDescriptor routine, CatalogSnapshot catalog, List<String> searchPath) {
     ReachedCode code = new ReachedCode(catalog, routine.databaseId(), searchPath);
@@ -73,7 +73,7 @@ public final class ReachedCode {
     return code;
   }
 
-  /// For a use under any search path.
+  /// Analyzes a use of the definition under any search path.
   public static ReachedCode of(Definition definition, CatalogSnapshot catalog) {
     ReachedCode code = new ReachedCode(catalog, definition.owner().databaseId(), null);
     code.add(definition);
@@ -89,7 +89,7 @@ public final class ReachedCode {
     return tables;
   }
 
-  /// Whether tables stand in FROM more than once in all, even the same one.
+  /// Whether the code reads tables more than once in total, even the same table.
   public boolean combinesTables() {
     return tableReads > 1;
   }

@@ -56,8 +56,8 @@ public final class ExtensionCatalog {
     names(database).installations().extensions().forEach(it -> created.put(it.extension(), it));
   }
 
-  /// Null if the database lacks the extension. Only one that was not created needs a look at all
-  /// tables.
+  /// Returns null if the database lacks the extension. All tables are inspected only for an
+  /// extension that was never created.
   private @Nullable InstalledExtension installed(Extension extension) {
     InstalledExtension found = created.get(extension);
     if (found != null
@@ -104,13 +104,14 @@ public final class ExtensionCatalog {
     };
   }
 
-  /// Above those of the system, or pg_dump would take the extension for granted.
+  /// The oid must be above the system's range, or pg_dump would treat the extension as built in.
   @SuppressWarnings("EnumOrdinal")
   public static long oid(Extension extension) {
     return SyntheticOids.of(OID, extension.ordinal());
   }
 
-  /// The schema of an object of this extension, or of none; 0 if the database lacks the object.
+  /// Returns the schema of the extension's objects (`pg_catalog` for null), or 0 if it is not
+  /// installed.
   public long namespace(@Nullable Extension owner) {
     if (owner == null) {
       return SystemSchemas.PG_CATALOG_OID;
@@ -131,7 +132,7 @@ public final class ExtensionCatalog {
     if (function != null) {
       return Extension.of(function);
     }
-    // One that reads or writes values belongs where their type does.
+    // An input or output function belongs to its type's extension.
     Extension ofResult = ownerOfType(entry.result());
     return ofResult != null || entry.arguments().isEmpty()
         ? ofResult
@@ -247,7 +248,8 @@ public final class ExtensionCatalog {
     }
   }
 
-  /// Where the system tables list a member of an extension, or else the extension itself.
+  /// Returns the address of an extension's member, or of the extension if no system table lists the
+  /// member.
   public static Address address(Referenced member) {
     Address whole = new Address(OID, oid(requireNonNull(member.extension())));
     return switch (member) {
@@ -282,7 +284,7 @@ public final class ExtensionCatalog {
     return object instanceof DefinedDictionary ? DICTIONARIES : SearchCatalog.CONFIGURATIONS;
   }
 
-  /// Whether the search path has the objects of this extension, or of none.
+  /// Whether the extension's objects are on the search path; true for null.
   public static boolean isVisible(@Nullable Extension owner, DatabaseView database) {
     return owner == null || names(database).qualifier(owner, database.searchPath()).isEmpty();
   }

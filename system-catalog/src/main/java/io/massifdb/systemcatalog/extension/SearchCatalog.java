@@ -44,7 +44,8 @@ public final class SearchCatalog {
         ExtensionCatalog.table("pg_ts_template", SearchCatalog::templates));
   }
 
-  /// Of a template and its built-in dictionaries; 0 if the database lacks them.
+  /// Returns the schema of a template and its built-in dictionaries, or 0 if the database lacks
+  /// them.
   private static long schema(DictionaryTemplate template, ExtensionCatalog extensions) {
     return extensions.namespace(
         template == DictionaryTemplate.UNACCENT ? Extension.UNACCENT : null);
@@ -145,7 +146,7 @@ public final class SearchCatalog {
     };
   }
 
-  /// The oid behind the text of a `regconfig` or a `regdictionary`.
+  /// Resolves the name of a `regconfig` or `regdictionary` to its oid.
   public static @Nullable Long lookUp(TypeKind kind, List<String> name, DatabaseView database) {
     return ExtensionCatalog.names(database)
         .oid(SearchObject.Kind.of(kind), name, database.searchPath());

@@ -169,7 +169,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_partition_constraintdef" ->
           PartitionTexts.constraint(oid(arguments, 0), database);
       case "pg_get_ruledef" -> rule(oid(arguments, 0));
-      // Their objects do not exist here, so that every oid is an unknown one.
+      // These objects do not exist here, so every oid is unknown.
       case "pg_get_functiondef", "pg_get_function_sqlbody", "pg_get_statisticsobjdef_columns" ->
           null;
       default -> throw unsupported(function);
@@ -233,7 +233,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .schema(CatalogNames.schema("pg_temp", database.searchPath()))
               .map(DatabaseView.SchemaView::oid)
               .orElse(0L);
-      // As over a local socket: addresses are not kept.
+      // Addresses are not tracked, so these return NULL as for a Unix socket.
       case "inet_server_addr", "inet_server_port", "inet_client_addr", "inet_client_port" -> null;
       case "pg_postmaster_start_time", "pg_conf_load_time" -> database.state().startedMicros();
       case "pg_tablespace_location" -> "";

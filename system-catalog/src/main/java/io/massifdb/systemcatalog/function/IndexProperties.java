@@ -5,7 +5,8 @@ import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import org.jspecify.annotations.Nullable;
 
-/// What `pg_index_has_property` and its kin say; null for a property that there is not.
+/// Implements `pg_index_has_property` and related functions, which return null for an unknown
+/// property.
 
 final class IndexProperties {
   private IndexProperties() {}

@@ -25,8 +25,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// `has_table_privilege` and its kin. System tables may be read by everybody and changed by nobody;
-/// built-in functions and types may be used by everybody.
+/// `has_table_privilege` and related functions. Every role may read system tables and use built-in
+/// functions and types; none may change system tables.
 final class PrivilegeFunctions {
   private static final Set<String> PRIVILEGES =
       Set.of(
@@ -56,7 +56,7 @@ final class PrivilegeFunctions {
     this.names = names;
   }
 
-  /// One privilege of a list.
+  /// One privilege of a comma-separated list.
   private record Asked(String name, boolean option) {}
 
   /// The arguments are: optionally a role, the object by oid or name, (a column,) the privilege.
@@ -93,7 +93,7 @@ final class PrivilegeFunctions {
     return database.context().rights().ofRole(role(name).name());
   }
 
-  /// Policies and views decide by these functions, so they answer for today in a read of the past.
+  /// Policies and views call these functions, so even a historical read uses the current catalog.
   private CatalogSnapshot today() {
     return database.context().rights().catalog();
   }
@@ -229,7 +229,7 @@ final class PrivilegeFunctions {
                 : rights.mayOnColumn(each.name(), table, id));
   }
 
-  /// The oid of an object of this name, an error if there is none.
+  /// Returns the oid of the named object, or throws if there is none.
   private long existing(String function, String name) {
     return switch (function) {
       case "has_table_privilege",

@@ -122,7 +122,7 @@ final class RegisteredNames {
     };
   }
 
-  /// The name; 42501 unless the role may use the schema that qualifies it.
+  /// Returns the name, or throws 42501 if the role may not use the schema that qualifies it.
   private List<String> usable(List<String> name) {
     database.order().qualifier(name).ifPresent(usageCheck);
     return name;

@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// `massif_ranges_of(relation)`, for which SHOW RANGES stands: the ranges of a table with all its
-/// indexes, or of one index, in the order of their keys.
+/// `massif_ranges_of(relation)`, which implements SHOW RANGES: the ranges of a table with all its
+/// indexes, or of one index, in key order.
 final class RelationRanges {
   private static final List<SqlType> COLUMNS =
       List.of(

@@ -56,7 +56,7 @@ final class SizeFunctions {
     return table == null ? relation(oid) : Long.valueOf(bytes(table, table.allIndexes()));
   }
 
-  /// Everything lies in `pg_default`. Like `pg_database_size`, this needs CONNECT or
+  /// All data is in `pg_default`. Like `pg_database_size`, this needs CONNECT or
   /// `pg_read_all_stats`.
   @Nullable Long tablespace(long oid) {
     return oid == PgDatabase.DEFAULT_TABLESPACE

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_table_is_visible` and its kin: whether an object is found without the name of its schema.
+/// `pg_table_is_visible` and related functions: whether an unqualified name finds the object.
 record Visibility(DatabaseView database) {
   /// Null where the oid names no object of the function's kind.
   @Nullable Boolean of(String function, long oid) {
@@ -52,7 +52,8 @@ record Visibility(DatabaseView database) {
         .orElse(null);
   }
 
-  /// Null for what is no type; false where another type of this name comes first in the path.
+  /// Returns null if the oid is not a type's, and false if another type of that name comes first on
+  /// the path.
   private @Nullable Boolean typeIsVisible(long oid) {
     TypeCatalog.PgType builtIn = TypeCatalog.byOid(oid);
     if (builtIn != null) {

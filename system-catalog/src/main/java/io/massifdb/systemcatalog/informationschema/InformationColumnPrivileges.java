@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// `information_schema.column_privileges` and `role_column_grants`: what may be done with columns,
-/// be it granted on them or on their tables.
+/// `information_schema.column_privileges` and `role_column_grants`: privileges on columns, granted
+/// directly or on their tables.
 public final class InformationColumnPrivileges extends ListedTable {
   private static final List<String> OF_COLUMNS =
       List.of("insert", "select", "update", "references");
@@ -25,7 +25,7 @@ public final class InformationColumnPrivileges extends ListedTable {
     this.rolesOnly = rolesOnly;
   }
 
-  /// One line for a column, unless it is there already.
+  /// One grant on a column; used to skip duplicates.
   private record Line(String grantor, String grantee, String privilege) {}
 
   @Override

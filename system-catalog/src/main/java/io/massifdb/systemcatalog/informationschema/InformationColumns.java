@@ -83,7 +83,7 @@ public final class InformationColumns extends CatalogTable {
     return domain != null && domain.notNull();
   }
 
-  /// The columns about a type, which several views have.
+  /// Sets the type columns that several views share.
   static void type(RowSet.Row row, SqlType type) {
     row.set("data_type", dataType(type))
         .set("character_maximum_length", TypeMeasures.characterLength(type))
@@ -106,7 +106,7 @@ public final class InformationColumns extends CatalogTable {
     return defined ? "USER-DEFINED" : type.kind().sqlName();
   }
 
-  /// The type itself (below a domain), and the domain.
+  /// Sets the names of the base type and of the domain, if any.
   private static void names(RowSet.Row row, SqlType type, DatabaseView database) {
     row.set("udt_catalog", database.name())
         .set("udt_schema", schema(type.base(), database))

@@ -54,7 +54,8 @@ public final class InformationKeyColumnUsage extends CatalogTable {
     }
   }
 
-  /// Where the referenced column stands in its key, null if this is no reference.
+  /// Returns the referenced column's position in its key, or null unless the constraint is a
+  /// foreign key.
   private static @Nullable Integer referenced(
       ConstraintView constraint, int position, DatabaseView database) {
     if (!(constraint instanceof ConstraintView.Reference reference)) {

@@ -14,7 +14,7 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.Locale;
 
-/// `information_schema.routines`: those of users that the role may call.
+/// `information_schema.routines`: the user-defined routines that the role may call.
 public final class InformationRoutines extends ListedTable {
   public InformationRoutines() {
     super(SystemSchemas.INFORMATION_SCHEMA, "routines");

@@ -10,8 +10,7 @@ import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 
-/// `information_schema.sequences`: sequences, in the standard's form, without those of identity
-/// columns, which the columns tell of.
+/// `information_schema.sequences`. Sequences of identity columns appear in `columns` instead.
 public final class InformationSequences extends CatalogTable {
   public InformationSequences() {
     super(

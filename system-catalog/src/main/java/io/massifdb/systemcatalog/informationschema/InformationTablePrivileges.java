@@ -12,13 +12,13 @@ import io.massifdb.systemcatalog.table.RowSet;
 import java.util.List;
 import java.util.Locale;
 
-/// `information_schema.table_privileges` and `role_table_grants`: who may do what with the tables
-/// of users, as far as the current user's roles take part.
+/// `information_schema.table_privileges` and `role_table_grants`: the grants on users' tables that
+/// involve the current user's roles.
 public final class InformationTablePrivileges extends ListedTable {
   private static final List<String> ALL =
       List.of("insert", "select", "update", "delete", "truncate", "references", "trigger");
 
-  /// Whether what everybody may do is left out.
+  /// Whether grants to PUBLIC are left out.
   private final boolean rolesOnly;
 
   public InformationTablePrivileges(String name, boolean rolesOnly) {
@@ -64,7 +64,7 @@ public final class InformationTablePrivileges extends ListedTable {
         : database.catalog().role(roleId).map(RoleDescriptor::name).orElse("");
   }
 
-  /// Whether the current user is one of the two, or everybody is.
+  /// Whether the grantee is PUBLIC, or the current user has the rights of the grantor or grantee.
   public static boolean concerns(String grantor, String grantee, DatabaseView database) {
     return grantee.equals("PUBLIC")
         || database.context().rights().owns(Owner.named(grantor))

@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/// The text files that lie beside the classes of this package on the class path.
+/// Reads the text resources of this package from the class path.
 public final class ResourceLines {
   private ResourceLines() {}
 

@@ -155,7 +155,7 @@ public final class PartitionCatalog {
     }
   }
 
-  /// Of a table, or of all its leaves; -1 unless one of them was analyzed.
+  /// Estimates the rows of a table, summed over its leaf partitions; -1 if none was analyzed.
   public static double estimatedRows(long oid, DatabaseView database) {
     TableDescriptor table = database.table(oid).filter(TableDescriptor::isPartitioned).orElse(null);
     return table == null

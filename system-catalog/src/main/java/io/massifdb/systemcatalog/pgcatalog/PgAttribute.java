@@ -40,7 +40,7 @@ public final class PgAttribute extends CatalogTable {
     return relation.attributes().stream().mapToInt(Attribute::number).max().orElse(0);
   }
 
-  /// The numbers of a table have no gaps, which pg_dump insists on.
+  /// Adds a dropped column, because pg_dump requires column numbers without gaps.
   private static void addDropped(RowSet rows, RelationView relation, int number) {
     rows.add()
         .set("attrelid", relation.oid())

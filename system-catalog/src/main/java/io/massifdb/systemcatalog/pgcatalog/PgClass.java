@@ -167,8 +167,8 @@ public final class PgClass extends CatalogTable {
     };
   }
 
-  /// From the rows and their types: to measure would ask every range at each read of `pg_class`.
-  /// With an unknown number of rows it is 0, as in PostgreSQL.
+  /// Estimates from the row count and column types, because measuring would query every range on
+  /// each read of `pg_class`. Returns 0 if the row count is unknown, as PostgreSQL does.
   private static long pageCount(RelationView relation, double tuples) {
     if (tuples <= 0) {
       return 0;

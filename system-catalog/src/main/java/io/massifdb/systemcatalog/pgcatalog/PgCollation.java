@@ -19,7 +19,6 @@ public final class PgCollation extends CatalogTable {
   private static final FixedTable BY_CODE_POINTS = new FixedTable("pg_collation");
   private static final int UTF8 = 6;
 
-  /// A collation as the catalogs name it.
   public record Named(long oid, long schema, String name) {}
 
   public PgCollation() {

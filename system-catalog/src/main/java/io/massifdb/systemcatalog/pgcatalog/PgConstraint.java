@@ -102,7 +102,8 @@ public final class PgConstraint extends CatalogTable {
     }
   }
 
-  /// A dump attaches a leaving partition again, and must leave out the copies of its parent's keys.
+  /// Returns the oid of the parent's foreign key that `key` copies, or 0. A dump reattaches a
+  /// partition that is being detached, and must omit those copies.
   private static long original(TableDescriptor table, ForeignKey key, CatalogSnapshot catalog) {
     return catalog.table(table.partitioning().leavesId()).stream()
         .flatMap(parent ->

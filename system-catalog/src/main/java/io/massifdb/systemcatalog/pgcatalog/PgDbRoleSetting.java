@@ -14,8 +14,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_catalog.pg_db_role_setting`: the parameters with which the sessions of a database or a role
-/// begin, of the whole cluster.
+/// `pg_catalog.pg_db_role_setting`: the session defaults of all databases and roles.
 public final class PgDbRoleSetting extends ListedTable {
   public PgDbRoleSetting() {
     super("pg_db_role_setting");
@@ -31,7 +30,7 @@ public final class PgDbRoleSetting extends ListedTable {
     }
   }
 
-  /// What a role begins with in every database, as `pg_roles.rolconfig` shows it.
+  /// Returns the role's defaults for all databases, for `pg_roles.rolconfig`.
   static @Nullable ArrayValue everywhere(RoleDescriptor role) {
     List<String> texts =
         role.settings().stream()

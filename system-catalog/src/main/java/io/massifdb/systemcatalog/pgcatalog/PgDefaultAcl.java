@@ -10,7 +10,7 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.List;
 
-/// `pg_catalog.pg_default_acl`: what ALTER DEFAULT PRIVILEGES said.
+/// `pg_catalog.pg_default_acl`: the effects of ALTER DEFAULT PRIVILEGES.
 public final class PgDefaultAcl extends ListedTable {
   public PgDefaultAcl() {
     super("pg_default_acl");

@@ -53,7 +53,7 @@ public final class PgDepend extends CatalogTable {
         SystemKey.of("refobjid", ObjectLookup.DEPENDED_ON));
   }
 
-  /// What is there anyway, so that pg_dump leaves it out.
+  /// Marks a built-in object as an extension member, so that pg_dump leaves it out.
   private static void addExtension(RowSet rows, long catalog, long object) {
     rows.add()
         .set("classid", catalog)
@@ -74,7 +74,7 @@ public final class PgDepend extends CatalogTable {
       }
     }
     all.forEach((from, targets) -> {
-      // The row of a column stands for its table too.
+      // A dependency on a column implies one on its table.
       Each.filter(List.copyOf(targets), it -> it.column() != 0)
           .forEach(it -> targets.remove(new Address(it.catalog(), it.oid())));
       boolean index = from.catalog() == PgClass.OID && from.oid() != relation.id();
@@ -82,7 +82,7 @@ public final class PgDepend extends CatalogTable {
     });
   }
 
-  /// The rule of a view and the policies of a table go with it.
+  /// A view's rule and a table's policies are dropped with it.
   private static void addParts(RowSet rows, TableDescriptor table) {
     Address owner = new Address(PgClass.OID, table.id());
     if (table.viewSql() != null) {

@@ -26,8 +26,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_catalog.pg_description`: what COMMENT ON said of tables, views, columns, indexes and
-/// constraints.
+/// `pg_catalog.pg_description`: the comments set by COMMENT ON.
 public final class PgDescription extends CatalogTable {
   private static final int CLASSOID = 1;
   private static final int OBJSUBID = 2;
@@ -79,7 +78,7 @@ public final class PgDescription extends CatalogTable {
     List<Description> found = new ArrayList<>();
     if (rows.wantsRest()) {
       found.addAll(ofExtensions(database));
-      // Without it pg_dump would have the comment removed.
+      // Without this row, pg_dump would emit a statement that removes the comment.
       database
           .schema("public")
           .ifPresent(it ->

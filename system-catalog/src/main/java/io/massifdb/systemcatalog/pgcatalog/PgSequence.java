@@ -7,7 +7,7 @@ import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 
-/// `pg_catalog.pg_sequence`: what sequences were defined with.
+/// `pg_catalog.pg_sequence`: the options of sequences.
 public final class PgSequence extends CatalogTable {
   public PgSequence() {
     super("pg_sequence", 0.4, SystemKey.oid("seqrelid"));
@@ -29,8 +29,8 @@ public final class PgSequence extends CatalogTable {
     }
   }
 
-  /// The type that a sequence was made `AS`. Its limits are all that is left of it, and all that it
-  /// means: one that ends where int4 does behaves as one of int4.
+  /// Infers the `AS` type from the sequence's limit. The type is not stored, because the limits are
+  /// its only effect.
   public static SqlType type(SequenceDescriptor sequence) {
     long limit = sequence.increment() > 0 ? sequence.maximum() : -1 - sequence.minimum();
     return limit == Integer.MAX_VALUE

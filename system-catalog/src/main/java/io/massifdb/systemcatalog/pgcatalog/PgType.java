@@ -135,7 +135,7 @@ public final class PgType extends CatalogTable {
         .set("typtypmod", baseDomainId != 0 ? -1 : domain.base().typmod());
   }
 
-  /// What the type below a domain has in this column.
+  /// Returns the base type's value in this `pg_type` column.
   private static @Nullable Object base(DomainType domain, String column) {
     int ordinal = TypeCatalog.TYPES.ordinal(column);
     for (List<@Nullable Object> row : TypeCatalog.TYPES.content()) {

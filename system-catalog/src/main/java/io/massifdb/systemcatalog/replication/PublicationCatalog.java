@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_publication` and its kin, and `pg_get_publication_tables`.
+/// The `pg_publication*` tables and `pg_get_publication_tables`.
 public final class PublicationCatalog {
   private static final List<SqlType> TABLE_ROW =
       List.of(SqlType.OID, SqlType.of(TypeKind.INT2VECTOR), SqlType.of(TypeKind.PG_NODE_TREE));
@@ -33,7 +33,6 @@ public final class PublicationCatalog {
         table("pg_publication_tables", PublicationCatalog::publishedTables));
   }
 
-  /// `pg_get_publication_tables(name)`.
   public static List<RecordValue> tablesOf(String name, DatabaseView database) {
     Publication publication =
         PublishedTable.find(name, database.id(), database.catalog())
@@ -50,7 +49,6 @@ public final class PublicationCatalog {
     return rows;
   }
 
-  /// Adds the rows about one publication.
   private interface Filler {
     void fill(RowSet rows, Publication publication, DatabaseView database);
   }

@@ -32,7 +32,8 @@ public final class RoutineRows {
 
   private RoutineRows() {}
 
-  /// Those of the database, with their types as they are now.
+  /// Returns the database's routines without operators, with their types resolved in the current
+  /// catalog.
   public static List<RoutineDescriptor> all(DatabaseView database) {
     return Each.filter(database.routines(), it -> !it.isOperator());
   }

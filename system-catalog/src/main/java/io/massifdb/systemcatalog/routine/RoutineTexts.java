@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A routine as `pg_get_functiondef` and its siblings print it.
 public final class RoutineTexts {
-  /// The words behind which the name of a relation stands.
 
   private final RoutineDescriptor routine;
 
@@ -42,7 +41,7 @@ public final class RoutineTexts {
     this.types = types;
   }
 
-  /// By the name of one of the functions `pg_get_function…`.
+  /// Returns the result of the named `pg_get_function…` function.
   public @Nullable String get(String function) {
     return switch (function) {
       case "pg_get_function_arguments" -> arguments(true);

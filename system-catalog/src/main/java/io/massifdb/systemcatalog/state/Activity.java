@@ -4,13 +4,13 @@ import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the sessions of the cluster do, hold and wait for. A port; a session implements it, and
-/// warns its client of nodes that did not answer. Times are microseconds since 1970.
+/// The activity, locks and waits of the cluster's sessions. A session implements it and warns its
+/// client about nodes that did not answer. Times are microseconds since 1970.
 public interface Activity {
-  /// Of a state without sessions.
+  /// Reports no sessions.
   Activity NONE = new Activity() {};
 
-  /// @param view who asks, for the warning
+  /// @param view the view being read, which the warning names
   default List<SessionStatus> sessions(String view) {
     return List.of();
   }
@@ -19,7 +19,7 @@ public interface Activity {
     return List.of();
   }
 
-  /// One for each waiting session and each that is in its way.
+  /// Returns one entry for each pair of waiting and blocking session.
   default List<LockWait> lockWaits(String view) {
     return List.of();
   }
@@ -29,10 +29,10 @@ public interface Activity {
     return List.of();
   }
 
-  /// @param changedMicros when its state changed; null if its node does not tell
+  /// @param changedMicros when its state changed; null if its node does not report it
   /// @param xid null unless its transaction has locked or written
-  /// @param encryption null if its node does not tell
-  /// @param queryId likewise, and before its first statement
+  /// @param encryption null if its node does not report it
+  /// @param queryId null if its node does not report it, or before its first statement
   record SessionStatus(
       SessionActivity activity,
       @Nullable Long changedMicros,
@@ -42,7 +42,7 @@ public interface Activity {
       @Nullable Encryption encryption,
       @Nullable Long queryId) {}
 
-  /// Of a client's connection; all null without TLS.
+  /// The TLS parameters of a client connection; all null without TLS.
   record Encryption(@Nullable String version, @Nullable String cipher) {
     public static final Encryption NONE = new Encryption(null, null);
   }
@@ -56,11 +56,11 @@ public interface Activity {
       @Nullable String virtualTransaction,
       @Nullable Long waitMicros) {}
 
-  /// A statement, and whose it is.
+  /// A session with its user and statement.
   record Party(int pid, String user, String statement) {}
 
-  /// @param blocker with its running or last statement; null if it is no session
-  /// @param lockingStatement that of the blocker which took the lock; null if unknown
+  /// @param blocker has its running or last statement; null if the blocker is not a session
+  /// @param lockingStatement the blocker's statement that took the lock; null if unknown
   record LockWait(
       LockTarget target,
       String mode,
@@ -69,9 +69,9 @@ public interface Activity {
       @Nullable Party blocker,
       @Nullable String lockingStatement) {}
 
-  /// A wait or a conflict that is over.
+  /// A past wait or conflict.
   ///
-  /// @param retried the server ran the transaction again, unseen by the client
+  /// @param retried whether the server retried the transaction without the client noticing
   /// @param waitNanos 0 if it did not wait
   record ContentionEvent(
       long atMicros,

@@ -3,7 +3,7 @@ package io.massifdb.systemcatalog.state;
 /// What is counted for a database, a table or an index. Nodes send the [#number]s, so a new counter
 /// goes to the end.
 public enum Counter {
-  /// Of a table its sequential scans; of an index its own.
+  /// For a table, its sequential scans; for an index, its index scans.
   SCANS,
   /// The rows or entries that those scans looked at.
   READ,
@@ -30,13 +30,14 @@ public enum Counter {
   IDLE_IN_TRANSACTION_MICROS,
   LAST_RESET;
 
-  /// Its place in `values()`.
+  /// The counter's number in messages between nodes.
   @SuppressWarnings("EnumOrdinal")
   public int number() {
     return ordinal();
   }
 
-  /// Microseconds since 1970, 0 for never: of two nodes the later counts, not the sum.
+  /// Whether the value is a time in microseconds since 1970 (0 for never). Times merge across nodes
+  /// by maximum, not by sum.
   boolean isMoment() {
     return this == LAST_ANALYSIS || this == LAST_AUTOMATIC_ANALYSIS || this == LAST_RESET;
   }

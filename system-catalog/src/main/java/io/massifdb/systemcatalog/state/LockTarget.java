@@ -4,9 +4,9 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 
-/// What a lock is on.
+/// The object that a lock protects.
 public sealed interface LockTarget {
-  /// As `pg_locks.locktype` has it.
+  /// The value of `pg_locks.locktype`.
   default String type() {
     return switch (this) {
       case OnRelation _ -> "relation";
@@ -17,7 +17,7 @@ public sealed interface LockTarget {
     };
   }
 
-  /// A table, or for a conflict of DDL any object of the catalog.
+  /// A table or, in a DDL conflict, any catalog object.
   record OnRelation(long id) implements LockTarget {}
 
   /// A row, an entry of an index, or a key of the system.
@@ -32,6 +32,6 @@ public sealed interface LockTarget {
 
   record OnVirtualTransaction(String name) implements LockTarget {}
 
-  /// @param pair the number was given as two of 32 bits
+  /// @param pair whether the key was given as two 32-bit integers
   record Advisory(long databaseId, boolean pair, long number) implements LockTarget {}
 }

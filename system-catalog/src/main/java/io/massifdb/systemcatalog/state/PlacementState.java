@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the running node knows of placement beside the catalog. A port; the server implements it.
+/// The placement state that the running node has in addition to the catalog. The server implements
+/// it.
 public interface PlacementState {
-  /// How long old versions are kept where no zone configuration says.
+  /// How long old versions are kept if no zone configuration sets it.
   Duration usualGcTtl();
 
   /// In the order of the ranges' keys.

@@ -2,7 +2,7 @@ package io.massifdb.systemcatalog.state;
 
 import org.jspecify.annotations.Nullable;
 
-/// How far the running statement of a session has come.
+/// The progress of a session's running statement.
 public sealed interface Progress {
   /// The oid of the table; null for `COPY (query) TO`.
   @Nullable Long tableId();

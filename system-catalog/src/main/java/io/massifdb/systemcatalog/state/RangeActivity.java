@@ -3,10 +3,10 @@ package io.massifdb.systemcatalog.state;
 import io.massifdb.kvapi.Key;
 import org.jspecify.annotations.Nullable;
 
-/// The requests per second that a range's leaseholder has lately served.
+/// The recent requests per second at a range's leaseholder.
 ///
-/// @param busyKey lies where most requests go; null if unknown
-/// @param mostlyOneKey most requests are for that very key
+/// @param busyKey a key in the busiest part of the range; null if unknown
+/// @param mostlyOneKey whether most requests are for exactly that key
 public record RangeActivity(
     double reads, double writes, @Nullable Key busyKey, boolean mostlyOneKey) {
   public double requests() {

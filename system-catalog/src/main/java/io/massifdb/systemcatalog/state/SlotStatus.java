@@ -20,7 +20,7 @@ public record SlotStatus(
     long remainingMillis,
     int processId,
     @Nullable Sender sender) {
-  /// How far a stream has come, and what its client last reported. An LSN of 0 is unknown.
+  /// A stream's position, and the positions that its client last reported. An LSN of 0 is unknown.
   ///
   /// @param replyMicros since 1970; 0 before the first reply
   public record Sender(

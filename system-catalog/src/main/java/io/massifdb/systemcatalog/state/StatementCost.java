@@ -25,7 +25,7 @@ public record StatementCost(
     List<Long> nodes,
     @Nullable String plan) {
 
-  /// Where statements are reset, a part that is 0 stands for any.
+  /// When used to reset statistics, a component of 0 matches any value.
   public record Key(long userId, long databaseId, long queryId) {
     public boolean isAll() {
       return userId == 0 && databaseId == 0 && queryId == 0;
@@ -75,7 +75,8 @@ public record StatementCost(
         json);
   }
 
-  /// With what the same statement has cost on another node. The later run gives plan and error.
+  /// Merges the same statement's cost from another node. The later run supplies the plan and the
+  /// error.
   public StatementCost plus(StatementCost other) {
     StatementCost later = other.lastRunMicros > lastRunMicros ? other : this;
     StatementCost earlier = other.lastRunMicros > lastRunMicros ? this : other;

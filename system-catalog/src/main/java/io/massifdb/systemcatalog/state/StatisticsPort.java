@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The statistics of the cluster, for one session. A port; the server implements it. Who may see or
-/// reset what is the caller's business. A method that takes the name of a `view` asks all nodes,
-/// once in a statement, and warns the session of those that are missing.
+/// The cluster's statistics, for one session. The server implements it; the caller checks
+/// privileges. A method that takes a `view` name asks all nodes, once per statement, and warns the
+/// session about nodes that did not answer.
 public interface StatisticsPort {
-  /// Has nothing, for planning alone and for tests.
+  /// Empty statistics, for planning without a server and for tests.
   StatisticsPort NONE = new StatisticsPort() {};
 
-  /// Of the tables and indexes of the session's database.
+  /// The counters of the tables and indexes of the session's database.
   default Counts relations(String view) {
     return new Counts();
   }
 
-  /// The same for the session's open transaction block alone.
+  /// Like [#relations], but only for the session's open transaction block.
   default Counts ofTransaction() {
     return new Counts();
   }
@@ -27,7 +27,7 @@ public interface StatisticsPort {
     return new Counts();
   }
 
-  /// The number of sessions by node id, without the nodes that do not tell.
+  /// The number of sessions by node id. Nodes that do not report it are omitted.
   default Map<Long, Long> sessionsByNode() {
     return Map.of();
   }
@@ -41,7 +41,7 @@ public interface StatisticsPort {
 
   default void resetStatements(StatementCost.Key which) {}
 
-  /// What the last analysis found, in the order of the columns; empty before the first.
+  /// The column statistics of the last ANALYZE, in column order; empty before the first.
   default List<ColumnSummary> columns(TableDescriptor table) {
     return List.of();
   }
@@ -51,7 +51,6 @@ public interface StatisticsPort {
     return List.of();
   }
 
-  /// How much of the statements is wanted.
   enum Detail {
     NO_ENTRIES,
     ENTRIES,

@@ -4,10 +4,10 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.privilege.Rights;
 import java.util.List;
 
-/// For whom a system table gives its rows.
+/// The session and catalog for which a system table computes its rows.
 ///
-/// @param rights what the current user may do today, also if the catalog is of the past
-/// @param searchPath the schemas of the session's search_path that exist, in order, without the
+/// @param rights the user's current privileges, even if the catalog is historical
+/// @param searchPath the existing schemas of the session's search_path, in order, without the
 ///   implicit pg_catalog
 public record SystemContext(
     CatalogSnapshot catalog,

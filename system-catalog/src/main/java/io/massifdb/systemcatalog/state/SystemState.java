@@ -15,24 +15,24 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What system tables show beside the catalog: the running server. A port; the server implements
-/// it.
+/// The state of the running server that system tables show in addition to the catalog. The server
+/// implements it.
 public interface SystemState {
-  /// The settings as the asking session sees them.
+  /// The current session's settings.
   List<Setting> settings();
 
   /// The sessions of the cluster.
   List<SessionActivity> sessions();
 
-  /// What the sessions of the cluster hold and wait for.
+  /// The locks and waits of the cluster's sessions.
   default Activity activity() {
     return Activity.NONE;
   }
 
-  /// Warns the asking session that a view lacks what some nodes know, unless `gaps` is null.
+  /// Warns the session that the view lacks data from some nodes, unless `gaps` is null.
   default void warnIncomplete(String view, @Nullable String gaps) {}
 
-  /// Rows that the statistics guess for a table, -1 if never analysed.
+  /// The table's estimated row count, or -1 if it was never analyzed.
   long estimatedRows(long tableId);
 
   /// The last value that a sequence handed out, null if none yet.
@@ -44,7 +44,7 @@ public interface SystemState {
     return new SequencePosition(last == null ? sequence.start() : last, last != null);
   }
 
-  /// How the asking session writes values.
+  /// The context in which the session formats values.
   default EvaluationContext values() {
     return EvaluationContext.NONE;
   }
@@ -62,7 +62,6 @@ public interface SystemState {
     return null;
   }
 
-  /// The replication slots of the cluster.
   default List<SlotStatus> slots() {
     return List.of();
   }
@@ -72,12 +71,10 @@ public interface SystemState {
     return List.of();
   }
 
-  /// The members of the cluster.
   default List<NodeStatus> nodes() {
     return List.of();
   }
 
-  /// The cluster settings, by name.
   default List<ClusterSettingRow> clusterSettings() {
     return List.of();
   }
@@ -87,7 +84,6 @@ public interface SystemState {
     return Optional.empty();
   }
 
-  /// The metrics of all members.
   default NodeMetrics metrics() {
     return new NodeMetrics(List.of(), null);
   }
@@ -102,7 +98,7 @@ public interface SystemState {
     return 0;
   }
 
-  /// What the ranges hold of a table; null when they cannot tell.
+  /// The row counts that the table's ranges report, or null if they cannot.
   default @Nullable RowCounts rowCounts(TableDescriptor table) {
     return null;
   }
@@ -110,7 +106,6 @@ public interface SystemState {
   /// @param dead old versions and deletions that garbage collection has not yet removed
   record RowCounts(long live, long dead) {}
 
-  /// What the statistics views show the asking session.
   default StatisticsPort statistics() {
     return StatisticsPort.NONE;
   }
@@ -120,12 +115,10 @@ public interface SystemState {
     return List.of();
   }
 
-  /// The cursors of the asking session.
   default List<OpenCursor> cursors() {
     return List.of();
   }
 
-  /// The large objects of the asking session's database.
   default List<LargeObject> largeObjects() {
     return List.of();
   }

@@ -15,7 +15,7 @@ public record Timing(long count, double total, double min, double max, double sq
     return count == 0 ? 0 : total / count;
   }
 
-  /// Of the population, as PostgreSQL has it.
+  /// The population standard deviation, as in PostgreSQL.
   public double deviation() {
     return count < 2 ? 0 : Math.sqrt(Math.max(0, squares / count - mean() * mean()));
   }

@@ -121,7 +121,7 @@ final class MassifJobs extends ListedTable {
     }
   }
 
-  /// A total that is already exceeded was a wrong estimate.
+  /// Omits the total if `done` already exceeds it, since it was a wrong estimate.
   private static void setRows(RowSet.Row row, long done, @Nullable Long total) {
     row.set("rows_done", done);
     if (total != null && total > 0 && done <= total) {
@@ -133,7 +133,7 @@ final class MassifJobs extends ListedTable {
     return tableId == null ? null : (Long) database.state().estimatedRows(tableId);
   }
 
-  /// Nothing for a table that is dropped, or not yet committed.
+  /// Sets nothing for a table that is dropped or not yet committed.
   private static void setTable(RowSet.Row row, @Nullable Long tableId, DatabaseView database) {
     TableDescriptor table = tableId == null ? null : database.catalog().table(tableId).orElse(null);
     if (table != null) {

@@ -13,8 +13,8 @@ import io.massifdb.systemcatalog.state.StatisticsPort.Detail;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 
-/// `massif_internal.massif_statements`: `pg_stat_statements` with the runs that failed, the time by
-/// what was waited for, and the plan.
+/// `massif_internal.massif_statements`: `pg_stat_statements` plus failed runs, time by kind of
+/// wait, and the plan.
 final class MassifStatements extends ListedTable {
   MassifStatements() {
     super(SystemSchemas.MASSIF_INTERNAL, "massif_statements");

@@ -7,7 +7,7 @@ import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 
-/// `pg_stat_all_indexes` and its two halves.
+/// `pg_stat_all_indexes` and its `sys` and `user` variants.
 final class PgStatIndexes extends ListedTable {
   private final Scope scope;
 

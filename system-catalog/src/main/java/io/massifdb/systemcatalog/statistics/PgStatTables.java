@@ -12,8 +12,8 @@ import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_stat_all_tables` and its two halves. System tables are computed, so nothing is counted for
-/// them.
+/// `pg_stat_all_tables` and its `sys` and `user` variants. System tables are computed, so they have
+/// no counts.
 final class PgStatTables extends ListedTable {
   private final Scope scope;
 
@@ -43,7 +43,8 @@ final class PgStatTables extends ListedTable {
     }
   }
 
-  /// False when a range is unavailable. Others will be too, and each would cost a wait.
+  /// Returns false if a range is unavailable. The caller then stops measuring, because each further
+  /// unavailable range would cost a wait.
   private boolean measure(RowSet.Row row, TableDescriptor table, SystemState state) {
     try {
       SystemState.RowCounts stored = state.rowCounts(table);

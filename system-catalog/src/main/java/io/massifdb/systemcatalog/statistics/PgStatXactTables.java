@@ -7,7 +7,8 @@ import io.massifdb.systemcatalog.state.Counts;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 
-/// `pg_stat_xact_all_tables` and its two halves: what the open transaction block has done.
+/// `pg_stat_xact_all_tables` and its `sys` and `user` variants: the counts of the open transaction
+/// block.
 final class PgStatXactTables extends ListedTable {
   private final Scope scope;
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /// `pg_stats`: what the planner knows of the columns that the user may read. Values are text.
 final class PgStats extends ListedTable {
-  /// PostgreSQL states more different values than this share of the rows as a negative share.
+  /// Above this ratio of distinct values to rows, PostgreSQL reports `n_distinct` as a negative
+  /// fraction.
   private static final double GROWING_SHARE = 0.1;
 
   PgStats() {

@@ -87,7 +87,6 @@ public final class StatisticsFunctions {
         : 0;
   }
 
-  /// `pg_stat_statements(showtext)`.
   public static List<RecordValue> statements(boolean showText, DatabaseView database) {
     PgStatStatements view = new PgStatStatements();
     RowType type = view.relation().rowType();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// database without a session. A value that depends on the role, the search path, statistics or the
 /// time is set with [RowSet.Row#setOnRead].
 public abstract class CatalogTable extends ListedTable {
-  /// The system's own relations, as a number of objects.
+  /// The number of objects that row estimates add for the system's own relations.
   private static final int SYSTEM_OBJECTS = 100;
 
   private final double rowsPerObject;
@@ -60,7 +60,7 @@ public abstract class CatalogTable extends ListedTable {
   /// Adds the rows that are the same in every database. They are built once in a process.
   protected void fillBuiltIn(RowSet rows) {}
 
-  /// Those of these built-in rows that the database has, as it has them. No key may change.
+  /// Filters and adapts the built-in rows for one database. Must not change key columns.
   protected List<List<@Nullable Object>> inDatabase(
       List<List<@Nullable Object>> builtInRows, DatabaseView database) {
     return builtInRows;

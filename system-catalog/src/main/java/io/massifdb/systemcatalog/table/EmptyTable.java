@@ -8,7 +8,8 @@ import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/// A table about something that MassifDB does not have: triggers, policies, publications ...
+/// A system table for a feature that MassifDB does not have or does not track, such as foreign
+/// servers.
 public final class EmptyTable extends ListedTable {
   /// These would have rows in PostgreSQL, so an empty answer could mislead.
   private static final Set<String> UNTRACKED =

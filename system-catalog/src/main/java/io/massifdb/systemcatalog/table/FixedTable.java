@@ -19,7 +19,7 @@ public final class FixedTable extends ListedTable {
     this(name, _ -> true);
   }
 
-  /// With those rows of the file that pass the test.
+  /// Keeps only the rows that pass the test.
   public FixedTable(String name, Predicate<List<@Nullable Object>> test) {
     super(name);
     List<SystemColumn> columns = columns();
@@ -43,7 +43,6 @@ public final class FixedTable extends ListedTable {
     rows.addAll(content);
   }
 
-  /// The rows, for the other tables that need them.
   public List<List<@Nullable Object>> content() {
     return content;
   }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// Finished rows of a system table, with a hash index for each column that was searched.
 /// Thread-safe.
 final class IndexedRows {
-  /// So few rows are searched one by one.
+  /// Up to this many rows are scanned without an index.
   private static final int FEW = 32;
 
   static final IndexedRows NONE = new IndexedRows(List.of());

@@ -9,10 +9,11 @@ public sealed interface KeyValues {
   /// Oids as `Long`, or names.
   record OneOf(Set<Object> values) implements KeyValues {}
 
-  /// The names that begin so.
+  /// All names with this prefix.
   record Prefix(String prefix) implements KeyValues {}
 
-  /// At least the names that match a pattern of LIKE; null if any name may.
+  /// Returns a superset of the names that match a LIKE pattern, or null if the pattern cannot
+  /// narrow the search.
   static @Nullable KeyValues like(String pattern) {
     LikePrefix prefix = LikePrefix.of(pattern);
     if (prefix.isValid() && prefix.isWhole()) {

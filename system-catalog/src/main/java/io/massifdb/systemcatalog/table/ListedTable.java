@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// A system table whose oid and columns stand in `columns.txt`; a subclass says what its rows are.
+/// A system table whose oid and columns come from `columns.txt`. A subclass supplies the rows.
 public abstract class ListedTable implements SystemTable {
   private final SystemRelation definition;
   private final RowSet.Layout layout;
@@ -60,6 +60,5 @@ public abstract class ListedTable implements SystemTable {
     return new RowSet(layout, ordinals, object);
   }
 
-  /// Adds the rows.
   public abstract void fill(RowSet rows, DatabaseView database);
 }

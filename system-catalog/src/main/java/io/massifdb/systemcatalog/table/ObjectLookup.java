@@ -12,8 +12,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The ways from the value of a [SystemKey] to the objects whose rows can have it. Each goes
-/// through an index of the catalog snapshot, and may find more objects than have such rows.
+/// How to get from the value of a [SystemKey] to the objects whose rows can have that value. Each
+/// lookup uses an index of the catalog snapshot and may return extra objects.
 public enum ObjectLookup {
   /// The value is the oid of the object or of a part of it, such as an index or an array type.
   OID,
@@ -29,12 +29,12 @@ public enum ObjectLookup {
   REFERENCED,
   /// The value is the oid of the table that the object is a partition of, or of an index of it.
   PARTITIONED,
-  /// As [#OID], where the rows about other things than users' objects are dear to build.
+  /// Like [#OID], but skips the rows that are not about user objects, which are expensive to build.
   OID_OF_USER,
   /// The value is the oid of something that the object depends on.
   DEPENDED_ON;
 
-  /// The ids of the objects; null if only the whole table tells.
+  /// Returns the ids of the objects, or null if the whole table must be read.
   @Nullable SortedSet<Long> objects(KeyValues wanted, DatabaseView database) {
     SortedSet<Long> ids = new TreeSet<>();
     if (this != OID_OF_USER && this != DEPENDED_ON) {
@@ -61,7 +61,7 @@ public enum ObjectLookup {
     return ids;
   }
 
-  /// False if only the whole table tells.
+  /// Returns false if the whole table must be read.
   private boolean addByName(String name, DatabaseView database, Set<Long> ids) {
     if (this == NAME) {
       ids.addAll(database.catalog().idsByName(database.id(), name));
@@ -72,7 +72,7 @@ public enum ObjectLookup {
     return schema == null || addByOid(schema.oid(), database, ids);
   }
 
-  /// False if only the whole table tells.
+  /// Returns false if the whole table must be read.
   private boolean addByOid(long oid, DatabaseView database, Set<Long> ids) {
     CatalogSnapshot catalog = database.catalog();
     List<Relation> owners = database.owners(oid);

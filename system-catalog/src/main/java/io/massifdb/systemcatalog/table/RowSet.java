@@ -84,7 +84,7 @@ public final class RowSet {
     };
   }
 
-  /// Whether anybody will read the column.
+  /// Whether the query reads the column.
   public boolean isWanted(String column) {
     return wanted.contains(layout.ordinal(column));
   }
@@ -94,17 +94,17 @@ public final class RowSet {
     return object == EVERYTHING || object == DATABASE;
   }
 
-  /// Those of `pg_class` whose rows are wanted. The indexes of a table go with it.
+  /// Returns the `pg_class` relations whose rows are wanted, each table with its indexes.
   public List<RelationView> wantedRelations(DatabaseView database) {
     return object == EVERYTHING ? database.relations() : database.relationsOf(object);
   }
 
-  /// The same for tables and views, system ones included.
+  /// Like [#wantedRelations], but only tables and views, including system ones.
   public List<RelationView> wantedTablesAndViews(DatabaseView database) {
     return Each.filter(wantedRelations(database), RelationView::hasColumnsOfItsOwn);
   }
 
-  /// The same for the tables and views of users.
+  /// Like [#wantedRelations], but only users' tables and views.
   public List<TableDescriptor> wantedTables(DatabaseView database) {
     return object == EVERYTHING ? database.tables() : one(TableDescriptor.class, database);
   }
@@ -123,7 +123,7 @@ public final class RowSet {
     return object == EVERYTHING ? database.types() : one(TypeDescriptor.class, database);
   }
 
-  /// Operators among them, with their types as they are now.
+  /// Includes operators. Parameter and result types are resolved in the current catalog.
   public List<RoutineDescriptor> wantedRoutines(DatabaseView database) {
     return object == EVERYTHING
         ? database.routines()
@@ -150,7 +150,6 @@ public final class RowSet {
     return new Row(values);
   }
 
-  /// Adds complete rows.
   public void addAll(List<List<@Nullable Object>> complete) {
     rows.addAll(complete);
   }
@@ -159,7 +158,6 @@ public final class RowSet {
     return rows;
   }
 
-  /// The values of one row.
   public final class Row {
     private final @Nullable Object[] values;
 
@@ -184,7 +182,7 @@ public final class RowSet {
     }
   }
 
-  /// A vector of the catalog counts from 0.
+  /// Catalog vectors are indexed from 0.
   public static ArrayValue vector(SqlType element, List<Long> values) {
     return values.isEmpty()
         ? ArrayValue.of(element, values)

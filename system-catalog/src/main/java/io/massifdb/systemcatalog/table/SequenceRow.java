@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// A sequence as the table of one row that `SELECT ... FROM sequence` sees.
 public record SequenceRow(SequenceDescriptor sequence, String schema) implements SystemTable {
 
-  /// The sequence of this name as a table.
   public static Optional<SequenceRow> find(SystemContext context, String schema, String name) {
     return context
         .catalog()

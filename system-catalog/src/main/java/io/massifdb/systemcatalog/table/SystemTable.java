@@ -28,13 +28,13 @@ public interface SystemTable {
   /// objects of the class that module `expression` prescribes for each type; null is SQL's NULL.
   List<List<@Nullable Object>> rows(SystemContext context);
 
-  /// The same for a caller that reads only these columns; the others hold anything. The caller must
-  /// not change the rows.
+  /// Returns all rows, with only these columns guaranteed to be filled. The caller must not change
+  /// the rows.
   default List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
     return rows(context);
   }
 
-  /// The same for a caller that needs only the rows with these values in one of the [#keys].
+  /// Also lets the table skip rows whose value in one of its [#keys] is not among `values`.
   default List<List<@Nullable Object>> rows(
       SystemContext context, List<Integer> ordinals, SystemKey key, KeyValues values) {
     return rows(context, ordinals);
@@ -45,13 +45,13 @@ public interface SystemTable {
     return List.of();
   }
 
-  /// A guess at the number of rows in a database with so many tables, views, sequences, types and
+  /// Estimates the row count for a database with this number of tables, views, sequences, types and
   /// routines.
   default double expectedRows(int objects) {
     return 100;
   }
 
-  /// A guess at the number of rows that have one value of a key.
+  /// Estimates the number of rows per value of the key.
   default double expectedRows(int objects, SystemKey key) {
     return expectedRows(objects);
   }

@@ -31,14 +31,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers a {@link ChangeQuery} page by page, across splits, merges and lease moves. It keeps no
- * state between pages, so any node can go on from a {@link ChangePosition}. It takes no hold on the
- * history that it reads. Blocks. Thread-safe.
- *
- * <p>A read throws {@link SnapshotTooOldException} if garbage collection has passed what it needs,
- * and {@link TransactionUnavailableException} if its budget ends. It may then be tried again.
- */
+/// Answers a [ChangeQuery] page by page, across splits, merges and lease transfers. It keeps no
+/// state between pages, so any node can resume from a [ChangePosition]. It does not protect the
+/// history from garbage collection. Blocks. Thread-safe.
+///
+/// A read throws [SnapshotTooOldException] if versions that it needs were collected, and
+/// [TransactionUnavailableException] if it times out. It may then be retried.
 public final class ChangeReader {
   public static final ClusterSetting<Long> PAGE_BYTES =
       ClusterSetting.bytes(
@@ -71,22 +69,20 @@ public final class ChangeReader {
     this.requireVersion = requireVersion;
   }
 
-  /** A fresh timestamp. */
+  /// Returns a fresh oracle timestamp.
   public Timestamp now() {
     Timestamp now = transactions.now();
     issued.accumulateAndGet(now, Timestamp::max);
     return now;
   }
 
-  /**
-   * One page, from one range.
-   *
-   * @param resume of the page before; null for the first
-   * @throws IllegalArgumentException if the query ends in the future
-   */
+  /// Reads one page from one range.
+  ///
+  /// @param resume the previous page's resume position; null for the first page
+  /// @throws IllegalArgumentException if the query ends in the future
   public ChangePage page(ChangeQuery query, @Nullable ChangePosition resume, Duration budget) {
     requireVersion.run();
-    // A new leaseholder would not know of a read above all issued timestamps.
+    // A new leaseholder's low-water mark would not cover a read above all issued timestamps.
     if (query.to().isAfter(issued.get()) && query.to().isAfter(now())) {
       throw new IllegalArgumentException("changes up to " + query.to() + " lie in the future");
     }
@@ -123,7 +119,6 @@ public final class ChangeReader {
     }
   }
 
-  /** All pages, one after another. */
   public void forEach(ChangeQuery query, Duration budgetPerPage, Consumer<Change> sink) {
     ChangePosition resume = null;
     do {
@@ -133,7 +128,8 @@ public final class ChangeReader {
     } while (resume != null);
   }
 
-  /** The ranges that cover the span as far as this node knows, with hints at their leaseholders. */
+  /// Returns the ranges that cover the span, with leaseholder hints, as far as this node knows
+  /// them.
   public List<RangeLocation> ranges(KeySpan span, Duration budget) {
     try {
       return sender.locate(span, budget);
@@ -142,7 +138,7 @@ public final class ChangeReader {
     }
   }
 
-  /** The spans, cut at the borders of ranges as far as this node knows them. */
+  /// Splits the spans at the range boundaries that this node knows.
   public List<KeySpans> byRange(KeySpans spans, Duration budget) {
     Deadline deadline = Deadline.in(clock, budget);
     List<KeySpans> parts = new ArrayList<>();
@@ -155,15 +151,13 @@ public final class ChangeReader {
     return parts;
   }
 
-  /** Runs reads side by side. */
+  /// Returns the executor for parallel reads.
   public Fanout fanout() {
     return sender.fanout();
   }
 
-  /**
-   * Tells every range of the spans of a hold that has been written, and returns if all of them
-   * still have their history from {@code at} on.
-   */
+  /// Notifies every range in the spans of a history hold that was just written. Throws unless all
+  /// of them still have their history from `at` on.
   public void announceHold(KeySpans spans, Timestamp at, Duration budgetPerRange) {
     Timestamp heldSince = now();
     for (KeySpans part : byRange(spans, budgetPerRange)) {

@@ -33,10 +33,11 @@ public final class Announcer {
     this.background = background;
   }
 
-  /** What one node is thought to lead. */
+  /// The ranges and spans for which one node is believed to hold the lease.
   private record Share(Set<Part> ranges, List<KeySpan> spans) {}
 
-  /** Returns at once. The spans are what the transaction has written or locked. */
+  /// Announces the commit in the background. The spans are those that the transaction wrote or
+  /// locked.
   public void announce(TransactionHeader header, Timestamp at, List<KeySpan> spans) {
     Map<NodeId, Share> shares = new TreeMap<>();
     List<KeySpan> unplaced = new ArrayList<>();

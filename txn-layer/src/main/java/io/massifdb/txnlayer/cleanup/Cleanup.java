@@ -18,20 +18,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What remains to do after the client was answered: record to COMMITTED, intents to versions,
- * record removed (R10: only after all its intents). Nothing depends on it: a reader that meets what
- * is left finishes it, and abandoned records are found by garbage collection. Thread-safe.
- */
+/// Finishes a transaction after its client was answered: marks the record COMMITTED, resolves the
+/// intents, and only then removes the record (R10).
+///
+/// Correctness does not depend on this work. A reader that meets a leftover intent resolves it, and
+/// garbage collection finds abandoned records. Thread-safe.
 public final class Cleanup {
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
-  /**
-   * So long the end of a transaction waits for its locks to go; a healthy cluster needs a round.
-   */
+  /// How long an ending transaction waits for the release of its locks. A healthy cluster needs one
+  /// round trip.
   private static final Duration RELEASE_WAIT = Duration.ofMillis(200);
 
-  /** Longer, because a release that comes late could drop a lock that was taken again. */
+  /// The same for a transaction that continues. It is longer, because a late release could drop a
+  /// lock that was taken again.
   private static final Duration GIVE_BACK_WAIT = Duration.ofSeconds(2);
 
   private final RangeSender sender;
@@ -49,12 +49,12 @@ public final class Cleanup {
     resolutions = new ResolutionQueue(sender, clock, this::spawn);
   }
 
-  /** Background tasks that have not ended. */
+  /// Returns the number of unfinished background tasks.
   public int running() {
     return resolutions.unfinished() + running.get();
   }
 
-  /** After a commit whose keys are known one by one. */
+  /// Cleans up after a commit whose written keys are listed individually.
   public void committed(
       TransactionHeader header, ResolutionQueue.Commit commit, List<KeySpan> onlyLocked) {
     if (commit.announced()) {
@@ -67,7 +67,7 @@ public final class Cleanup {
     resolutions.add(commit);
   }
 
-  /** After the record of a large transaction has become COMMITTED. */
+  /// Cleans up after the record of a large transaction has become COMMITTED.
   public void committedSpans(
       TransactionHeader header, Timestamp at, List<KeySpan> written, List<KeySpan> onlyLocked) {
     spawn(() -> {
@@ -76,17 +76,16 @@ public final class Cleanup {
     });
   }
 
-  /** After an abort: the record stays (R10), the intents go. */
+  /// Removes the intents of an aborted transaction. Its record stays (R10).
   public void aborted(TransactionHeader header, List<KeySpan> written) {
     spawn(() -> resolve(header, null, written));
   }
 
-  /**
-   * After a rollback of what wrote ahead of its commit: ABORTED first, then the intents. A record
-   * that does not answer is silent from now on and will be aborted by whoever meets an intent.
-   *
-   * @param flushed done when no more intents are on their way
-   */
+  /// Rolls back a transaction that has flushed intents: writes ABORTED, then removes the intents.
+  /// If the record is unreachable, its heartbeats have stopped, and the next request that meets an
+  /// intent aborts it.
+  ///
+  /// @param flushed completes when no more intents are in flight
   public void abandoned(
       TransactionHeader header, Key anchor, List<KeySpan> written, CompletableFuture<?> flushed) {
     spawn(() -> {
@@ -105,15 +104,13 @@ public final class Cleanup {
     }
   }
 
-  /**
-   * For a transaction that ends without writing: its client may tell another to take the rows with
-   * SKIP LOCKED, which must find them.
-   */
+  /// Releases the locks of a transaction that ends without writing. It waits because the client may
+  /// at once tell another client to take these rows with SKIP LOCKED.
   public void releaseLocksAndWait(TransactionHeader header, List<KeySpan> locked) {
     sendAndWait(header, releases(locked), RELEASE_WAIT);
   }
 
-  /** Likewise, for a transaction that goes on. */
+  /// Releases some locks of a transaction that continues, and waits for the release.
   public void giveBackLocks(TransactionHeader header, List<Request> releases) {
     if (!releases.isEmpty()) {
       sendAndWait(header, releases, GIVE_BACK_WAIT);
@@ -150,7 +147,7 @@ public final class Cleanup {
     return locked.stream().<Request>map(Request.ReleaseLocks::new).toList();
   }
 
-  /** A large transaction is resolved as background work: readers pass its intents meanwhile. */
+  /// Resolves a large transaction at background priority. Readers can pass its intents meanwhile.
   private void resolve(
       TransactionHeader header, @Nullable Timestamp committedAt, List<KeySpan> written) {
     if (written.stream().allMatch(KeySpan::isPoint)) {

@@ -24,12 +24,10 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Takes committed transactions through three steps, each after the one before is durable (R10): the
- * record becomes COMMITTED, the intents become versions, and the record goes. Under load the steps
- * of all transactions leave together, in one batch for each range. A transaction whose step fails
- * is left to whoever meets its intents, and to garbage collection. Thread-safe.
- */
+/// Cleans up committed transactions in three steps, each after the previous one is durable (R10):
+/// commit the record, resolve the intents, and remove the record. Under load the steps of all
+/// transactions are sent together, in one batch per range. If a step fails, the rest is left to
+/// requests that meet the intents and to garbage collection. Thread-safe.
 public final class ResolutionQueue {
   private static final Duration GATHERING = Duration.ofMillis(20);
   private static final Duration BUDGET = Duration.ofSeconds(10);
@@ -41,13 +39,12 @@ public final class ResolutionQueue {
   private final AtomicBoolean flushDue = new AtomicBoolean();
   private final AtomicInteger unfinished = new AtomicInteger();
 
-  /**
-   * A transaction that has committed.
-   *
-   * @param written single keys
-   * @param staged its record may still say STAGING
-   * @param announced its intents hold nobody up, so they can wait
-   */
+  /// A committed transaction.
+  ///
+  /// @param written its written keys, as point spans
+  /// @param staged whether its record may still say STAGING
+  /// @param announced whether the commit is announced, so that its intents block no request and can
+  ///   wait
   public record Commit(
       TransactionId transaction,
       Key anchor,
@@ -62,7 +59,7 @@ public final class ResolutionQueue {
     REMOVE
   }
 
-  /** One step of one transaction, with the number of its requests that have no answer yet. */
+  /// One step of one transaction, with the number of its unanswered requests.
   private record Step(Commit commit, Kind kind, AtomicInteger open, AtomicBoolean failed) {}
 
   private record Item(Step step, Request request) {}
@@ -73,7 +70,7 @@ public final class ResolutionQueue {
     this.background = background;
   }
 
-  /** Returns at once. */
+  /// Queues the cleanup and returns at once.
   public void add(Commit commit) {
     unfinished.incrementAndGet();
     if (commit.staged() && !gathers(commit)) {
@@ -87,10 +84,8 @@ public final class ResolutionQueue {
     return commit.announced() && unfinished.get() > 1;
   }
 
-  /**
-   * A transaction that goes alone saves a command: the intents of the record's range are resolved
-   * in the one that commits the record.
-   */
+  /// Saves a command for a transaction that is not batched with others: the command that commits
+  /// the record also resolves the intents of its range.
   private void commitWithNeighbours(Commit commit) {
     RangeLocation range = sender.cache().find(commit.anchor());
     List<Request> batch = new ArrayList<>(requests(commit, Kind.COMMIT));
@@ -114,7 +109,7 @@ public final class ResolutionQueue {
     }
   }
 
-  /** How many transactions have a step left. */
+  /// Returns how many transactions have a step left.
   public int unfinished() {
     return unfinished.get();
   }
@@ -136,7 +131,7 @@ public final class ResolutionQueue {
   private static List<Request> requests(Commit commit, Kind kind) {
     TransactionId id = commit.transaction();
     return switch (kind) {
-      // The gateway has seen what a recovery would look for.
+      // The gateway has seen all writes in place, which is what a recovery would check.
       case COMMIT ->
           List.of(new Request.RecoverTransaction(commit.anchor(), id, commit.at(), true));
       case RESOLVE ->
@@ -156,7 +151,7 @@ public final class ResolutionQueue {
     sendByRange(items);
   }
 
-  /** Each range has a task of its own, so that one which is unavailable delays no other. */
+  /// Each range gets its own task, so that an unavailable range delays no other.
   private void sendByRange(List<Item> items) {
     Map<Key, List<Item>> byRange = new TreeMap<>();
     for (Item item : items) {

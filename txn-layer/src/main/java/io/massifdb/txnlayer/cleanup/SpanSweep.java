@@ -23,13 +23,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Refreshes, trims or resolves spans of any size. A range does one page per batch and says where to
- * resume. The time budget counts per page, so a sweep that makes progress never times out. Used
- * once.
- */
+/// Refreshes, trims or resolves spans of any size. A range processes one page per batch and returns
+/// a resume key. The time budget applies per page, so a sweep that makes progress never times out.
+/// Each instance is used once.
 public final class SpanSweep {
-  /** Ranges that are swept at a time, after the first page of each. */
+  /// How many ranges are swept in parallel, after the first page of each.
   private static final int RANGES_AT_ONCE = 4;
 
   private final RangeSender sender;
@@ -49,7 +47,7 @@ public final class SpanSweep {
     this.cancellation = cancellation;
   }
 
-  /** {@link Answer.Done} when all requests are done, else the answer that ended the sweep. */
+  /// Returns [Answer.Done] if all requests succeed, or else the answer that ended the sweep.
   public Answer run(List<Request> requests) {
     List<Request> rest = send(requests);
     if (failure == null && !rest.isEmpty()) {
@@ -80,7 +78,8 @@ public final class SpanSweep {
     return failure == null;
   }
 
-  /** A batch latches all its spans, so it carries about as many as the range can do in a page. */
+  /// A batch latches all its spans, so it carries only about as many as the range can process in
+  /// one page.
   private void sweep(Deque<Request> open) {
     int window = 1;
     while (!open.isEmpty() && failure == null) {
@@ -95,7 +94,7 @@ public final class SpanSweep {
     }
   }
 
-  /** Returns what is left to do. */
+  /// Returns the requests for what remains.
   private List<Request> send(List<Request> requests) {
     List<Request> rest = new ArrayList<>();
     for (RoutedAnswer routed : sender.sendAcross(header, requests, budget, cancellation)) {

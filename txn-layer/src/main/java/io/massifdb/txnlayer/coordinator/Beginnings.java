@@ -6,23 +6,23 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Transactions that begin with a request to a range, which draws B and may hold a lock under it
- * before this gateway hears of it. Who asks for such a holder meanwhile must not be told that it
- * has ended. Its B is younger than every transaction that had begun here when the request was sent;
- * what began and ended here since is remembered, so that the ended are not taken for it.
- * Thread-safe; guarded by {@code lock}.
- */
+/// Tracks the requests in flight that ask a leaseholder to allocate a transaction's begin timestamp
+/// (ADR 0027).
+///
+/// The leaseholder may grant a lock under that id before this gateway learns the id, so the gateway
+/// must not report every unknown id as ended. Such an id is newer than all transactions that had
+/// begun here when the request was sent. Transactions that have ended since are remembered, so that
+/// they are not mistaken for it. Thread-safe; guarded by `lock`.
 final class Beginnings {
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** For each request on its way the youngest transaction that had begun before, counted. */
+  /// Counts the requests in flight by the newest transaction that had begun when each was sent.
   private final TreeMap<TransactionId, Integer> sentAfter = new TreeMap<>();
 
   private final TreeSet<TransactionId> endedSince = new TreeSet<>();
   private TransactionId youngest = new TransactionId(Timestamp.ZERO);
 
-  /** A request on its way, until it is closed: after its transaction was registered, if it was. */
+  /// A request in flight. Close it after registering its transaction, if one began.
   interface OnItsWay extends AutoCloseable {
     @Override
     void close();
@@ -75,7 +75,7 @@ final class Beginnings {
     }
   }
 
-  /** Of an id that is not registered: may it be one whose answer is still on its way? */
+  /// Returns whether an unregistered id may belong to a request that is still in flight.
   boolean mayHold(TransactionId id) {
     lock.lock();
     try {

@@ -45,12 +45,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The transaction of a gateway: writes stay in a buffer until commit, reads merge it over the
- * ranges' data. Its parts: {@link TransactionState} what it knows, {@link PointReads} and {@link
- * RangeScanCursor} the reads, {@link SnapshotMover} and {@link Refresher} moving S, {@link
- * Committer} the end.
- */
+/// Implements [Transaction]. Writes stay in a buffer until the commit, and reads merge that buffer
+/// over the ranges' data.
+///
+/// [TransactionState] holds the state, [PointReads] and [RangeScanCursor] read, [SnapshotMover] and
+/// [Refresher] advance the read timestamp, and [Committer] commits.
 final class BufferedTransaction implements Transaction {
   private final TransactionState state;
   private final PointReads points;
@@ -141,7 +140,8 @@ final class BufferedTransaction implements Transaction {
     state.exported = true;
     state.hasRead = true;
     state.statementHasRead = true;
-    // Only this transaction can commit at S (R1), so just below it lies S without the own writes.
+    // Only this transaction can commit at its read timestamp (R1), so the timestamp just below
+    // shows the same data without this transaction's writes.
     Timestamp shared = state.readOnly ? snapshot : new Timestamp(snapshot.value() - 1);
     return new ExportedSnapshot(state.gateway.self(), state.id(), shared);
   }
@@ -413,10 +413,11 @@ final class BufferedTransaction implements Transaction {
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own == null) {
       if (isLockedAndAbsent(key)) {
-        // A row that is there at the commit came after a lock was lost: a conflict, no duplicate.
+        // If a row exists at the commit, the lock was lost. That is a conflict, not a duplicate
+        // key.
         state.buffer.put(key, value, state.guards.handToWrite(key, state.snapshot()));
       } else {
-        state.guards.forget(key, state.lastUndoStep); // the condition stands for it
+        state.guards.forget(key, state.lastUndoStep); // the condition replaces the guard
 
         state.buffer.insert(key, value);
       }
@@ -425,7 +426,7 @@ final class BufferedTransaction implements Transaction {
       if (existing != null) {
         throw new ConditionFailedException(key, existing);
       }
-      state.buffer.put(key, value, null); // after an own delete
+      state.buffer.put(key, value, null); // this transaction deleted the row
     }
     limitBuffer();
   }
@@ -444,7 +445,7 @@ final class BufferedTransaction implements Transaction {
     beforeWrite(key);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own != null && own.onlyIfAbsent()) {
-      // The insert that goes away had a condition that nobody checked yet.
+      // The delete replaces an insert whose uniqueness condition has not been checked yet.
       byte[] existing = points.getBeneath(key);
       if (existing != null) {
         throw new ConditionFailedException(key, existing);
@@ -488,7 +489,7 @@ final class BufferedTransaction implements Transaction {
     state.held.changes(key);
   }
 
-  /** A row travels in one command. */
+  /// Rejects a row that does not fit into one Raft command.
   private void limitRow(Key key, byte[] value) {
     long limit = state.gateway.limits().onePhaseBytesMax();
     if (key.length() + (long) value.length > limit) {
@@ -497,7 +498,7 @@ final class BufferedTransaction implements Transaction {
     }
   }
 
-  /** A full buffer goes to the ranges. */
+  /// Starts a flush if the write buffer is full.
   private void limitBuffer() {
     TransactionLimits limits = state.gateway.limits();
     long full = state.writeThrough.hasBegun() ? limits.laterFlushBytes() : limits.bufferBytesMax();
@@ -573,7 +574,7 @@ final class BufferedTransaction implements Transaction {
     }
     state.failIfCancelled();
     if (!state.gateway.sender().writeGate().isOpen(key)) {
-      return new PointWriteResult.Declined(); // the usual way tells a delete from an update
+      return new PointWriteResult.Declined(); // the regular path still admits deletes
     }
     PointWriteResult result = new PointWriter(state, key, program).run();
     if (result instanceof PointWriteResult.Done) {
@@ -608,7 +609,7 @@ final class BufferedTransaction implements Transaction {
 
   private void deregister() {
     state.watcher.ended();
-    state.watcher = TransactionWatcher.NOBODY; // it goes on to the session's next transaction
+    state.watcher = TransactionWatcher.NOBODY; // the session reuses the watcher
     TransactionId id = state.idIfBegun();
     if (id != null) {
       state.gateway.registry().deregister(id);

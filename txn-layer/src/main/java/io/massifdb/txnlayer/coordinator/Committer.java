@@ -31,24 +31,21 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ends a transaction (R5, R9, R10). The form is chosen once and changed only after a definite
- * answer:
- *
- * <pre>
- * nothing written                     nothing to do
- * all writes in one range             one phase: writes and commit in one request, no record
- * more, up to 1,000 keys              parallel commit: STAGING(C) with the anchor's range, intents of
- *                                     all others in the same round; all in place at or below C = done
- * more                                PENDING record and intents, then COMMITTED
- *
- * an answer above C                   C' = the largest; refresh all reads to C'; then COMMITTED(C')
- * a definite refusal                  ABORTED at the record, unless it says COMMITTED
- * no answer                           the own record is asked or recovered until it is definite
- * </pre>
- *
- * Before STAGING or COMMITTED at C is sent, every read is valid at C (F9).
- */
+/// Commits a transaction (R5, R9, R10). The form of the commit is chosen once, and changes only
+/// after a definite answer:
+///
+/// - No writes: no record and no commit timestamp are needed.
+/// - All writes in one range: one-phase commit. One request writes and commits, without a record.
+/// - Up to 1,000 keys in several ranges: parallel commit. The STAGING record and all intents are
+///   sent in one round. The transaction is committed once all intents are at or below the staged
+///   timestamp.
+/// - More keys: one round writes a PENDING record and the intents, and a second writes COMMITTED.
+///
+/// If a write is pushed, all reads are refreshed to the highest intent timestamp and the record is
+/// committed there. After a definite refusal the record is aborted, unless it is already COMMITTED.
+/// After a lost reply [OwnRecord] determines the outcome.
+///
+/// STAGING or COMMITTED is sent only when every read is valid at its timestamp (F9).
 final class Committer {
   private static final int ONE_PHASE_READS_MAX = 1_000;
 
@@ -66,8 +63,7 @@ final class Committer {
       return writtenThrough(laid);
     }
     if (state.buffer.isEmpty()) {
-      // An UPDATE to what a row is already writes nothing: a lock that was lost must still be
-      // found.
+      // An UPDATE that changes no value writes nothing, but a lost lock must still be detected.
       if ((!state.validatedReads().isEmpty() || !state.held.confirmations().isEmpty())
           && !refresher.refreshForCommit(state.lastHeader().readTimestamp())) {
         throw conflict();
@@ -80,14 +76,16 @@ final class Committer {
     state.checks.takeTurn();
     Timestamp at = state.snapshot();
     CommitPlan plan = CommitPlan.of(state.buffer, state.left.fates(), state.held.toConfirm());
-    // Guards of earlier statements at READ COMMITTED; elsewhere all reads are valid at S already.
+    // Validates the guards of earlier statements at READ COMMITTED. At other levels all reads are
+    // already valid at the read timestamp.
     if (!refresher.refreshForCommit(at)) {
       throw conflict();
     }
     Attempt attempt = new Attempt(plan, state.header());
     CommitResult onePhase = attempt.onePhase();
     if (attempt.metLooseChange) {
-      // Reading again and one phase cost less than intents, a record and their removal.
+      // Rereading and repeating the one-phase commit is cheaper than intents, a record and their
+      // cleanup.
       Timestamp fresh = state.draw();
       if (!refresher.refreshForCommit(fresh)) {
         throw conflict();
@@ -106,7 +104,8 @@ final class Committer {
     return small ? attempt.parallel() : attempt.twoRounds();
   }
 
-  /** The last writes go the way of the first; then the record, PENDING so far, is told. */
+  /// Commits a transaction that has flushed before: flushes the rest, then commits the PENDING
+  /// record.
   private CommitResult writtenThrough(Key anchor) {
     WriteThrough ahead = state.writeThrough;
     try {
@@ -136,19 +135,18 @@ final class Committer {
         Origin.CHANGE);
   }
 
-  /** One commit with its plan; confined to the transaction's thread. */
+  /// One attempt to commit a plan. Confined to the transaction's thread.
   private final class Attempt {
     private final CommitPlan plan;
     private final TransactionHeader header;
     private final List<KeySpan> written;
     private final OwnRecord record;
 
-    /**
-     * The range may validate the loosely read rows, for which it takes any change as a conflict.
-     */
+    /// Whether the range may validate the rows of [Refresher#looselyRead]. It treats any change of
+    /// such a row as a conflict.
     private boolean offersLoose = true;
 
-    /** It did, and refused: nothing was done. */
+    /// Whether the range validated such rows and refused the commit, which then had no effect.
     private boolean metLooseChange;
 
     Attempt(CommitPlan plan, TransactionHeader header) {
@@ -164,9 +162,8 @@ final class Committer {
 
     // ---- one phase ----------------------------------------------------------------------------
 
-    /**
-     * Null: nothing was done, as not all writes lie in one range, or for {@link #metLooseChange}.
-     */
+    /// Tries a one-phase commit. Returns null, having changed nothing, if the writes do not fit one
+    /// command of one range or if [#metLooseChange] was set.
     @Nullable CommitResult onePhase() {
       if (plan.keyBytes() + plan.valueBytes() > state.gateway.limits().onePhaseBytesMax()) {
         return null;
@@ -195,7 +192,7 @@ final class Committer {
             return metLooseChange ? null : judgeOnePhase(answers, afterLoss);
           }
           case SendOutcome.Split(boolean maybeDone) -> {
-            // Only now, that it is definitely not done, may the form change (F11).
+            // The form may change only if the request definitely had no effect (F11).
             return maybeDone ? afterLoss() : null;
           }
           case SendOutcome.Lost _ -> {
@@ -232,10 +229,10 @@ final class Committer {
       return all ? range : null;
     }
 
-    /** The reads that the leaseholder may refresh itself, should S not be possible (F7). */
+    /// Lists the reads that the leaseholder may refresh itself if it has to push the commit (F7).
     private CommitForm.OnePhase onePhaseForm(KeySpan range) {
       List<KeySpan> here = new ArrayList<>();
-      // Only the gateway can repeat a check, or have a lock confirmed.
+      // Only the gateway can repeat a check or ask for the confirmation of a lock.
       boolean elsewhere =
           !state.checks.reads().isEmpty()
               || !state.held.confirmations().isEmpty()
@@ -277,7 +274,7 @@ final class Committer {
       return switch (Verdict.of(routed)) {
         case Verdict.Committed(Timestamp at) -> onePhaseDone(at);
         case Verdict.InPlace(Timestamp highest, boolean _) -> {
-          // PUSHED: intents and a finishing record are laid.
+          // The commit was pushed. The range has written intents and a record marked as finishing.
           try (Heartbeat _ = heartbeat()) {
             yield commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
           }
@@ -286,16 +283,16 @@ final class Committer {
             throw new TransactionAbortedException("the transaction was aborted by another");
         case Verdict.Refused(TransactionException why) -> {
           if (!afterLoss) {
-            throw why; // nothing was done
+            throw why; // nothing was written
           }
-          // A try that was lost may arrive yet and find no reason to refuse: ABORTED stops it.
+          // A lost attempt may still arrive and succeed. An ABORTED record prevents that.
           yield settled(record.abort(), why);
         }
         case Verdict.Unknown _ -> afterLoss();
       };
     }
 
-    /** The range dropped the locks that the transaction held in it with the commit. */
+    /// Releases the locks in other ranges. The range that committed has dropped its own.
     private CommitResult onePhaseDone(Timestamp at) {
       RangeLocation here = state.gateway.sender().cache().find(plan.anchor());
       List<KeySpan> elsewhere = new ArrayList<>();
@@ -308,7 +305,8 @@ final class Committer {
       return new CommitResult.Committed(at);
     }
 
-    /** One phase was perhaps done: the anchor knows, and holds ABORTED from then on if not. */
+    /// Finds out whether a one-phase commit without a reply happened. If not, the anchor gets an
+    /// ABORTED record.
     private CommitResult afterLoss() {
       return settled(record.abort(), lostReply());
     }
@@ -331,7 +329,8 @@ final class Committer {
             yield commitRecordAt(Timestamp.max(highest, wanted));
           }
           case Verdict.Aborted() -> throw aborted();
-          // One write is definitely not in place, so ABORTED is allowed; COMMITTED may be faster.
+          // One write is definitely missing, so aborting is allowed. The abort may still find
+          // COMMITTED.
           case Verdict.Refused(TransactionException why) -> settled(record.abort(), why);
           case Verdict.Unknown _ -> settled(record.recover(), lostReply());
         };
@@ -350,7 +349,7 @@ final class Committer {
               commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
           case Verdict.Aborted() -> throw aborted();
           case Verdict.Refused(TransactionException why) -> settled(record.abort(), why);
-          // Nobody but this coordinator commits a PENDING record.
+          // Aborting is safe, because only this coordinator can commit a PENDING record.
           case Verdict.Unknown _ -> settled(record.abort(), lostReply());
         };
       }
@@ -358,9 +357,8 @@ final class Committer {
 
     // ---- the record ---------------------------------------------------------------------------
 
-    /**
-     * All writes are in place at or below {@code at}: makes the reads valid there, then commits.
-     */
+    /// Refreshes the reads to `at` and commits the record there. All writes must be in place at or
+    /// below `at`.
     private CommitResult commitRecordAt(Timestamp at) {
       Timestamp target = at;
       while (true) {
@@ -414,7 +412,7 @@ final class Committer {
       }
     }
 
-    /** The end by a found-out fate; {@code otherwise}: what to throw when it is aborted. */
+    /// Ends the commit according to its outcome, and throws `otherwise` if it was aborted.
     private CommitResult settled(Fate fate, RuntimeException otherwise) {
       return switch (fate) {
         case Fate.Committed(Timestamp at) -> done(at, false);
@@ -440,9 +438,11 @@ final class Committer {
       return new TransactionAbortedException("the transaction was aborted by another");
     }
 
-    /** {@code staged}: the record still says STAGING. */
+    /// Starts the cleanup of a successful commit.
+    ///
+    /// @param staged whether the record still says STAGING
     private CommitResult done(Timestamp at, boolean staged) {
-      // Resolution drops the locks of what was written.
+      // Resolving an intent also drops the lock on its key.
       Set<Key> keys = new HashSet<>();
       plan.staged().forEach(write -> keys.add(write.key()));
       List<KeySpan> readOnly = new ArrayList<>();

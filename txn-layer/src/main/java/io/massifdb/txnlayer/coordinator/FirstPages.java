@@ -26,12 +26,10 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The first pages of many short scans, in one round: the scans of a range share a batch. A scan
- * that meets anything unusual has no page, and is left to a {@link RangeScanCursor}.
- */
+/// Reads the first pages of many short scans in one round. The scans of one range share a batch. A
+/// scan that meets anything unusual gets no page, and is left to a [RangeScanCursor].
 final class FirstPages {
-  /** A batch holds the latches of all its scans until the last is done. */
+  /// Bounds a batch, which holds the latches of all its scans until the last is done.
   private static final int BATCH_SCANS_MAX = 256;
 
   private static final long PAGE_BYTES = 64 << 10;
@@ -106,7 +104,7 @@ final class FirstPages {
     }
   }
 
-  /** Null when too many own writes would have to travel with it. */
+  /// Returns null if the request would have to carry too many buffered writes.
   private Request.@Nullable Scan request(ScanSpec spec, KeySpan range) {
     if (spec.lock() != LockStrength.NONE || spec.seesOwnStatement()) {
       throw new AssertionError("only plain scans share a batch");
@@ -132,7 +130,7 @@ final class FirstPages {
             List.copyOf(overlay));
   }
 
-  /** None when the scans may still succeed one by one. */
+  /// Returns no answers if the batch failed but its scans may still succeed one by one.
   private List<Answer> answers(SendOutcome outcome) {
     return switch (outcome) {
       case SendOutcome.Answered answered -> answered.answers();
@@ -166,7 +164,7 @@ final class FirstPages {
     };
   }
 
-  /** Notes what the page covers as read, and returns the rest of the scan. */
+  /// Records the page's span as read, and returns the rest of the scan.
   private @Nullable KeySpans advance(ScanSpec spec, KeySpans part, @Nullable Key resume) {
     KeySpan hull = part.hull();
     Key border = resume != null ? resume : spec.reverse() ? hull.start() : hull.end();

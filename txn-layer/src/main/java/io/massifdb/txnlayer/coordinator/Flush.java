@@ -17,14 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The contents of one write buffer, to be laid as intents. Any thread may run it.
- *
- * @param layers see {@link WriteBuffer#layers}
- * @param locks of keys that the layers do not have
- * @param lockedSince see {@link HeldLocks#toConfirm}
- * @param creates the anchor, if this flush creates the transaction's record
- */
+/// Writes the contents of one write buffer as intents. Any thread may run it.
+///
+/// @param layers see [WriteBuffer#layers]
+/// @param locks lock-only intents, for keys that are not in the layers
+/// @param lockedSince see [HeldLocks#toConfirm]
+/// @param creates the anchor, if this flush creates the transaction's record
 record Flush(
     TransactionHeader header,
     List<List<Write>> layers,
@@ -57,7 +55,8 @@ record Flush(
     };
   }
 
-  /** The anchor's write comes last, before the record that is created with it. */
+  /// Puts the anchor's write last, so that it shares a batch with the request that creates the
+  /// record.
   private List<Request> requests(List<Write> writes, boolean oldest) {
     Key anchor = oldest ? creates : null;
     List<Request> requests = new ArrayList<>(writes.size() + 1);
@@ -81,7 +80,8 @@ record Flush(
     return requests;
   }
 
-  /** Above the oldest value of a key lies the transaction's own intent: no condition there. */
+  /// Only a key's oldest write carries a condition. Later ones replace the transaction's own
+  /// intent.
   private Request request(Write write, boolean oldest) {
     byte[] value = write.value();
     if (oldest || value == null) {

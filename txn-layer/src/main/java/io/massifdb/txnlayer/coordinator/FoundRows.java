@@ -7,11 +7,10 @@ import io.massifdb.txnlayer.IsolationLevel;
 import java.util.HashSet;
 import java.util.Set;
 
-/**
- * Keys under which reads have found a committed row, so that the check of a foreign key need not
- * look again. At SERIALIZABLE that holds wherever S moves, since the reads are refreshed; at other
- * levels only while S stays. Confined to the transaction's thread.
- */
+/// Remembers the keys at which reads found a committed row, so that a foreign key check need not
+/// read them again. At SERIALIZABLE the entries stay valid when the read timestamp advances,
+/// because the reads are refreshed. At other levels they do not. Confined to the transaction's
+/// thread.
 final class FoundRows {
   private static final int KEYS_MAX = 1_000;
 
@@ -23,7 +22,7 @@ final class FoundRows {
     this.state = state;
   }
 
-  /** The read must have been noted. */
+  /// The caller must already have recorded the read for validation.
   void add(Key key) {
     if (state.readOnly || state.writeThrough.mayHaveLaid(key)) {
       return;
@@ -35,25 +34,25 @@ final class FoundRows {
     keys.add(key);
   }
 
-  /** Whether the ranges have the row at S, whatever the buffer holds. */
+  /// Returns whether the row is known to exist at the read timestamp, ignoring buffered writes.
   boolean contains(Key key) {
     return keys.contains(key) && isCurrent() && !state.writeThrough.mayHaveLaid(key);
   }
 
-  /** Whether the check of a foreign key has nothing left to ask: no value, and no lock. */
+  /// Returns whether a foreign key check needs neither a read nor a lock for the key.
   boolean suffices(Key key) {
     return contains(key)
         && (state.presenceLock(1) == LockStrength.NONE
             || state.held.holds(key, LockStrength.KEY_SHARED));
   }
 
-  /** As {@link #suffices}; if so, the row has to be there at the commit. */
+  /// Like [#suffices], and if so requires the row to still exist at the commit.
   boolean relyOn(Key key) {
     if (!suffices(key)) {
       return false;
     }
     if (state.isolation != IsolationLevel.SERIALIZABLE) {
-      state.notePresent(key); // the read that found it may not be validated
+      state.notePresent(key); // the original read may not be validated
     }
     return true;
   }

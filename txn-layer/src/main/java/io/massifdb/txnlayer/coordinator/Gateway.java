@@ -8,7 +8,7 @@ import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.cleanup.Cleanup;
 import io.massifdb.txnlayer.routing.RangeSender;
 
-/** What every transaction of a node works with. */
+/// The services and limits that all transactions of a node share.
 record Gateway(
     NodeId self,
     RangeSender sender,

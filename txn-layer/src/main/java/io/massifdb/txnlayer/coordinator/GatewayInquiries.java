@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 
-/** Asks the registry of any node about one of its transactions. Thread-safe. */
+/// Asks a gateway's [TransactionRegistry] about one of its transactions. Thread-safe.
 record GatewayInquiries(TransactionRegistry own, Transport transport, Clock clock)
     implements TransactionStatusSource {
   private static final Duration TIMEOUT = Duration.ofMillis(500);

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 
-/** The transactions of one node. Thread-safe. */
+/// Implements [TransactionCoordinator] for one node. Thread-safe.
 public final class GatewayTransactions implements TransactionCoordinator {
   private final Gateway gateway;
   private final SnapshotHandover handover;
@@ -64,7 +64,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
     return new BufferedTransaction(state);
   }
 
-  /** Transactions that begin from now on use the features that all nodes know. */
+  /// Sets the test by which new transactions learn which features all nodes support.
   public void useFeaturesWhen(Predicate<FormatFeature> active) {
     isActive = active;
   }
@@ -78,7 +78,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
   public Transaction beginAsOf(LongUnaryOperator choice) {
     Timestamp present = now();
     long millis = choice.applyAsLong(present.millis());
-    // The counter all ones is never issued: the snapshot is nobody's, so nothing can sit at it.
+    // The oracle never issues a counter of all ones, so no version or intent has this timestamp.
     Timestamp chosen = endOf(millis);
     if (!chosen.isBefore(present)) {
       throw new IllegalArgumentException(
@@ -148,7 +148,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
     }
   }
 
-  /** Background work that has not ended, for shutdown and tests. */
+  /// Returns the number of unfinished cleanup tasks, for shutdown and tests.
   public int cleanupsRunning() {
     return gateway.cleanup().running();
   }

@@ -9,17 +9,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads that the commit validates although the isolation level would not (R12). They are kept
- * exactly, so that a change between two rows is no conflict, and with their steps, so that they go
- * with the work that relied on them. Too many melt into {@link ReadSpans}. Confined to the
- * transaction's thread.
- */
+/// The guards of a transaction: reads that the commit validates although the isolation level alone
+/// would not (R12).
+///
+/// Each span is kept exactly, so that a change between two guarded rows is no conflict. Each has a
+/// step number, so that undoing work also drops its guards. When there are too many, they are
+/// merged into [ReadSpans]. Confined to the transaction's thread.
 final class Guards {
   private final TransactionState state;
   private final LinkedHashMap<KeySpan, Guard> guards = new LinkedHashMap<>();
 
-  /** The newest of the guards that intents have replaced. */
+  /// The newest timestamp of any guard that an intent has replaced.
   private Timestamp replacedUpTo = Timestamp.ZERO;
 
   private record Guard(Timestamp validAt, long step) {}
@@ -39,14 +39,13 @@ final class Guards {
     }
   }
 
-  /**
-   * Returns the timestamp above which a version of the key must refuse its write: that of its
-   * guard, if it has one. The write replaces the guard unless it can be undone alone.
-   */
+  /// Returns the `readAt` for a write of the key: the timestamp of the key's guard, if it has one.
+  /// The write replaces the guard, unless a rollback could undo the write but not the guard.
   @Nullable Timestamp handToWrite(Key key, @Nullable Timestamp readAt) {
     Guard guard = guards.isEmpty() ? null : guards.get(KeySpan.of(key));
     if (guard == null) {
-      // An intent has kept its row unchanged since a read that may be later than the snapshot.
+      // The transaction's intent has kept the row unchanged since a read that may be later than the
+      // snapshot.
       return readAt != null
               && readAt.isBefore(replacedUpTo)
               && TransactionState.isOfTable(key)
@@ -65,7 +64,8 @@ final class Guards {
     return guard == null ? null : guard.validAt;
   }
 
-  /** The key gets an intent, which is refused if it has a version above {@code readAt}. */
+  /// Drops the key's guard if its new intent validates as much. The range refuses the intent if the
+  /// key has a version above `readAt`.
   void handToIntent(Key key, @Nullable Timestamp readAt) {
     Timestamp validAt = validAt(key);
     if (readAt == null || (validAt != null && validAt.isBefore(readAt))) {
@@ -77,7 +77,7 @@ final class Guards {
     }
   }
 
-  /** Forgets the key's guard if it came after the step. */
+  /// Drops the key's guard if it was added after the step.
   void forget(Key key, long step) {
     guards.computeIfPresent(KeySpan.of(key), (_, guard) -> guard.step > step ? null : guard);
   }

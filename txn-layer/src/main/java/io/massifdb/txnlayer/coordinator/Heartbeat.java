@@ -15,12 +15,11 @@ import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells the record's leaseholder that the coordinator lives, from the first interval after the
- * intents were sent until {@link #close}. A commit that takes less costs nothing. Also the other
- * way round: whether the record is known to be alive, counted from the sending of the last
- * heartbeat that was acknowledged (F28). Thread-safe; guarded by {@code lock}.
- */
+/// Sends heartbeats to the leaseholder of a transaction's record until [#close]. The first follows
+/// one interval after the intents, so a short commit sends none.
+///
+/// It also tracks whether the record is known to be alive, counted from when the last acknowledged
+/// heartbeat was sent (F28). Thread-safe; guarded by `lock`.
 final class Heartbeat implements AutoCloseable {
   private static final Duration BUDGET = Duration.ofSeconds(5);
   private static final Backoff RETRY = Backoff.constant("heartbeat", Duration.ofMillis(20));
@@ -34,7 +33,7 @@ final class Heartbeat implements AutoCloseable {
   private boolean aborted;
   private long aliveSinceNanos;
 
-  /** To be created before the request that creates the record is sent. */
+  /// Must be called before the request that creates the record is sent.
   Heartbeat(Gateway gateway, Key anchor, TransactionId id) {
     this.gateway = gateway;
     this.anchor = anchor;
@@ -81,7 +80,7 @@ final class Heartbeat implements AutoCloseable {
     }
   }
 
-  /** Returns when the record is known not to have been aborted until now; else throws. */
+  /// Blocks until the record is known not to have been aborted, and throws otherwise.
   void requireAlive(Deadline deadline, Cancellation cancellation) {
     while (true) {
       if (isAborted()) {
@@ -97,7 +96,7 @@ final class Heartbeat implements AutoCloseable {
       if (deadline.hasPassed()) {
         throw new TransactionUnavailableException("the transaction's record does not answer");
       }
-      // However late its answer comes, this heartbeat was sent after the caller's read.
+      // This heartbeat is sent after the caller's read, so even a late reply proves enough.
       if (beatCancellably(deadline, cancellation)) {
         return;
       }

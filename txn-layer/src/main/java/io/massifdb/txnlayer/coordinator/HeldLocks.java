@@ -23,20 +23,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The row locks of a transaction in the order of their steps, so that it can give back those since
- * a step. Beyond a limit, locks are not listed and stay to the end. Confined to the transaction's
- * thread, except {@link #addTo} and {@link #isOnlyLocked}.
- */
+/// The row locks of a transaction, each with a step number, so that all locks taken after a step
+/// can be released. Beyond a limit, locks are not listed and stay until the transaction ends.
+/// Confined to the transaction's thread, except [#addTo] and [#isOnlyLocked].
 final class HeldLocks {
 
   private final TransactionState state;
   private final NavigableMap<Key, Grant> granted = new ConcurrentSkipListMap<>();
 
-  /** A request that failed may have locked any row of its span. */
+  /// All lock requests, since even a failed one may have locked any row of its span.
   private final List<Asked> asked = new ArrayList<>();
 
-  /** The keys whose intents are on their way. */
+  /// The keys whose locks are being replaced by intents that are still in flight.
   private final Set<Key> replaced = new HashSet<>();
 
   private int grantsSinceSurplus;
@@ -47,13 +45,16 @@ final class HeldLocks {
   /** The locked rows that no statement has written or is about to write. */
   private final Set<Key> unwritten = ConcurrentHashMap.newKeySet();
 
-  /** The keys that have left {@link #unwritten}, by their steps. A savepoint brings them back. */
+  /// The keys that were removed from [#unwritten], by step. A rollback to a savepoint restores
+  /// them.
   private final NavigableMap<Long, Key> undoLog = new TreeMap<>();
 
   /** The rows that the running statement has locked and has yet to write, at READ COMMITTED. */
   private final Set<Key> toWrite = new HashSet<>();
 
-  /** {@code explicit}: a query has taken this lock, or a weaker one. */
+  /// A granted lock.
+  ///
+  /// @param explicit whether a query took this lock or a weaker one on the same key
   private record Grant(
       LockStrength strength,
       long step,
@@ -151,10 +152,9 @@ final class HeldLocks {
                     it.getValue().since)));
   }
 
-  /**
-   * The locks that must last until the commit, and since when they are held: those that were not
-   * merely taken to write their rows. They may protect anything, which nothing else validates.
-   */
+  /// Returns the locks that the commit must confirm, each with the timestamp since which it is
+  /// held. These are the locks that were not taken merely to write their rows. The application may
+  /// use them to protect data that nothing else validates.
   Map<Key, Timestamp> toConfirm() {
     Map<Key, Timestamp> locks = new LinkedHashMap<>();
     granted.forEach((key, grant) -> {
@@ -175,7 +175,7 @@ final class HeldLocks {
     return state.isolation == IsolationLevel.READ_COMMITTED && state.guards.has(key);
   }
 
-  /** Asks whether the locks of unwritten rows have lasted. A write asks for itself. */
+  /// Returns the requests that confirm the locks on unwritten rows. A write confirms its own lock.
   List<Request> confirmations() {
     List<Request> requests = new ArrayList<>();
     toConfirm()
@@ -197,10 +197,9 @@ final class HeldLocks {
         >= state.gateway.limits().locksInMemoryMax();
   }
 
-  /**
-   * The locks that intents should replace. An intent cannot be shared. The higher levels leave the
-   * rows of a large write to its validation, which costs half the commands.
-   */
+  /// Returns the locks to replace by lock-only intents. Only exclusive locks qualify, because an
+  /// intent cannot be shared. Above READ COMMITTED the rows of a large write are left to
+  /// validation, which takes half as many commands.
   List<Request.Lock> surplus() {
     grantsSinceSurplus = 0;
     List<Request.Lock> locks = new ArrayList<>();
@@ -215,9 +214,8 @@ final class HeldLocks {
     return locks;
   }
 
-  /**
-   * Forgets the locks and guards of keys that get intents. Returns what the writes must confirm.
-   */
+  /// Drops the locks and guards of keys that are about to get intents. Returns the locks that the
+  /// writes must confirm.
   Map<Key, Timestamp> handToIntents(List<WriteBuffer.Write> writes, List<Request.Lock> locks) {
     Map<Key, Timestamp> lockedSince = new HashMap<>();
     for (WriteBuffer.Write write : writes) {
@@ -238,7 +236,8 @@ final class HeldLocks {
     replaced.add(key);
   }
 
-  /** The intents are in place. Until now a new leaseholder had to be told of their locks. */
+  /// Forgets the locks whose intents are now in place. Until now a new leaseholder had to be able
+  /// to reclaim them.
   void intentsAreLaid() {
     if (!replaced.isEmpty()) {
       replaced.forEach(granted::remove);
@@ -249,7 +248,7 @@ final class HeldLocks {
     }
   }
 
-  /** Returns to the locks that were held at the step. */
+  /// Releases or weakens locks until those of the given step remain.
   void giveBackSince(long step) {
     Set<Request> releases = new LinkedHashSet<>();
     while (!asked.isEmpty() && asked.getLast().step > step) {
@@ -285,7 +284,7 @@ final class HeldLocks {
     }
   }
 
-  /** Returns what was held at the step. */
+  /// Reverts the key's entry to the given step, and returns the grant that remains.
   private @Nullable Grant revert(Key key, long step) {
     Grant grant = granted.get(key);
     while (grant != null && grant.step > step) {
@@ -301,7 +300,7 @@ final class HeldLocks {
     return grant;
   }
 
-  /** Gives back the locks on those of the keys that had none at the step, with their guards. */
+  /// Releases the locks and guards of those keys that were not locked at the step.
   void giveBack(List<Key> keys, long step) {
     Set<Request> releases = new LinkedHashSet<>();
     for (Key key : keys) {
@@ -323,7 +322,8 @@ final class HeldLocks {
     send(releases);
   }
 
-  /** Takes back the locks for an update that unwritten rows got after the step. */
+  /// Releases the NO KEY UPDATE locks that were taken after the step on rows that are still
+  /// unwritten.
   void withdraw(List<Key> keys, long step) {
     Set<Request> releases = new LinkedHashSet<>();
     for (Key key : keys) {

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * How a transaction has taken rows from their keys. Its commit tells the ranges, for statements at
- * READ COMMITTED that found those rows earlier. Confined to the transaction's thread.
- */
+/// Records how a transaction has removed rows from their keys, by deleting or moving them. The
+/// commit passes this to the ranges, so that READ COMMITTED statements that found those rows
+/// earlier can follow them (ADR 0100). Confined to the transaction's thread.
 final class LeftKeys {
   private final TransactionState state;
   private final List<Event> events = new ArrayList<>();
 
-  /** Each move begins as a deletion, since an UPDATE frees all its keys before it takes any. */
+  /// A move is first recorded as a deletion, since an UPDATE frees all old keys before it takes new
+  /// ones.
   private record Event(Key key, RowFate fate, int position) {}
 
   LeftKeys(TransactionState state) {
@@ -28,7 +28,7 @@ final class LeftKeys {
     if (!TransactionState.isOfTable(key)) {
       return;
     }
-    // A write that was sent ahead cannot know the last fate of its row, so it tells none.
+    // A flushed write cannot know where its row finally ends up, so only a trace is written.
     if (state.writeThrough.hasBegun()) {
       trace(key, fate);
     } else {
@@ -36,7 +36,8 @@ final class LeftKeys {
     }
   }
 
-  /** Call it before the commit. A row that has returned to its key by then needs no trace. */
+  /// Buffers the [MoveTraces]; call it before the commit. A row that is back at its first key needs
+  /// none.
   void leaveTraces() {
     if (!events.isEmpty()) {
       new TreeMap<>(fates()).forEach(this::trace);
@@ -55,7 +56,7 @@ final class LeftKeys {
     }
   }
 
-  /** Returns the last fate of each row, by the key that it had first. */
+  /// Returns what finally happened to each row, by its original key.
   Map<Key, RowFate> fates() {
     Map<Key, RowFate> fates = new HashMap<>();
     Map<Key, Key> originOfArrived = new HashMap<>();

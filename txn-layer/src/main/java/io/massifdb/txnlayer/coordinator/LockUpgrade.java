@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** See {@link Transaction#upgradeLocks}. It reads at the present, on the transaction's thread. */
+/// Implements [Transaction#upgradeLocks]. It must run inside [Transaction#atPresent], on the
+/// transaction's thread.
 record LockUpgrade(Transaction transaction, TransactionState state, Set<Key> leaving, long step) {
   boolean run(List<Key> rows) {
     List<Key> rest = rows.subList(upgradeWhileFree(rows), rows.size());
@@ -41,7 +42,7 @@ record LockUpgrade(Transaction transaction, TransactionState state, Set<Key> lea
     return transaction.followRows(keys, strength, WaitPolicy.WAIT, /* searched= */ false);
   }
 
-  /** Returns the number of rows before the first that has to be awaited. */
+  /// Upgrades locks until one would have to wait, and returns the number of rows before that one.
   private int upgradeWhileFree(List<Key> rows) {
     long begun = state.step();
     try {

@@ -12,12 +12,12 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Sends reads by key and notes their locks. Ranges serve a round side by side, so it could hold a
- * later key while it waits for an earlier one, and deadlock with a transaction that locks in the
- * same order. At READ COMMITTED a round of several keys therefore waits only with the earlier keys
- * in hand. Confined to the transaction's thread.
- */
+/// Sends point reads and records the locks that they acquire.
+///
+/// Ranges serve a round in parallel, so a round could hold a later key while it waits for an
+/// earlier one, and deadlock with a transaction that locks in the same order. At READ COMMITTED a
+/// round of several keys therefore holds only earlier keys while it waits. Confined to the
+/// transaction's thread.
 final class LockingGets {
   private final TransactionState state;
 
@@ -25,7 +25,7 @@ final class LockingGets {
     this.state = state;
   }
 
-  /** The gets are alike but for their keys. */
+  /// The gets must differ only in their keys.
   List<RoutedAnswer> send(TransactionHeader header, List<Request> gets) {
     Request.Get first = (Request.Get) gets.getFirst();
     if (gets.size() == 1
@@ -62,11 +62,9 @@ final class LockingGets {
     return new Request.Get(get.key(), get.lock(), WaitPolicy.NO_WAIT, get.condition());
   }
 
-  /**
-   * Notes the locks before a refusal of one range is thrown: the others may have granted theirs.
-   * False if a new leaseholder may not know of one: then they are given back, and must be asked for
-   * again.
-   */
+  /// Records the locks. This must happen before one range's refusal is thrown, because other ranges
+  /// may have granted theirs. Returns false if a new leaseholder may not know one of the locks.
+  /// They are then released, and the caller must request them again.
   boolean accept(List<RoutedAnswer> answers, ReclaimHistory.Moment sent) {
     long step = state.step();
     boolean missed = false;

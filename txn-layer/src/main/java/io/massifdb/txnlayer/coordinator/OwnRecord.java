@@ -18,21 +18,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The coordinator's word to its own record when replies were lost (R10). Never asks what it may
- * not:
- *
- * <pre>
- * what was sent last                  how the fate is learnt
- * ----------------------------------  -------------------------------------------------------------
- * one phase, or a PENDING record      Abort at the anchor: writes ABORTED over nothing or PENDING,
- *                                     or finds the own version or COMMITTED
- * STAGING                             recovery as anybody does it: ask all staged writes (a missing
- *                                     one leaves a barrier), then compare-and-set from STAGING(C)
- * </pre>
- *
- * Not subject to cancellation: once a commit may have happened its fate is found out.
- */
+/// Commits or aborts a coordinator's own transaction record, and determines the outcome after lost
+/// replies (R10). The allowed way depends on what was sent last:
+///
+/// - After a one-phase commit or a PENDING record, [#abort] writes ABORTED at the anchor, unless it
+///   finds the transaction's own version or COMMITTED there.
+/// - After STAGING, [#recover] runs the usual recovery. It queries all staged writes, which leaves
+///   a barrier at a missing one, and then changes the record by compare-and-set.
+///
+/// These calls cannot be cancelled: once a commit may have happened, its outcome must be
+/// determined.
 final class OwnRecord {
   private static final Backoff RETRY =
       Backoff.constant("transaction-record", Duration.ofMillis(50));
@@ -50,7 +45,7 @@ final class OwnRecord {
     this.written = written;
   }
 
-  /** Asks for ABORTED; finds COMMITTED if that was faster. */
+  /// Tries to abort the record, and reports a commit that came first.
   Fate abort() {
     Deadline deadline = deadline();
     Fate fate = new Fate.Unknown("no reply from the transaction's record");
@@ -90,7 +85,7 @@ final class OwnRecord {
     return new Fate.Unknown(String.valueOf(answer));
   }
 
-  /** After STAGING was sent and something is not known. */
+  /// Determines the outcome after STAGING may have been written.
   Fate recover() {
     Deadline deadline = deadline();
     Fate fate = new Fate.Unknown("no reply from the transaction's record");
@@ -114,7 +109,8 @@ final class OwnRecord {
       case RecordState.Committed(Timestamp at) -> new Fate.Committed(at);
       case RecordState.Aborted() -> new Fate.Aborted();
       case RecordState.Unknown() -> new Fate.Unknown("the record is too old to be known");
-      // STAGING is not there: it was pushed, or never arrived and will find ABORTED when it does.
+      // The record is not STAGING. Either the commit was pushed, or the request has not arrived and
+      // will find ABORTED.
       case RecordState.Absent() -> abortOnce(budget);
       case RecordState.Pending _ -> abortOnce(budget);
       case RecordState.Staging staging -> recoverStaging(staging, budget);
@@ -142,10 +138,10 @@ final class OwnRecord {
     if (answer instanceof Answer.State(RecordState.Aborted())) {
       return new Fate.Aborted();
     }
-    return new Fate.Unknown(String.valueOf(answer)); // any other state: start again
+    return new Fate.Unknown(String.valueOf(answer)); // the caller retries
   }
 
-  /** PENDING or STAGING to COMMITTED; the record may also refuse or push. */
+  /// Asks to change the record from PENDING or STAGING to COMMITTED. The range may refuse or push.
   Answer commit(CommitForm.Commit form) {
     return gateway
         .sender()

@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of single keys, one round for all, merged with the write buffer. */
+/// Reads single keys, all in one round, and merges the result with the write buffer.
 final class PointReads {
   private static final byte[] PRESENT = {};
 
@@ -41,7 +41,7 @@ final class PointReads {
   private final LockingGets gets;
   private final SpeculativeLocks speculative;
 
-  /** What the round of {@link #lockNewest} was told. */
+  /// The deletions and moves that the ranges reported to [#lockNewest].
   private final Map<Key, Departure> departures = new HashMap<>();
 
   PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
@@ -51,7 +51,7 @@ final class PointReads {
     this.gets = new LockingGets(state);
   }
 
-  /** {@code check}: sees the running statement's writes and is guarded. */
+  /// @param check whether the read sees the running statement's writes and is a guard
   List<byte @Nullable []> get(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean check) {
     return get(keys, new Spec(state.usable(lock), waitPolicy, check, false));
@@ -72,13 +72,13 @@ final class PointReads {
       if (state.hasConditionalLocks && state.snapshot().isAfter(begun)) {
         requireSamePartition(keys.get(values.indexOf(null)), begun);
       }
-      state.advancePresent(); // the parent may have come since the statement began
+      state.advancePresent(); // the parent may be newer than the statement
       values = get(keys, spec);
     }
     return values.stream().map(Objects::nonNull).toList();
   }
 
-  /** A parent that went to another partition during the check is a conflict, not a violation. */
+  /// A parent that moved to another partition during the check is a conflict, not a violation.
   private void requireSamePartition(Key missing, Timestamp since) {
     Request get =
         new Request.Get(
@@ -134,7 +134,7 @@ final class PointReads {
       Spec locked = conditional(lock, waitPolicy, false, LockCondition.IF_PRESENT);
       List<byte @Nullable []> newest =
           state.atPresent(() -> get(changed.stream().map(present::get).toList(), locked));
-      // An older node does not tell of departures.
+      // A node of an older version does not report deletions and moves.
       if (newest.contains(null)) {
         follower.vanished();
       }
@@ -145,7 +145,8 @@ final class PointReads {
     return KeyValue.ofPresent(present, Arrays.asList(values));
   }
 
-  /** A check under exclusive locks that reads above S where it must, and leaves S alone. */
+  /// Checks the keys under exclusive locks. It reads above the snapshot where a newer version
+  /// exists, but does not move the snapshot.
   List<byte @Nullable []> checkNewest(List<Key> keys) {
     Spec spec = new Spec(LockStrength.EXCLUSIVE, WaitPolicy.WAIT, true, false);
     byte[] @Nullable [] values = new byte[keys.size()] @Nullable [];
@@ -168,7 +169,7 @@ final class PointReads {
       return Arrays.asList(values);
     }
     while (!open.isEmpty()) {
-      // Without refreshes the whole call is repeated at the new S: what it read at the old is void.
+      // Below SERIALIZABLE nothing is refreshed, so all keys are read again at the new timestamp.
       open =
           round(keys, open, values, position, spec, state.isolation == IsolationLevel.SERIALIZABLE);
       if (!open.isEmpty()) {
@@ -183,7 +184,7 @@ final class PointReads {
     return Arrays.asList(values);
   }
 
-  /** Takes the values that the gateway has; returns the places of the keys to ask for. */
+  /// Fills in the values that the gateway knows, and returns the indexes of the keys to fetch.
   private List<Integer> fillKnown(
       List<Key> keys, byte[] @Nullable [] values, int position, Spec spec) {
     if (spec.lock().isExclusive() && !spec.check()) {
@@ -209,7 +210,7 @@ final class PointReads {
     return open;
   }
 
-  /** False when the keys are still to be read, without a lock. */
+  /// Returns false if the caller must still read the keys, without a lock.
   private boolean readSpeculatively(
       List<Key> keys, List<Integer> open, byte[] @Nullable [] values, Spec spec) {
     List<KeySpan> spans = open.stream().map(i -> KeySpan.of(keys.get(i))).toList();
@@ -243,7 +244,7 @@ final class PointReads {
         requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
     Spec spec =
         new Spec(
-            LockStrength.SPECULATIVE, WaitPolicy.WAIT, false, false); // a beginning never does wait
+            LockStrength.SPECULATIVE, WaitPolicy.WAIT, false, false); // a beginning read never waits
     Answer first =
         mayBeginWith(requests, spec)
             ? beginWith(
@@ -261,7 +262,7 @@ final class PointReads {
         .toList();
   }
 
-  /** Takes the rows that the move of S has brought along. */
+  /// Fills in the rows that were fetched while the snapshot moved, and returns the other indexes.
   private List<Integer> stillUnknown(
       List<Key> keys, List<Integer> open, byte[] @Nullable [] values, int position, Spec spec) {
     List<Integer> unknown = new ArrayList<>();
@@ -276,10 +277,10 @@ final class PointReads {
     return unknown;
   }
 
-  /** What the range would answer, when the key was read and locked before. */
+  /// Returns the cached row if the key was read and locked before.
   private LockedRows.@Nullable Row lockedBefore(Key key, LockStrength lock, boolean check) {
     if (state.lockedRows.isEmpty() || state.writeThrough.hasBegun()) {
-      return null; // intents of the transaction's own may lie over the row
+      return null; // own intents may cover the row
     }
     LockedRows.Row known = state.lockedRows.find(key, lock, state.snapshot());
     if (known != null) {
@@ -288,7 +289,8 @@ final class PointReads {
     return known;
   }
 
-  /** Who does not want to wait for a lock would hear of one that an answer lost has left behind. */
+  /// NOWAIT and SKIP LOCKED reads cannot begin a transaction: after a lost reply they would mistake
+  /// their own leftover lock for another transaction's.
   private boolean mayBeginWith(List<Request> requests, Spec spec) {
     return requests.size() == 1
         && (spec.lock() == LockStrength.NONE || spec.waitPolicy() == WaitPolicy.WAIT)
@@ -296,11 +298,9 @@ final class PointReads {
         && !state.gateway.sender().isOracleHere();
   }
 
-  /**
-   * The transaction's first read takes its begin timestamp with it: the leaseholder draws it. Null
-   * when the read is to be sent in the usual way: another transaction was in the way, and this one
-   * has begun; or no answer came, and it has not.
-   */
+  /// Sends the transaction's first read and lets the leaseholder allocate the begin timestamp (ADR
+  /// 0027). Returns null if the read must be sent in the usual way. The transaction has then begun
+  /// if another one was in the way, but not if no answer came.
   private @Nullable Answer beginWith(Request get, Spec spec) {
     try (var _ = state.gateway.registry().beginning()) {
       SendOutcome outcome =
@@ -325,7 +325,7 @@ final class PointReads {
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
         if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
           state.noteLocked(
-              get.span(), spec.lock()); // first: the end of the transaction gives it back
+              get.span(), spec.lock()); // before begin, which may throw
         }
         state.begin(begin);
       }
@@ -337,7 +337,7 @@ final class PointReads {
     return answer instanceof Answer.Refused(Reason reason, String _) && reason == why;
   }
 
-  /** The value in the ranges, whatever the buffer holds, as a guarded read. */
+  /// Reads the value in the ranges as a guard, ignoring the write buffer.
   byte @Nullable [] getBeneath(Key key) {
     byte[] @Nullable [] value = new byte[1] @Nullable [];
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
@@ -364,7 +364,7 @@ final class PointReads {
       if (answer instanceof Answer.Value found) {
         return new NewestValue(found.value(), at);
       }
-      var _ = mustMove(answer, spec); // the lock is kept for the next round
+      var _ = mustMove(answer, spec); // the lock is kept for the retry
     }
   }
 
@@ -379,7 +379,8 @@ final class PointReads {
       this(lock, waitPolicy, check, presenceOnly, null, LockCondition.ALWAYS);
     }
 
-    /** What was written without a lock gets one; a parent of the transaction's own needs none. */
+    /// A key that was written without a lock still needs one, unless it is only checked as a
+    /// parent.
     boolean locksOwnWrites() {
       return lock != LockStrength.NONE && !presenceOnly;
     }
@@ -406,11 +407,10 @@ final class PointReads {
     return open;
   }
 
-  /**
-   * One round; returns what must be read again at a later S.
-   *
-   * @param keepsRest the other keys are not read again then
-   */
+  /// Sends one round, and returns the indexes of the keys that must be read again at a later
+  /// timestamp.
+  ///
+  /// @param keepsRest whether the other keys' results stay valid in that case
   private List<Integer> round(
       List<Key> keys,
       List<Integer> open,
@@ -423,7 +423,7 @@ final class PointReads {
       requests.add(new Request.Get(keys.get(i), spec.lock(), spec.waitPolicy(), spec.condition()));
     }
     if (spec.lock() != LockStrength.NONE) {
-      // Others may meet the first lock while this round still waits for the next.
+      // Other transactions may meet the first lock while this round still waits for the next.
       requests.forEach(request -> state.watcher.locks(request.span()));
     }
     List<RoutedAnswer> answers = ask(requests, position < 0 ? Integer.MAX_VALUE : position, spec);
@@ -433,7 +433,7 @@ final class PointReads {
     for (RoutedAnswer routed : answers) {
       int at = open.get(routed.index());
       boolean own = state.buffer.visible(keys.get(at), position) != null;
-      // Such a check wants only the lock: the write has its own validation.
+      // A check of the transaction's own write needs only the lock. The write validates itself.
       boolean counts = !(own && spec.check());
       if (routed.answer() instanceof Answer.Value value) {
         if (!own) {
@@ -463,8 +463,8 @@ final class PointReads {
   private void note(Key key, byte @Nullable [] value, Spec spec) {
     boolean locks = spec.lock() != LockStrength.NONE;
     if (value == null) {
-      // A row that was left out reads as absent, which nobody relies on. Nor does anybody rely on a
-      // missing parent below SERIALIZABLE: the statement fails, or the key is checked again.
+      // A skipped row reads as absent, but nothing relies on that. Below SERIALIZABLE nothing
+      // relies on a missing parent either: the statement fails, or the key is checked again.
       if (!locks || spec.waitPolicy() != WaitPolicy.SKIP_LOCKED) {
         state.noteRead(KeySpan.of(key), spec.check() && !spec.presenceOnly());
       }
@@ -515,13 +515,14 @@ final class PointReads {
       return;
     }
     if (found != null && state.writeThrough.hasBegun()) {
-      state.lockedRows.forget(key); // it may be the transaction's own
+      state.lockedRows.forget(key); // it may be this transaction's intent
     } else {
       state.lockedRows.keep(key, found, lock, state.snapshot());
     }
   }
 
-  /** True for a newer version under a granted lock; false for a skipped row; else throws. */
+  /// Returns true if the lock was granted on a newer version, and false if the row was skipped.
+  /// Throws for any other refusal.
   private boolean mustMove(Answer answer, Spec spec) {
     state.failIfCancelled();
     if (answer instanceof Answer.Unknown(String message)) {

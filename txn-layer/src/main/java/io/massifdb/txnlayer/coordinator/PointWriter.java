@@ -20,23 +20,20 @@ import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.routing.SendOutcome;
 import java.util.List;
 
-/**
- * A transaction that is one write program: one request reads the row, computes the new one and
- * commits (R4, R9). Whatever is not known after a lost reply is asked at the record, as for every
- * one-phase commit:
- *
- * <pre>
- * answer                         no try was lost       a try was lost before
- * -----------------------------  --------------------  -------------------------------------------
- * rewritten one row              done                  done
- * rewritten none                 done                  done, once ABORTED stops the lost try
- * the program failed             declined              run again, once ABORTED stops the lost try
- * refused                        the refusal           the refusal, once ABORTED stops the lost try
- * none                           -                     ABORTED, or the output by the same request
- * </pre>
- *
- * Confined to the transaction's thread.
- */
+/// Runs a transaction that consists of one write program: a single request reads the row, computes
+/// the new one and commits (R4, R9).
+///
+/// If an earlier attempt of the request was lost, any answer but "one row written" is unsafe,
+/// because that attempt may still arrive. The record is then aborted first, as for every one-phase
+/// commit. If the abort finds a commit, the same request is sent again to fetch its output.
+/// Otherwise:
+///
+/// - "No row written" is a success.
+/// - A refusal is thrown.
+/// - A failed program or a missing answer makes the caller retry. Without a lost attempt, a failed
+///   program is [PointWriteResult.Declined].
+///
+/// Confined to the transaction's thread.
 final class PointWriter {
   private final TransactionState state;
   private final Key key;
@@ -100,7 +97,7 @@ final class PointWriter {
     };
   }
 
-  /** "Not done because another request of the batch was refused" explains nothing. */
+  /// CANCELLED only says that another request of the batch was refused, not why.
   private static boolean explains(Answer end) {
     return end instanceof Answer.Refused(Answer.Reason reason, String _)
         && reason != Answer.Reason.CANCELLED;
@@ -123,7 +120,7 @@ final class PointWriter {
     throw why;
   }
 
-  /** The row was left alone; a lost try may not think otherwise later. */
+  /// No row was written. Aborts the record, so that a lost attempt cannot write one later.
   private PointWriteResult stopped(PointWriteResult nothingDone) {
     return switch (record.abort()) {
       case Fate.Aborted() -> nothingDone;
@@ -140,7 +137,7 @@ final class PointWriter {
     };
   }
 
-  /** It is committed: the same request tells once more what it did. */
+  /// Fetches the output of a committed write by sending the same request again.
   private PointWriteResult output() {
     if (send(state.deadline())
             instanceof SendOutcome.Answered(List<Answer> answers, boolean _, var _)

@@ -36,13 +36,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A scan, page by page and range by range. Own writes travel with each page as its overlay, so that
- * filters, limits and aggregates beside the data see them (F27). Each page's covered part is noted
- * as read before the page is handed out.
- */
+/// Scans page by page and range by range. Each request carries the buffered writes of its span as
+/// an overlay, so that pushed-down filters, limits and aggregates see them (F27). A page's span is
+/// recorded as read before the page is returned.
 final class RangeScanCursor implements ScanCursor {
-  /** Own writes sent with one page; the page ends where the next ones begin. */
+  /// How many buffered writes one request carries. The page ends before any further ones.
   private static final int OVERLAY_MAX = 2_000;
 
   /** The same for the first page of a scan that wants few rows, such as that of {@code max}. */
@@ -50,7 +48,8 @@ final class RangeScanCursor implements ScanCursor {
 
   private static final int FITTING_ROWS_FIRST = 16;
 
-  /** One changed or locked row has its whole page read again. */
+  /// Bounds a page that may be retested, since one changed or locked row makes the scan reread all
+  /// of it.
   private static final int RETESTED_ROWS_MAX = 4_096;
 
   private final TransactionState state;
@@ -66,20 +65,22 @@ final class RangeScanCursor implements ScanCursor {
   private long rowsLeft;
   private long visitedRows;
 
-  /** Limit of the page that is being read; 0 means none. */
+  /// The row limit of the page that is being read; 0 means none.
   private long pageRows;
 
-  /** Bounds the rows of a page that may be retested, or was too large for a message; else 0. */
+  /// A row limit for pages that may be retested or were too large for a message; 0 means none.
   private long fittingRows;
 
   private boolean closed;
 
   private final SpeculativeLocks speculative;
 
-  /** Rows that matched at S and are locked, whose newest versions come before the next page. */
+  /// Scans of the newest versions of locked rows that matched at the snapshot. They come before the
+  /// next page.
   private final Deque<RangeScanCursor> retests = new ArrayDeque<>();
 
-  /** The next page of a locking scan cannot be had at the statement's snapshot. */
+  /// Whether the next page of a locking scan must be read at the present timestamp instead of the
+  /// statement's snapshot.
   private boolean atPresent;
 
   RangeScanCursor(
@@ -144,7 +145,7 @@ final class RangeScanCursor implements ScanCursor {
     return null;
   }
 
-  /** The page's rows are locked, and one has a version above S. */
+  /// Handles a page whose rows are locked and of which one has a version above the snapshot.
   private void metNewerVersion() {
     if (!mayRetest() || state.mayRestart.getAsBoolean()) {
       mover.move();
@@ -161,16 +162,17 @@ final class RangeScanCursor implements ScanCursor {
         && !spec.guard();
   }
 
-  /** Has the newest versions of the page's rows tested again, in the order of the snapshot. */
+  /// Schedules a second test of the page's rows in their newest versions, keeping the order of the
+  /// snapshot.
   private void retest(KeySpans part, Answer.Outdated page) {
     if (spec.reverse() && page.rows().size() > FITTING_ROWS_FIRST) {
-      fittingRows = FITTING_ROWS_FIRST; // Each row of the page will take a request.
+      fittingRows = FITTING_ROWS_FIRST; // In reverse, each row takes a request.
       return;
     }
     advance(part, page.resume(), 0, page.visited());
     Map<Key, Departure> departures = new HashMap<>();
     page.departures().forEach(it -> departures.put(it.key(), it));
-    // Several spans are read in key order only.
+    // A scan of several spans must be in key order, so the rows are cut into ascending runs.
     List<List<Key>> runs = new ArrayList<>();
     RowFollower follower =
         new RowFollower(state, mover, spec.lock(), spec.waitPolicy(), /* searched= */ true);
@@ -200,7 +202,7 @@ final class RangeScanCursor implements ScanCursor {
     rest = null;
   }
 
-  /** Null: try the same rest again. */
+  /// Reads one page. Returns null if the caller should try again.
   private @Nullable ScanChunk page(KeySpans todo) {
     state.failIfCancelled();
     if (spec.lock().isExclusive()) {
@@ -272,10 +274,8 @@ final class RangeScanCursor implements ScanCursor {
         && !state.gateway.sender().isOracleHere();
   }
 
-  /**
-   * The first page of a transaction's first read has the leaseholder draw B, as a read by key does.
-   * Null when it is to be read in the usual way.
-   */
+  /// Reads a transaction's first page and lets the leaseholder allocate the begin timestamp, as a
+  /// point read does. Returns null if the page must be read in the usual way.
   private @Nullable ScanChunk beginWith(KeySpans todo) {
     KeySpans part = firstPart(todo, state.deadline());
     Answer answer;
@@ -301,7 +301,8 @@ final class RangeScanCursor implements ScanCursor {
     return answer instanceof Answer.Refused ? null : answered(part, answer);
   }
 
-  /** The first page, and a short one, if a write of its rows is likely to follow. */
+  /// Reads a short first page with speculative locks, because a write of its rows is likely to
+  /// follow.
   private @Nullable ScanChunk speculativePage(
       SpeculativeLocks.Read read, TransactionHeader header, KeySpans part, List<KeyValue> overlay) {
     long rows =
@@ -360,12 +361,12 @@ final class RangeScanCursor implements ScanCursor {
         waitPolicy,
         List.copyOf(overlay),
         lock == LockStrength.SPECULATIVE ? null : rowKeys,
-        // A worker that retested each row which others have taken from a queue might never catch
-        // up.
+        // A SKIP LOCKED worker that retested every row that others took from a queue might never
+        // catch up.
         lock != LockStrength.NONE && waitPolicy != WaitPolicy.SKIP_LOCKED && mayRetest());
   }
 
-  /** A scan of everything in a span, by a transaction that wrote nothing. */
+  /// Only an unlimited forward scan of one span, without locks or own writes, is prefetched.
   private boolean mayReadAhead() {
     return spec.spans().isSingle()
         && !spec.reverse()
@@ -402,7 +403,7 @@ final class RangeScanCursor implements ScanCursor {
     return new TransactionUnavailableException(message);
   }
 
-  /** What of the rest lies in the range where the scan goes on. */
+  /// Returns the part of the remaining spans that the next range holds.
   private KeySpans firstPart(KeySpans todo, Deadline deadline) {
     RangeLocation location;
     try {
@@ -457,7 +458,7 @@ final class RangeScanCursor implements ScanCursor {
       return new ScanChunk.Output(page.output(), page.rows());
     }
     if (answer instanceof Answer.ProgramFailed(byte[] error)) {
-      part.all().forEach(this::noteSpan); // that it failed is something that was read
+      part.all().forEach(this::noteSpan); // the failure depends on the data
       throw new ProgramFailedException(error);
     }
     if (answer instanceof Answer.Unknown(String message)) {
@@ -469,7 +470,8 @@ final class RangeScanCursor implements ScanCursor {
         metNewerVersion();
         return null;
       }
-      // A program computes many rows at once, and may make them much wider than they are stored.
+      // A program computes many rows at once, and its output may be much wider than the stored
+      // rows.
       if (refused.reason() == Answer.Reason.TOO_LARGE && pageRows != 1) {
         fittingRows = pageRows == 0 || pageRows > FITTING_ROWS_FIRST ? FITTING_ROWS_FIRST : 1;
         return null;
@@ -527,10 +529,8 @@ final class RangeScanCursor implements ScanCursor {
     }
   }
 
-  /**
-   * That nothing appeared in the span is part of what was read, but not below SERIALIZABLE (there
-   * only checks guard spans), and not when rows of others were left out.
-   */
+  /// Records the span as read, so that phantoms are detected. Below SERIALIZABLE that applies only
+  /// to constraint checks, and it never applies to SKIP LOCKED.
   private void noteSpan(KeySpan covered) {
     if (spec.waitPolicy() == WaitPolicy.SKIP_LOCKED) {
       state.hasRead = true;
@@ -540,7 +540,7 @@ final class RangeScanCursor implements ScanCursor {
     }
   }
 
-  /** Lists the locks of a page. False if a new leaseholder may not know of one. */
+  /// Records the locks of a page. Returns false if a new leaseholder may not know one of them.
   private boolean acceptLocks(Answer answer, ReclaimHistory.Moment sent) {
     List<Key> keys =
         switch (answer) {

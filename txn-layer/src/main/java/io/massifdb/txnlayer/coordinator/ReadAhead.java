@@ -22,18 +22,17 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers of the ranges, fetched in one round before the reads that will ask for them. An answer
- * counts as a read only when it is handed out, so one that nobody asks for causes no conflict.
- *
- * <p>Locks are taken ahead only if all are free, and those that no read has claimed are given back
- * before the transaction waits for a lock. So it waits, and deadlocks, only where it would without
- * reading ahead. Confined to the transaction's thread.
- */
+/// Prefetches the answers to upcoming point reads in one round. An answer counts as a read only
+/// when it is used, so an unused one causes no conflict.
+///
+/// Locks are prefetched only if all are free, and unused ones are released before the transaction
+/// waits for any lock. So it waits and deadlocks only where it would without prefetching. Confined
+/// to the transaction's thread.
 final class ReadAhead {
   private static final long BYTES_MAX = 8 << 20;
 
-  /** For a commit in the way, or a range without a leader. The read itself is more patient. */
+  /// How long a prefetch waits for a committing transaction or a leader election. The actual read
+  /// waits longer.
   private static final Duration BUDGET = Duration.ofSeconds(1);
 
   private final TransactionState state;
@@ -46,7 +45,7 @@ final class ReadAhead {
   private int flushes;
   private ReclaimHistory.@Nullable Moment since;
 
-  /** The answers show the own intents up to this position. */
+  /// The answers include the transaction's own intents up to this position.
   private int position;
 
   private static final class Fetched {
@@ -64,7 +63,7 @@ final class ReadAhead {
     this.state = state;
   }
 
-  /** False when it could not be done without waiting; then nothing is kept. */
+  /// Returns false, and keeps nothing, if the prefetch would have had to wait.
   boolean fetch(List<KeyRead> reads) {
     Map<Key, LockStrength> wanted = new LinkedHashMap<>();
     if (!isCurrent()) {
@@ -98,12 +97,12 @@ final class ReadAhead {
     return false;
   }
 
-  /** Whether {@link #end} gives the key's lock back, unless a read has claimed it. */
+  /// Returns whether the key's lock was prefetched. [#end] releases it unless a read has used it.
   boolean hasLocked(Key key) {
     return unclaimedLocks.contains(key);
   }
 
-  /** A moment before the first of the present answers was asked for. */
+  /// Returns a moment before the oldest of the current answers was requested.
   ReclaimHistory.Moment since() {
     return requireNonNull(since);
   }
@@ -161,11 +160,9 @@ final class ReadAhead {
     return bytes <= BYTES_MAX;
   }
 
-  /**
-   * What the ranges would answer to the gets at S; null when they have to be asked.
-   *
-   * @param seenUpTo the position of the own writes that the gets see
-   */
+  /// Returns the prefetched answers to the gets, or null if the caller must ask the ranges.
+  ///
+  /// @param seenUpTo the position up to which the gets see the transaction's writes
   @Nullable List<RoutedAnswer> answer(List<Request> gets, int seenUpTo) {
     if (!active) {
       return null;
@@ -196,9 +193,9 @@ final class ReadAhead {
           && (get.condition() == LockCondition.IF_ABSENT
               || get.condition() == LockCondition.IF_SAME_ROW)
           && !(known.answer instanceof Answer.Value)) {
-        return null; // The range must tell what kind of change it was.
+        return null; // Only the range knows the kind of change.
       }
-      // Only a read with a lock can be told of a newer version.
+      // The answer "newer version" applies only to a read whose lock conflicts with changes.
       if (known == null
           || (get.lock().compareTo(LockStrength.KEY_SHARED) <= 0
               && known.lock != get.lock()
@@ -211,13 +208,13 @@ final class ReadAhead {
     return answers;
   }
 
-  /** The next statement goes on with the answers; false when there are none any more. */
+  /// Keeps the answers for the next statement. Returns false if there are none.
   boolean keep() {
     kept = active;
     return kept;
   }
 
-  /** Ends unless it was kept. True when it was. */
+  /// Discards the answers unless [#keep] was called, and returns whether they were kept.
   boolean statementBegins() {
     if (!kept) {
       end();
@@ -227,7 +224,7 @@ final class ReadAhead {
     return true;
   }
 
-  /** Forgets the answers and gives back the locks that no read has asked for. */
+  /// Discards the answers and releases the locks that no read has used.
   void end() {
     if (!active) {
       return;

@@ -29,13 +29,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes what was read valid at a later timestamp, or finds that it changed (R5), in one round.
- * Spans are refreshed. Rows of which only the presence or some columns count are read again,
- * beneath the transaction's own writes; as any read, that keeps later changes above the timestamp.
- * A point whose row is also written with its S needs neither: its write is refused if the row
- * changed. Confined to the transaction's thread.
- */
+/// Validates a transaction's reads at a later timestamp, in one round (R5).
+///
+/// Spans are refreshed. Rows of which only the existence or some columns matter are reread,
+/// ignoring the transaction's own writes. Like any read, that forces later writes above the
+/// timestamp. A row that is also written with its read timestamp needs neither, because the write
+/// is refused if the row has changed. Confined to the transaction's thread.
 final class Refresher {
   private static final Duration ASKING = Duration.ofMillis(200);
 
@@ -45,26 +44,24 @@ final class Refresher {
     this.state = state;
   }
 
-  /** True when every read is valid at {@code to}; throws when that could not be found out. */
+  /// Returns whether every read is valid at `to`, and throws if that cannot be determined.
   boolean refresh(Timestamp to, @Nullable Cancellation cancellation) {
     return refresh(to, false, List.of(), cancellation, List.of(), new TreeMap<>());
   }
 
-  /** The same; if it needs a round, the keys are read in it too and put into {@code rows}. */
+  /// Like [#refresh]. If that takes a round, it also reads the keys into `rows`.
   boolean refreshAndRead(Timestamp to, List<Key> keys, Map<Key, byte @Nullable []> rows) {
     return refresh(to, false, List.of(), state.cancellation, keys, rows);
   }
 
-  /**
-   * As {@link #refresh}, for a commit: rows whose write validates them are left out. Their intents
-   * are (or will be, in the same round) refused if a newer version exists.
-   */
+  /// Like [#refresh], but skips the rows that their writes validate. The range refuses those writes
+  /// if a newer version exists.
   boolean refreshForCommit(Timestamp to) {
     if (!areUnchanged(state.checks.reads(), to)) {
       state.checks.repeatAt(to);
     }
     ManyParents parents = state.manyParents;
-    // A parent may be the transaction's own, or one that it has deleted since.
+    // This transaction may have inserted the parent, or deleted it since the check.
     if (!areUnchanged(parents.spans.all(), to)
         && !parents.allPages(
             keys -> missing(missing(keys, to, 0), to, Integer.MAX_VALUE).isEmpty())) {
@@ -80,7 +77,8 @@ final class Refresher {
         new TreeMap<>());
   }
 
-  /** Clients at this level do not retry, so only a change counts as one. */
+  /// Clients at READ COMMITTED do not retry, so a refresh waits for intents and does not report a
+  /// timeout as a conflict.
   private boolean isPatient() {
     return state.isolation == IsolationLevel.READ_COMMITTED;
   }
@@ -95,7 +93,7 @@ final class Refresher {
     return requests.isEmpty() || send(requests, to, 0, null, new TreeMap<>());
   }
 
-  /** Whether all the refreshes pass, which need not be of reads of this transaction. */
+  /// Returns whether all the refreshes succeed. They need not belong to this transaction's reads.
   boolean pass(List<Request> refreshes, Timestamp latest) {
     return refreshes.isEmpty() || send(refreshes, latest, 0, state.cancellation, new TreeMap<>());
   }
@@ -157,7 +155,8 @@ final class Refresher {
     return true;
   }
 
-  /** The change was found here, so the range has not told the session's account of its writer. */
+  /// The gateway found the change, so no range has reported its writer. A refresh of the row
+  /// fetches that for the error's detail.
   private void askWhoChanged(
       List<Key> parents,
       List<PartialReads.Read> parts,
@@ -189,7 +188,7 @@ final class Refresher {
     return reads.stream().allMatch(read -> read.holdsFor(rows.get(read.key())));
   }
 
-  /** False when a span has changed; what the gets find is put into {@code rows}. */
+  /// Returns false if a span has changed. The results of gets are put into `rows`.
   private boolean send(
       List<Request> requests,
       Timestamp at,
@@ -243,7 +242,8 @@ final class Refresher {
     };
   }
 
-  /** Is the span a point whose buffered write carries an S at or below the read's? */
+  /// Returns whether the span is one key whose buffered write has a `readAt` at or below the read's
+  /// timestamp.
   boolean isValidatedByWrite(ReadSpan read) {
     return read.span().isPoint() && isValidatedByWrite(read.span().start(), read.validAt());
   }
@@ -254,7 +254,8 @@ final class Refresher {
     return readAt != null && !readAt.isAfter(validAt);
   }
 
-  /** The rows that may change without a conflict, as long as they stay what they were read for. */
+  /// Returns the rows of which only the existence or some columns matter, so that other changes are
+  /// no conflict.
   Set<Key> looselyRead() {
     Set<Key> keys = new TreeSet<>(state.present.keySet());
     for (PartialReads.Read read : state.partialReads.all()) {

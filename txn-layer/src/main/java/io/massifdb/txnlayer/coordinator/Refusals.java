@@ -12,7 +12,7 @@ import io.massifdb.txnlayer.TransactionException.Origin;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 
-/** Refusals of ranges as the exceptions that the session sees. Stateless. */
+/// Converts a range's refusal into the exception that the session sees.
 final class Refusals {
   private Refusals() {}
 

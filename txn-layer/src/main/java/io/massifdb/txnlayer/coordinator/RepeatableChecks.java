@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks of constraints at READ COMMITTED, with what they read. A change there is no conflict: the
- * checks run again at the commit's timestamp. As any read, that keeps later changes above it.
- * Confined to the transaction's thread.
- */
+/// The constraint checks of a READ COMMITTED transaction and the spans that they read. A change in
+/// those spans is no conflict: the checks run again at the commit timestamp. Like any read, that
+/// forces later writes above the timestamp. Confined to the transaction's thread.
 final class RepeatableChecks {
-  /** More spans than these come from an index, where the checks of others lie elsewhere. */
+  /// More spans than this come from index lookups, which rarely overlap with other transactions'
+  /// checks.
   private static final int TURNS_MAX = 16;
 
   private final TransactionState state;
@@ -46,7 +45,8 @@ final class RepeatableChecks {
     }
   }
 
-  /** As {@link #run}, for work whose reads would be guards. They stay guards if memory is short. */
+  /// Like [#run], for work whose reads would otherwise be guards. They stay guards if too many rows
+  /// are kept.
   void runGuarding(Runnable work, int rows, @Nullable Runnable again) {
     if (takesGuards
         || state.isolation != IsolationLevel.READ_COMMITTED
@@ -81,11 +81,9 @@ final class RepeatableChecks {
     return reads.all();
   }
 
-  /**
-   * Before the commit lays intents. Two transactions that each write where both have searched would
-   * wait for each other's intents when they repeat their checks, so they commit in turn. The lock
-   * is on a key that no row has.
-   */
+  /// Must be called before the commit writes intents. Two transactions that both write into a span
+  /// that both have checked would deadlock on each other's intents when they repeat their checks. A
+  /// lock on a key that no row can have makes them commit one after the other.
   void takeTurn() {
     if (reads.isEmpty()) {
       return;
@@ -99,12 +97,12 @@ final class RepeatableChecks {
                 it -> new Request.Get(it.start().next(), LockStrength.EXCLUSIVE, WaitPolicy.WAIT))
             .toList();
     if (!locks.isEmpty() && locks.size() <= TURNS_MAX) {
-      // The commit is as safe without its turn.
+      // The commit is still correct if this lock is refused.
       var _ = new LockingGets(state).send(state.header(), locks);
     }
   }
 
-  /** Throws the error of a check that fails there. */
+  /// Repeats the checks at the timestamp, and throws the error of one that fails.
   void repeatAt(Timestamp at) {
     reads.clear();
     state.readingAt(

@@ -18,10 +18,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows the rows of one locking read through the changes of their keys. Confined to the
- * transaction's thread.
- */
+/// Follows the rows of one locking read across changes of their primary keys (ADR 0100). Confined
+/// to the transaction's thread.
 final class RowFollower {
   private final TransactionState state;
   private final SnapshotMover mover;
@@ -31,10 +29,12 @@ final class RowFollower {
   private final Timestamp foundAt;
   private final List<Stay> stays = new ArrayList<>();
 
-  /** No note says that the row moved from the key in this time. A null end is the present. */
+  /// An interval in which, by the leaseholder's notes, the row did not move from the key. A null
+  /// `to` means until now.
   private record Stay(Key key, Timestamp from, @Nullable Timestamp to) {}
 
-  /** {@code searched}: a row may match under another key, so it must not be lost. */
+  /// @param searched whether the rows were found by other columns, so that a moved row may still
+  ///   match and must not be missed
   RowFollower(
       TransactionState state,
       SnapshotMover mover,
@@ -49,12 +49,10 @@ final class RowFollower {
     this.foundAt = state.snapshot();
   }
 
-  /**
-   * Locks the row and returns its present key; null if it is gone or was skipped. The answer holds
-   * only after {@link #finish}.
-   *
-   * @param first null if the read has locked the key itself
-   */
+  /// Locks the row and returns its current key, or null if it is gone or was skipped. The result is
+  /// valid only after [#finish].
+  ///
+  /// @param first how the row left `found`; null if the read has locked that key
   @Nullable Key follow(Key found, @Nullable Departure first) {
     Key key = found;
     Timestamp since = foundAt;
@@ -84,19 +82,16 @@ final class RowFollower {
     return key;
   }
 
-  /**
-   * A row is gone without a note. Its writer may be an older node, which leaves no trace either.
-   */
+  /// Handles a row that is gone without a note. Its writer may be an older node, which leaves no
+  /// trace either.
   void vanished() {
     if (searched && (!state.hasMoveTraces || state.mayRestart.getAsBoolean())) {
       throw mover.conflict();
     }
   }
 
-  /**
-   * Moves the present past the locks. If a row has moved without a note, the statement runs again
-   * or fails.
-   */
+  /// Advances the present timestamp past the locks and looks for move traces. If a row has moved
+  /// without a note, the statement is retried or fails.
   void finish() {
     if (stays.stream().noneMatch(it -> searched || it.to == null)) {
       return;
@@ -121,7 +116,8 @@ final class RowFollower {
     }
   }
 
-  /** Reads at the row's arrival, so that the range tells of a later departure. */
+  /// Reads at the timestamp at which the row got this key, so that the range reports any later
+  /// move.
   private Answer lock(Request.Get get, Timestamp arrival) {
     state.ahead.end();
     state.watcher.locks(get.span());

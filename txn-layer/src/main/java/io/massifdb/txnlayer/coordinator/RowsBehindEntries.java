@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows that came with the last page of an index scan, for the read by key that follows it. They
- * are committed rows at S: the write buffer lies over them, and a transaction with intents of its
- * own does without. A row counts as read only when it is asked for. Confined to the transaction's
- * thread.
- */
+/// The table rows that a range sent along with the last page of an index scan, for the lookup by
+/// primary key that follows.
+///
+/// They are committed rows at the snapshot. Buffered writes take precedence, and a transaction that
+/// has flushed intents does not use them. A row counts as read only when it is requested. Confined
+/// to the transaction's thread.
 final class RowsBehindEntries {
   private final TransactionState state;
   private Map<Key, byte[]> rows = Map.of();
@@ -31,7 +31,7 @@ final class RowsBehindEntries {
     return !state.writeThrough.hasBegun();
   }
 
-  /** They were read at the present S. */
+  /// The rows must have been read at the current snapshot.
   void keep(List<KeyValue> found) {
     rows = HashMap.newHashMap(found.size());
     readAt = state.snapshot();
@@ -47,7 +47,7 @@ final class RowsBehindEntries {
     return rows.isEmpty();
   }
 
-  /** A read without locks. {@code others} reads the keys whose rows are not here. */
+  /// Reads without locks. `others` reads the keys whose rows were not prefetched.
   List<byte @Nullable []> get(List<Key> keys, Function<List<Key>, List<byte @Nullable []>> others) {
     if (!areOfUse() || !readAt.equals(state.snapshot())) {
       rows = Map.of();

@@ -10,16 +10,15 @@ import java.time.Duration;
  * Thread-safe.
  */
 public record SnapshotHandover(GarbageHorizon horizon, TransactionStatusSource gateways) {
-  /**
-   * To be called once the importer is in this gateway's registry. Blocks.
-   *
-   * @return false when the exporter has ended or its node is gone
-   */
+  /// Must be called after the importer is in this gateway's registry. Blocks.
+  ///
+  /// @return false if the exporter has ended or its node is gone
   public boolean takeOver(ExportedSnapshot snapshot, Duration budget) {
-    // Asking registers the importer at once. An exporter that is open afterwards has left no gap.
+    // This call registers the importer. If the exporter is still open afterwards, the protection
+    // had no gap.
     var _ = horizon.oldestNeeded(budget);
     return switch (gateways.standing(snapshot.gateway(), snapshot.exporter())) {
-      // A busy node must not fail a dump. If versions were collected, a read says so.
+      // A busy node must not fail a dump. If versions were collected, a read reports that.
       case ALIVE, SILENT -> true;
       case ENDED, UNREACHABLE -> false;
     };

@@ -19,15 +19,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What happens when a lock was granted on a row with a version newer than S (F33): the lock is kept
- * and the transaction goes on at a fresh S', after what it read before was found valid there.
- * Without it every waiter of a hot row would restart and queue again.
- */
+/// Advances the read timestamp when a lock is granted on a row with a newer version (F33). The
+/// transaction keeps the lock, validates its earlier reads at a fresh timestamp, and continues
+/// there. Otherwise every waiter on a hot row would restart and queue again.
 final class SnapshotMover {
   private static final int BROUGHT_MAX = 64;
 
-  /** So many earlier reads travel with each locking read at most. */
+  /// How many earlier read spans a locking read may carry for the range to validate.
   private static final int OFFERED_MAX = 16;
 
   private final TransactionState state;
@@ -38,12 +36,12 @@ final class SnapshotMover {
     this.refresher = refresher;
   }
 
-  /** Moves S; throws when the transaction or the statement must be run again. */
+  /// Advances the read timestamp, or throws if the transaction or statement must be retried.
   void move() {
     move(List.of(), LockStrength.NONE);
   }
 
-  /** The rows under the keys, which are locked now, may come along into {@link LockedRows}. */
+  /// Like [#move()]. It may also fetch the given keys, which are locked, into [LockedRows].
   void move(List<Key> locked, LockStrength lock) {
     switch (state.isolation) {
       case SERIALIZABLE -> {
@@ -63,7 +61,7 @@ final class SnapshotMover {
             .filter(rows::containsKey)
             .forEach(key -> state.lockedRows.keep(key, rows.get(key), lock, fresh));
       }
-      // One snapshot for all: the first committer has won. But nobody has seen anything of it yet.
+      // The snapshot is fixed and the first committer wins, unless nothing has been read yet.
       case REPEATABLE_READ -> {
         if (state.hasRead) {
           throw conflict();
@@ -82,10 +80,8 @@ final class SnapshotMover {
     }
   }
 
-  /**
-   * Returns the header for a locking read of the key. It lets the key's range move S, if that range
-   * can validate all earlier reads by itself.
-   */
+  /// Returns the header for a locking read of the key. If the key's range can validate all earlier
+  /// reads by itself, the header allows it to advance the read timestamp.
   TransactionHeader offerMove(TransactionHeader header, Key key) {
     if (!restsOnFewSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
       return header;
@@ -114,7 +110,7 @@ final class SnapshotMover {
         && state.reads.size() <= OFFERED_MAX;
   }
 
-  /** The range has taken the offer, and has found the earlier reads valid at the timestamp. */
+  /// Adopts the timestamp at which the range has validated the reads of [#offerMove].
   void movedByRange(Timestamp fresh) {
     state.reads.allValidAt(fresh);
     state.guards.allValidAt(fresh);
@@ -122,7 +118,8 @@ final class SnapshotMover {
     state.moveSnapshot(fresh);
   }
 
-  /** For a plain read, which can do without: false when S has to stay. */
+  /// Tries to advance the read timestamp for a plain read, which can do without. Returns false if
+  /// it must stay.
   boolean tryMove() {
     if (state.exported || (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead)) {
       return false;
@@ -133,17 +130,15 @@ final class SnapshotMover {
         return false;
       }
     } catch (DeadlockException _) {
-      return false; // the refresh waited for an intent, and has stopped
+      return false; // the refresh stopped waiting for an intent
     }
     state.lockedRows.moveTo(fresh);
     state.moveSnapshot(fresh);
     return true;
   }
 
-  /**
-   * A first statement is repeated with the lock in hand; a new attempt would queue again, and
-   * again.
-   */
+  /// A first statement is retried while it keeps its lock. A new transaction would have to queue
+  /// again, perhaps for ever.
   TransactionException conflict() {
     String message = "could not serialize access due to concurrent update";
     return state.inFirstStatement || state.isolation == IsolationLevel.READ_COMMITTED

@@ -20,20 +20,19 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The plain reads of a transaction that lock their rows because a write is likely to follow (ADR
- * 0062). Nothing relies on such a lock: the read is validated like any plain one, and whatever goes
- * wrong, it is sent again without the lock. At the end each read's profile is told whether the
- * write came. Confined to the transaction's thread.
- */
+/// Takes speculative locks for plain reads that are likely to be followed by a write (ADR 0062).
+/// Nothing relies on such a lock: the read is validated like any other, and after any refusal it is
+/// sent again without the lock. When the transaction ends, each read's profile learns whether a
+/// write followed. Confined to the transaction's thread.
 final class SpeculativeLocks {
-  /** A read of more rows is not one of rows to be changed. */
+  /// A read of more rows than this is unlikely to precede their update.
   static final int ROWS_MAX = 32;
 
   private static final int READS_MAX = 64;
   private static final int MOVES_MAX = 8;
 
-  /** Who goes down an index may be in a cycle over several ranges, which no range can see. */
+  /// The short wait of a read that locks against key order. It may be in a cycle over several
+  /// ranges, which no single range can detect.
   private static final Duration DESCENDING_WAIT = Duration.ofMillis(50);
 
   private final TransactionState state;
@@ -42,7 +41,8 @@ final class SpeculativeLocks {
   private final Set<KeySpan> held = new LinkedHashSet<>();
   private @Nullable Running running;
 
-  /** A read has waited for another transaction, whose writes the next reads will meet. */
+  /// Whether a read has waited for another transaction, whose writes the next reads will probably
+  /// meet.
   private boolean hasQueued;
 
   private record Running(Speculation speculation, Deadline waits) {}
@@ -53,7 +53,7 @@ final class SpeculativeLocks {
   }
 
   void allow(@Nullable Speculation speculation) {
-    // A suspended statement would read on at the snapshot that a lock has moved.
+    // Speculation can move the snapshot, which a suspended statement must keep.
     boolean fits =
         !state.readOnly
             && state.isolation != IsolationLevel.READ_COMMITTED
@@ -78,14 +78,15 @@ final class SpeculativeLocks {
     return target != null && target.profile().locks(nanos());
   }
 
-  /** The keys are read without a lock; their profile still learns whether a write follows. */
+  /// Tracks keys that are read without a lock, so that their profile still learns whether a write
+  /// follows.
   void watch(List<Key> keys) {
     if (running != null) {
       var _ = begin(keys.stream().map(KeySpan::of).toList());
     }
   }
 
-  /** A plain read of the spans begins; null when it is of no concern here. */
+  /// Starts to track a plain read of the spans. Returns null if it is no candidate for speculation.
   @Nullable Read begin(List<KeySpan> spans) {
     Running now = running;
     if (now == null || spans.isEmpty() || spans.size() > ROWS_MAX || reads.size() == READS_MAX) {
@@ -104,7 +105,8 @@ final class SpeculativeLocks {
     return read;
   }
 
-  /** Tells the profiles, and gives back what does not go with the transaction's other locks. */
+  /// Updates the profiles, and releases the speculative locks that the transaction's real locks do
+  /// not cover.
   void end(boolean failed) {
     for (Read read : reads) {
       if (read.rows > ROWS_MAX || read.spans.stream().noneMatch(this::isWanted)) {
@@ -121,7 +123,7 @@ final class SpeculativeLocks {
     held.clear();
   }
 
-  /** A conflict comes with the lock of an UPDATE, before there is a write. */
+  /// A lock counts like a write, because a conflict can end an UPDATE before it writes.
   private boolean isWanted(KeySpan span) {
     Map.Entry<Key, KeySpan> locked = state.locked.lowerEntry(span.end());
     return (locked != null
@@ -139,7 +141,7 @@ final class SpeculativeLocks {
     return state.gateway.clock().monotonicNanos();
   }
 
-  /** One read. It is sent with a lock for as long as {@link #locks} says so. */
+  /// One tracked read. It is sent with a lock while [#locks] is true.
   final class Read {
     private final Running statement;
     private final Speculation.Target target;
@@ -148,10 +150,9 @@ final class SpeculativeLocks {
     private final boolean descends;
     private boolean locks;
 
-    /**
-     * A read that is not known to be contended first asks without waiting, to find out: only one
-     * that runs beside a writer may move the snapshot that earlier statements have seen.
-     */
+    /// Whether the read may wait. One that is not known to be contended first tries without
+    /// waiting, because only a read that overlaps a writer may move a snapshot that earlier
+    /// statements have seen.
     private boolean waits;
 
     private boolean contended;
@@ -182,7 +183,7 @@ final class SpeculativeLocks {
     private void passGate() {
       Request gate = new Request.Get(target.gate(), LockStrength.SPECULATIVE, WaitPolicy.WAIT);
       mayHold(List.of(gate.span()));
-      // Granted or not: the rows have locks of their own.
+      // A refusal does not matter, since the rows have their own locks.
       var _ =
           state
               .gateway
@@ -204,7 +205,7 @@ final class SpeculativeLocks {
           : statement.waits().remaining();
     }
 
-    /** Before the request is sent: its answer may be lost. */
+    /// Must be called before the request is sent, since its answer may be lost.
     void mayHold(List<KeySpan> asked) {
       for (KeySpan span : asked) {
         if (held.add(span)) {
@@ -226,7 +227,7 @@ final class SpeculativeLocks {
       }
     }
 
-    /** The read is to be sent again, with the lock or without. */
+    /// Decides whether the refused read is retried with or without the lock.
     void refused(Answer answer) {
       state.failIfCancelled();
       Reason reason = answer instanceof Answer.Refused refused ? refused.reason() : null;

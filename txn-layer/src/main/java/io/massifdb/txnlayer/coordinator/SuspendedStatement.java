@@ -16,7 +16,7 @@ final class SuspendedStatement implements StatementView {
   private final TransactionState state;
   private final int position;
 
-  /** Null: the transaction's present snapshot. */
+  /// Null means the transaction's current snapshot.
   private final @Nullable Timestamp snapshot;
 
   private final int flushes;
@@ -28,7 +28,7 @@ final class SuspendedStatement implements StatementView {
     // A lock needs the newest version of its row, which a kept snapshot may not show.
     Timestamp present = locks ? null : state.snapshot();
     this.snapshot = state.isolation == IsolationLevel.READ_COMMITTED ? present : null;
-    state.hasRead |= !locks; // no later statement may replace the snapshot unchecked
+    state.hasRead |= !locks; // forbids moving the snapshot unchecked
     this.flushes = state.buffer.flushes();
     state.pin(position);
     if (state.step() > state.statementStep) {

@@ -13,7 +13,7 @@ import java.util.function.LongUnaryOperator;
 
 /** Begins transactions at this gateway. Thread-safe. */
 public interface TransactionCoordinator {
-  /** Draws nothing: B comes from the oracle when data is first touched (F15). */
+  /// Begins a transaction. Its begin timestamp is allocated only when it first accesses data (F15).
   Transaction begin(IsolationLevel isolation, boolean readOnly);
 
   /**
@@ -23,22 +23,17 @@ public interface TransactionCoordinator {
    */
   Transaction beginAsOf(long millis);
 
-  /**
-   * The same; {@code chosen} makes the millisecond of the snapshot from that of the oracle's
-   * present, which is the identity of the transaction.
-   */
+  /// Like [#beginAsOf(long)]. `chosen` computes the snapshot's millisecond from that of a fresh
+  /// timestamp, which becomes the transaction's id.
   Transaction beginAsOf(LongUnaryOperator chosen);
 
-  /**
-   * A read-only transaction at the snapshot of another one, of any gateway. Empty when the exporter
-   * has ended, or when AS OF SYSTEM TIME would refuse the time: a client may have made it up.
-   */
+  /// Begins a read-only transaction at a snapshot that any gateway has exported. Returns empty if
+  /// the exporter has ended, or if AS OF SYSTEM TIME would refuse the timestamp, since a client may
+  /// have made it up.
   Optional<Transaction> beginImported(ExportedSnapshot snapshot);
 
-  /**
-   * The fate of a transaction whose coordinator or connection was lost. Makes it definite: what has
-   * not committed is aborted by asking. Blocks.
-   */
+  /// Returns the outcome of a transaction whose coordinator or connection was lost. The call aborts
+  /// a transaction that has not committed, so the answer is final. Blocks.
   Fate fate(TransactionToken token);
 
   /** Writes sorted entries outside of any transaction. */
@@ -47,13 +42,11 @@ public interface TransactionCoordinator {
   /** A load of fewer bytes is cheaper as ordinary writes than through an {@link Ingester}. */
   long ingestBytesMin();
 
-  /** A fresh timestamp: "now" for {@code now()}, expiry and TTL. */
+  /// Returns a fresh oracle timestamp, which is the current time for `now()`, expiry and TTL.
   Timestamp now();
 
-  /**
-   * Reads for a transaction of any gateway that has written nothing, at its snapshot. That one
-   * counts the spans ({@link Transaction#addReads}) and ends the transaction: what is returned is
-   * neither committed nor rolled back.
-   */
+  /// Returns a handle that reads for a transaction of any gateway, at its snapshot. That
+  /// transaction must have no writes, and must record the spans itself ([Transaction#addReads]).
+  /// The handle is neither committed nor rolled back.
   Transaction borrow(TransactionHeader lent);
 }

@@ -16,10 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 
-/**
- * The live transactions of this gateway, with the oldest snapshot each may still read. Lock tables
- * ask whether a holder is among them (F34); garbage collection asks for the oldest. Thread-safe.
- */
+/// The live transactions of this gateway, each with the oldest snapshot that it may still read.
+/// Lock tables ask whether a holder is among them (F34), and garbage collection asks for the oldest
+/// snapshot. Thread-safe.
 public final class TransactionRegistry {
   private final ConcurrentSkipListMap<TransactionId, Timestamp> live =
       new ConcurrentSkipListMap<>();
@@ -39,14 +38,14 @@ public final class TransactionRegistry {
     locking.remove(id);
   }
 
-  /** The transaction has got its first row lock. */
+  /// Called when the transaction gets its first row lock.
   void registerLocks(TransactionId id, HeldLocks locks) {
     if (live.containsKey(id)) {
       locking.put(id, locks);
     }
   }
 
-  /** The row locks that the live transactions hold in the span. */
+  /// Lists the row locks that live transactions hold in the span, for a new leaseholder.
   public List<ReclaimedLock> locksIn(KeySpan span) {
     reclaims.add(span);
     List<ReclaimedLock> locks = new ArrayList<>();
@@ -63,13 +62,14 @@ public final class TransactionRegistry {
     return held == null ? List.of() : rows.stream().filter(held::isOnlyLocked).toList();
   }
 
-  /** To be called before a transaction is begun by a range; closed when it is registered. */
+  /// Call this before asking a range to begin a transaction, and close the result after registering
+  /// that transaction.
   Beginnings.OnItsWay beginning() {
     return beginnings.send();
   }
 
   public boolean isAlive(TransactionId id) {
-    // In this order: one that is registered in between is found by the second look.
+    // The order matters: a transaction that registers between the two tests is found by the second.
     return beginnings.mayHold(id) || live.containsKey(id);
   }
 
@@ -77,7 +77,8 @@ public final class TransactionRegistry {
     return live.size();
   }
 
-  /** The oldest begin or snapshot of a live transaction: nothing that it may read is garbage. */
+  /// Returns the oldest begin timestamp or snapshot of a live transaction. Garbage collection must
+  /// not pass it.
   public Optional<Timestamp> oldestNeeded() {
     return live.entrySet().stream()
         .map(entry -> Timestamp.min(entry.getKey().begin(), entry.getValue()))
@@ -105,7 +106,7 @@ public final class TransactionRegistry {
     };
   }
 
-  /** Asks the registry of any node; in doubt a transaction is alive. */
+  /// Returns a client for the registries of all nodes. In doubt it treats a transaction as alive.
   public TransactionStatusSource statusSource(Transport transport, Clock clock) {
     return new GatewayInquiries(this, transport, clock);
   }

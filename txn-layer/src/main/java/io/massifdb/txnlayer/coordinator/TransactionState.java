@@ -48,19 +48,20 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The mutable heart of one transaction, shared by its parts; confined to its thread. */
+/// The mutable state of one transaction, shared by the classes that implement it. Confined to the
+/// transaction's thread.
 final class TransactionState {
   private static final int LOCKED_MAX = 10_000;
 
-  /** Beyond so many parents, a bulk load leaves its foreign keys to the validation alone. */
+  /// Beyond this many parents, foreign key checks take no locks and rely on validation alone.
   private static final int KEY_SHARES_MAX = 1_000;
 
-  /** So many locks, and so many guards, are known one by one. */
+  /// How many locks, and how many guards, are tracked individually.
   static final int EXACT_ROWS_MAX = 100_000;
 
   final Gateway gateway;
 
-  /** The node that knows whether the transaction is alive. */
+  /// The gateway that knows whether the transaction is alive.
   private NodeId home;
 
   final IsolationLevel isolation;
@@ -77,33 +78,34 @@ final class TransactionState {
   /** See {@link Transaction#locksExplicitly}. */
   boolean locksExplicitly;
 
-  /** Numbers locks and guards in their order. */
+  /// A counter that numbers locks and guards in the order in which they are taken.
   private long step;
 
-  /** The step at which the running statement began. */
   long statementStep;
 
   /** The last step at which a statement began or a savepoint was set. */
   long lastUndoStep;
 
-  /** Locks and guards up to this step stay: a cursor may still deliver their rows. */
+  /// Locks and guards up to this step are never released early, because a cursor may still return
+  /// their rows.
   long lastingStep;
 
   /** Whether the running statement can be run again. */
   BooleanSupplier mayRestart = () -> false;
 
-  /** The keys of {@link #present} by their steps. */
+  /// The keys of [#present], by step.
   private final TreeMap<Long, Key> presentSince = new TreeMap<>();
 
-  /** Rows of which only the presence is relied on, with the timestamp at which it was seen last. */
+  /// The rows that must still exist at the commit, each with the last timestamp at which it was
+  /// seen.
   final TreeMap<Key, Timestamp> present = new TreeMap<>();
 
   final Cancellation cancellation = new Cancellation();
 
-  /** Where in-memory locks may be held, by start. */
+  /// The spans in which the transaction may hold in-memory locks, by start key.
   final TreeMap<Key, KeySpan> locked = new TreeMap<>();
 
-  /** The starts in {@link #locked} whose lock does not announce a write. */
+  /// The keys of [#locked] that hold only KEY_SHARED, which does not suggest a coming write.
   final Set<Key> onlyKeyShared = new HashSet<>();
 
   final PartialReads partialReads = new PartialReads();
@@ -114,40 +116,40 @@ final class TransactionState {
   private @Nullable TransactionId id;
   private @Nullable Timestamp snapshot;
 
-  /** The snapshot belongs to a statement that was undone or, at READ COMMITTED, ended. */
+  /// Whether the snapshot belongs to a statement that was undone or, at READ COMMITTED, has ended.
   private boolean snapshotStale;
 
-  /**
-   * Stands in for S while a {@link StatementView} reads, an {@link EnclosingStatement} goes on, or
-   * the locks of a statement have moved ahead of its snapshot.
-   */
+  /// Overrides the snapshot while a [StatementView] reads, after an [EnclosingStatement] resumes,
+  /// or once a statement's present timestamp has passed its snapshot.
   @Nullable Timestamp keptSnapshot;
 
-  /** Reads pass {@link #keptSnapshot} by; see {@link Transaction#atPresent}. */
+  /// Whether reads ignore [#keptSnapshot]; see [Transaction#atPresent].
   boolean readsPresent;
 
-  /** How often S has moved within a statement. */
+  /// How often the read timestamp has advanced within a statement.
   long moves;
 
-  /** Stands in for every snapshot while {@link #readingAt} runs. */
+  /// Overrides all snapshots while [#readingAt] runs.
   private @Nullable Timestamp fixedSnapshot;
 
-  /** Positions of open {@link StatementView}s, counted. They outlive a rollback to a savepoint. */
+  /// Reference counts of the buffer positions of open [StatementView]s. They survive a rollback to
+  /// a savepoint.
   private final TreeMap<Integer, Integer> pins = new TreeMap<>();
 
-  /** Nothing is read or committed at or above it. */
+  /// Nothing may be read or committed at or above this timestamp.
   Supplier<Timestamp> limit = () -> Timestamp.MAX;
 
-  /** Also read by a flush in the background. */
+  /// Volatile because a background flush reads it.
   volatile Duration lockTimeout = Duration.ZERO;
 
-  /** Sequences above it are the running statement's own. */
+  /// The buffer position at which the running statement began.
   int statementStart;
 
-  /** Positions that somebody may come back to (savepoints) or look from (cursors), counted. */
+  /// Reference counts of the buffer positions that savepoints may return to and that cursors read
+  /// from.
   private final TreeMap<Integer, Integer> marks = new TreeMap<>();
 
-  /** Did any statement read anything yet? */
+  /// Whether any statement has read anything.
   boolean hasRead;
 
   /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
@@ -156,7 +158,7 @@ final class TransactionState {
   /** Whether all nodes know {@link LockCondition}, and can weaken a lock. */
   boolean hasConditionalLocks;
 
-  /** Whether the commit asks if its locks have lasted; see {@link HeldLocks#confirmations}. */
+  /// Whether the commit confirms that its locks were never lost; see [HeldLocks#confirmations].
   boolean confirmsLocks;
 
   /** Whether all nodes know {@link Request.Lock}. */
@@ -168,22 +170,21 @@ final class TransactionState {
   /** Whether all nodes leave {@link MoveTraces}. */
   boolean hasMoveTraces;
 
-  /** Whether the commit validates the reads that are no guards. */
+  /// Whether the commit also validates reads that are not guards.
   boolean validatesPlainReads;
 
-  /** How many keys were locked KEY_SHARED that had no lock of the transaction. */
+  /// How many keys were locked KEY_SHARED without an earlier lock of this transaction.
   private int keyShares;
 
-  /** Did the running statement read anything yet? */
   boolean statementHasRead;
 
-  /** Other transactions may read at S, and must see what this one sees. */
+  /// Whether the snapshot was exported. It must then stay, so that importers see the same data.
   boolean exported;
 
-  /** Nothing was read or written before the running statement. */
+  /// Whether nothing was read or written before the running statement.
   boolean inFirstStatement;
 
-  /** Is told what each request cost; null when nobody wants to know. */
+  /// Receives the cost of each request; may be null.
   @Nullable Consumer<RequestCost> observer;
 
   TransactionWatcher watcher = TransactionWatcher.NOBODY;
@@ -199,7 +200,8 @@ final class TransactionState {
     this.manyParents = new ManyParents(gateway.limits().readSpansMax());
   }
 
-  /** A fixed snapshot in the past (AS OF SYSTEM TIME, or imported), with a fresh identity. */
+  /// Creates a read-only transaction with a fresh id at a fixed past snapshot (AS OF SYSTEM TIME,
+  /// or imported).
   TransactionState(Gateway gateway, TransactionId id, Timestamp snapshot) {
     this(gateway, IsolationLevel.SERIALIZABLE, true);
     this.id = id;
@@ -207,7 +209,7 @@ final class TransactionState {
     gateway.registry().register(id, snapshot);
   }
 
-  /** Reads in the name of a transaction that lives, and is registered, at its own gateway. */
+  /// Creates a state that reads on behalf of a transaction which is registered at its own gateway.
   TransactionState(Gateway gateway, TransactionHeader lent) {
     this(gateway, IsolationLevel.SERIALIZABLE, true);
     this.id = lent.id();
@@ -241,7 +243,8 @@ final class TransactionState {
     return id;
   }
 
-  /** B was drawn by the range of the first read, after the transaction asked for it (R6). */
+  /// Adopts the begin timestamp that the leaseholder of the first read allocated after receiving
+  /// that read (R6).
   void begin(Timestamp drawn) {
     if (id != null) {
       throw new AssertionError("a second begin");
@@ -252,7 +255,7 @@ final class TransactionState {
     watcher.begun(id);
   }
 
-  /** S; drawn now if it must be. */
+  /// Returns the read timestamp, and allocates one if necessary.
   Timestamp snapshot() {
     id();
     if (fixedSnapshot != null) {
@@ -268,7 +271,6 @@ final class TransactionState {
     return snapshot;
   }
 
-  /** Whether another timestamp stands in for S at the moment. */
   boolean hasStandIn() {
     return fixedSnapshot != null || keptSnapshot != null;
   }
@@ -281,14 +283,14 @@ final class TransactionState {
     return drawn;
   }
 
-  /** Reads see this from now on; whoever calls it has made sure that earlier reads hold there. */
+  /// Sets the read timestamp. The caller must have validated the earlier reads there.
   void moveSnapshot(Timestamp to) {
     moves++;
     snapshot = withinLimit(to);
     snapshotStale = false;
   }
 
-  /** At READ COMMITTED: the present moves on, and the statement keeps its snapshot. */
+  /// At READ COMMITTED, advances the present timestamp while the statement keeps its snapshot.
   void advancePresent() {
     if (keptSnapshot == null) {
       keptSnapshot = snapshot();
@@ -306,7 +308,7 @@ final class TransactionState {
     }
   }
 
-  /** Runs reads, or whole statements, at the timestamp. S stays. */
+  /// Runs reads, or whole statements, at the timestamp without changing the transaction's own.
   void readingAt(Timestamp at, Runnable work) {
     boolean stale = snapshotStale;
     fixedSnapshot = at;
@@ -323,7 +325,7 @@ final class TransactionState {
     return ++step;
   }
 
-  /** Returns a step to which the transaction may come back. */
+  /// Returns the current step and marks it as one that a rollback may return to.
   long undoStep() {
     lastUndoStep = step;
     return step;
@@ -333,7 +335,8 @@ final class TransactionState {
     return step;
   }
 
-  /** The work since the step was undone. SERIALIZABLE still answers for what the client saw. */
+  /// Drops the guards of work that was undone. SERIALIZABLE keeps them, because the client has seen
+  /// those reads.
   void forgetGuardsSince(long undone) {
     if (isolation != IsolationLevel.SERIALIZABLE) {
       long since = Math.max(undone, lastingStep);
@@ -344,7 +347,7 @@ final class TransactionState {
     }
   }
 
-  /** Whatever was read or locked outside of tables, as in the catalog, outlasts savepoints. */
+  /// Reads and locks outside of tables, as in the catalog, survive a rollback to a savepoint.
   static boolean isOfTable(Key key) {
     return key.compareTo(Keys.TABLES_START) >= 0;
   }
@@ -392,20 +395,22 @@ final class TransactionState {
     return header(statementStart);
   }
 
-  /** {@code position}: own writes up to it are seen, so a flush under way is waited for. */
+  /// Returns a header that sees the transaction's writes up to `position`. It first waits for a
+  /// flush in progress.
   TransactionHeader header(int position) {
     writeThrough.awaitFlush();
     return new TransactionHeader(id(), anchor(), home, snapshot(), position);
   }
 
-  /** For what needs no particular S: draws nothing. */
+  /// Returns a header for requests that need no particular read timestamp, without allocating a new
+  /// one.
   TransactionHeader lastHeader() {
     TransactionId own = id();
     Timestamp last = snapshot;
     return new TransactionHeader(own, anchor(), home, last == null ? own.begin() : last);
   }
 
-  /** Where the record is or will be. */
+  /// Returns the key at which the transaction's record is or will be stored.
   @Nullable Key anchor() {
     return writeThrough.hasBegun() ? writeThrough.anchor() : buffer.firstKey();
   }
@@ -418,7 +423,7 @@ final class TransactionState {
     marks.computeIfPresent(position, (_, count) -> count == 1 ? null : count - 1);
   }
 
-  /** The writes after the position are undone; who stood there stands nowhere. */
+  /// Drops the marks after the position, whose writes were undone.
   void unmarkAfter(int position) {
     marks.tailMap(position, false).clear();
   }
@@ -435,7 +440,7 @@ final class TransactionState {
     return !pins.isEmpty();
   }
 
-  /** All positions from which the writes may be seen. */
+  /// Returns all buffer positions from which a reader may still look at the writes.
   NavigableSet<Integer> positions() {
     TreeSet<Integer> positions = new TreeSet<>(marks.keySet());
     positions.addAll(pins.keySet());
@@ -447,12 +452,12 @@ final class TransactionState {
     return Deadline.in(gateway.clock(), gateway.limits().requestBudget());
   }
 
-  /** Of a request that may wait for locks. */
+  /// Returns the deadline for a request that may wait for locks.
   Deadline lockDeadline() {
     return lockTimeout.isZero() ? deadline() : Deadline.in(gateway.clock(), lockTimeout);
   }
 
-  /** Notes a read at S, where commit must validate it. */
+  /// Records a read at the read timestamp, if the commit must validate it.
   void noteRead(KeySpan span, boolean guard) {
     hasRead = true;
     statementHasRead = true;
@@ -470,9 +475,10 @@ final class TransactionState {
     }
   }
 
-  /** Notes the plain read at S of a row, of which all counts unless {@code part} says less. */
+  /// Records a plain read of a row: of the columns in `part`, or of the whole row if that is null.
   void noteRow(Key key, byte @Nullable [] value, @Nullable PartOfRow part) {
-    // An intent of our own would not be found beneath our writes.
+    // Validation rereads the row without this transaction's writes, so it would miss a flushed
+    // intent.
     if (part == null
         || value == null
         || readOnly
@@ -486,9 +492,9 @@ final class TransactionState {
     statementHasRead = true;
   }
 
-  /** Notes that a row is there at S and has to be at the commit, whatever becomes of its value. */
+  /// Records that a row exists and must still exist at the commit, with any value.
   void notePresent(Key key) {
-    // The row may be an intent of our own, which the commit would not find beneath our writes.
+    // The row may be this transaction's flushed intent, which validation would not see.
     if (readOnly
         || present.size() >= parentsMax(gateway.limits().readSpansMax())
         || writeThrough.mayHaveLaid(key)) {
@@ -506,14 +512,13 @@ final class TransactionState {
     }
   }
 
-  /** READ COMMITTED pays for exactness, because its clients do not expect to retry. */
+  /// READ COMMITTED tracks more parents individually, because its clients do not expect to retry.
   private int parentsMax(int usual) {
     return isolation == IsolationLevel.READ_COMMITTED ? EXACT_ROWS_MAX : usual;
   }
 
-  /**
-   * The first statement was undone before anybody saw what it read: the next read has a fresh S.
-   */
+  /// Forgets the reads of a first statement that was undone before the client saw them. The next
+  /// read gets a fresh timestamp.
   void forgetReads() {
     if (!inFirstStatement) {
       throw new AssertionError("earlier statements rely on the snapshot");
@@ -543,7 +548,8 @@ final class TransactionState {
     }
   }
 
-  /** Every other span takes in what lies between it and the next: more is released, not less. */
+  /// Merges the spans in pairs. The final release then covers more keys than were locked, never
+  /// fewer.
   private void coarsenLocked() {
     List<KeySpan> all = List.copyOf(locked.values());
     locked.clear();
@@ -556,10 +562,9 @@ final class TransactionState {
     }
   }
 
-  /**
-   * Sends over all ranges; what only waited for other transactions waits on until the lock timeout,
-   * for ever without one. Any other refusal is the caller's to judge.
-   */
+  /// Sends requests to their ranges, and resends those that only timed out waiting for another
+  /// transaction. It stops at the lock timeout, if there is one. The caller handles all other
+  /// refusals.
   List<RoutedAnswer> sendPatiently(
       TransactionHeader header, List<Request> requests, @Nullable Cancellation cancellable) {
     boolean bounded = !lockTimeout.isZero();
@@ -602,7 +607,8 @@ final class TransactionState {
     }
   }
 
-  /** The lock that the ranges are asked for. */
+  /// Returns the lock strength to request: the next stronger one if some node does not know this
+  /// one.
   LockStrength usable(LockStrength lock) {
     return hasKeyLocks
         ? lock
@@ -613,18 +619,17 @@ final class TransactionState {
         };
   }
 
-  /** What the check of a foreign key takes on so many parents. */
+  /// Returns the lock that a foreign key check of this many parents takes.
   LockStrength presenceLock(long parents) {
     return hasKeyLocks && keyShares + parents <= parentsMax(KEY_SHARES_MAX)
         ? LockStrength.KEY_SHARED
         : LockStrength.NONE;
   }
 
-  /**
-   * Notes the read of a row under a lock, which may be lost: the commit validates what it promised.
-   */
+  /// Records a read under a lock. The lock may be lost, so the commit validates what the lock was
+  /// to protect.
   void noteLockedRow(Key key, LockStrength lock) {
-    // The commit would not find a new row beneath the write that makes it.
+    // Validation would not find a row that this transaction itself inserts.
     if (lock == LockStrength.KEY_SHARED && buffer.visible(key, statementStart) == null) {
       notePresent(key);
     }

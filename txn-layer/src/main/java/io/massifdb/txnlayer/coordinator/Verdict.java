@@ -10,26 +10,26 @@ import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a round of writes, with or without the record's answer, means together. */
+/// The combined result of one round of writes, which may include the request to the record.
 sealed interface Verdict {
-  /**
-   * Somebody (an earlier copy, a recovery) committed the attempt, or the record's range did now.
-   */
+  /// The attempt is committed: by this round, by an earlier copy of it, or by a recovery.
   record Committed(Timestamp at) implements Verdict {}
 
-  /** Every write is in place at or below {@code highest}; {@code staged}: the record stands. */
+  /// Every write is in place at or below `highest`.
+  ///
+  /// @param staged whether the STAGING record was written
   record InPlace(Timestamp highest, boolean staged) implements Verdict {}
 
-  /** The record is ABORTED. */
   record Aborted() implements Verdict {}
 
   /** At least one write or the record was definitely refused; the exception says why. */
   record Refused(TransactionException why) implements Verdict {}
 
-  /** No refusal, but at least one answer is unknown. */
+  /// Nothing was refused, but at least one answer is unknown.
   record Unknown(String message) implements Verdict {}
 
-  /** Judges the answers of a round; commitment counts before refusal, refusal before doubt. */
+  /// Combines the answers. A commit takes precedence over a refusal, and a refusal over an unknown
+  /// answer.
   static Verdict of(List<RoutedAnswer> answers) {
     Timestamp highest = Timestamp.ZERO;
     boolean staged = false;
@@ -49,14 +49,14 @@ sealed interface Verdict {
         case Answer.Placed(Timestamp at) -> highest = Timestamp.max(highest, at);
         case Answer.Pushed(Timestamp at) -> highest = Timestamp.max(highest, at);
         case Answer.Staged() -> staged = true;
-        case Answer.Done() -> {} // of Prepare
+        case Answer.Done() -> {} // the answer to Prepare
         case Answer.Aborted() -> aborted = true;
         case Answer.ConditionFailed(byte[] existing) -> {
           refused = new ConditionFailedException(keyOf(routed.request()), existing);
           refusedForGood = true;
         }
         case Answer.Refused refusal -> {
-          // "Not done because another request of the batch was refused" explains nothing.
+          // CANCELLED only says that another request of the batch was refused, not why.
           boolean explains = refusal.reason() != Answer.Reason.CANCELLED;
           if (refused == null || (explains && !refusedForGood)) {
             refused = Refusals.exception(refusal);

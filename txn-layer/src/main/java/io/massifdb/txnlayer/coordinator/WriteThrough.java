@@ -24,23 +24,23 @@ import java.util.NavigableSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes beyond the buffer's limit, laid as intents before the commit. The first flush creates a
- * PENDING record in the command that lays the anchor's intent; heartbeats keep it alive. From then
- * on the anchor is fixed, the commit takes two rounds, a result is good only while the record is
- * known to be alive (F28), and a rollback to a savepoint trims the intents (F30).
- *
- * <p>One flush at a time runs in the background while the statement fills the next buffer. Every
- * other request of the transaction waits for it first, and throws its error.
- *
- * <p>A flush that fails in any way dooms the transaction: some of its writes are perhaps on their
- * way, at keys where nothing could stop them later. Only {@code rollback} is left then. Confined to
- * the transaction's thread.
- */
+/// Flushes a full write buffer as intents before the commit.
+///
+/// The first flush creates a PENDING record in the command that writes the anchor's intent, and
+/// heartbeats keep that record alive. From then on the anchor is fixed, the commit takes two
+/// rounds, a read's result is valid only while the record is known to be alive (F28), and a
+/// rollback to a savepoint trims the intents (F30).
+///
+/// One flush at a time runs in the background while the statement fills the next buffer. Every
+/// other request of the transaction first waits for it, and throws its error.
+///
+/// After a failed flush the transaction can only roll back, because some writes may still be in
+/// flight to keys where nothing could stop them. Confined to the transaction's thread.
 final class WriteThrough {
   private static final Duration WAIT_ROUND = Duration.ofSeconds(10);
 
-  /** Every batch of a flush carries them; with more, intents keep all their values instead. */
+  /// Bounds the live positions that every batch of a flush carries. With more, intents keep all
+  /// their values.
   private static final int LIVE_SEQUENCES_MAX = 1_000;
 
   private final TransactionState state;
@@ -51,7 +51,6 @@ final class WriteThrough {
   private @Nullable String doom;
   private Timestamp highest = Timestamp.ZERO;
 
-  /** A flush in the background. */
   private record Running(CompletableFuture<Timestamp> done, Cancellation cancellation) {}
 
   WriteThrough(TransactionState state) {
@@ -62,12 +61,12 @@ final class WriteThrough {
     return anchor != null;
   }
 
-  /** Where the record is; null before the first flush. */
+  /// Returns the key of the record, or null before the first flush.
   @Nullable Key anchor() {
     return anchor;
   }
 
-  /** The largest timestamp of an intent: the commit is not below. */
+  /// Returns the highest timestamp of an intent, which is a lower bound for the commit timestamp.
   Timestamp highest() {
     return highest;
   }
@@ -76,7 +75,7 @@ final class WriteThrough {
     return written.all();
   }
 
-  /** False when no flush has written the key. */
+  /// Returns false only if no flush has written the key.
   boolean mayHaveLaid(Key key) {
     return written.cover(key);
   }
@@ -87,18 +86,19 @@ final class WriteThrough {
     }
   }
 
-  /** Lays all that is buffered and waits for it. */
+  /// Flushes the buffer and waits until the intents are in place.
   void flush() {
     startFlush();
     awaitFlush();
   }
 
-  /** Waits for the flush before, then empties the buffer into a new one. */
+  /// Waits for the previous flush, then starts one with the buffer's contents.
   void startFlush() {
     startFlush(List.of());
   }
 
-  /** Before a read that locks: turns the transaction's locks into intents if they are many. */
+  /// Replaces the transaction's locks by intents if there are too many. Call it before a locking
+  /// read.
   void limitLocks() {
     if (state.hasLockIntents && state.held.areMany()) {
       awaitFlush();
@@ -109,7 +109,7 @@ final class WriteThrough {
     }
   }
 
-  /** The locks are in key order. */
+  /// The locks must be in key order.
   private void startFlush(List<Request.Lock> locks) {
     failIfDoomed();
     awaitFlush();
@@ -134,12 +134,13 @@ final class WriteThrough {
   }
 
   private Flush takeBuffer(List<Request.Lock> locks) {
-    TransactionHeader header = state.header(); // first: without a begin nothing can be abandoned
+    TransactionHeader header = state.header(); // first, since abandon() needs an id
     Key creates =
         anchor != null ? null : state.buffer.isEmpty() ? locks.getFirst().key() : header.anchor();
     if (creates != null) {
       anchor = creates;
-      // Others meet the first intents long before the flush ends.
+      // Heartbeats start now, because other transactions meet the first intents long before the
+      // flush ends.
       heartbeat = new Heartbeat(state.gateway, creates, header.id());
       header = state.header();
     }
@@ -157,14 +158,14 @@ final class WriteThrough {
     return new Flush(header.withLiveSequences(live), layers, locks, lockedSince, creates);
   }
 
-  /** Returns when all writes that left the buffer are in place. */
+  /// Blocks until all flushed writes are in place.
   void awaitFlush() {
     Running flush = running;
     if (flush == null) {
       return;
     }
     failIfDoomed();
-    doom = "it was cancelled"; // unless the wait ends well
+    doom = "it was cancelled"; // cleared if the wait succeeds
     if (!await(flush.done)) {
       flush.cancellation.cancel();
       throw new TransactionCancelledException("canceling statement due to user request");
@@ -182,14 +183,14 @@ final class WriteThrough {
       throw error;
     }
     if (failure instanceof ConditionFailedException && !highest.equals(Timestamp.ZERO)) {
-      // The row may only be there because an abort has taken back an earlier flush's deletion
-      // (F28).
+      // The duplicate may exist only because an abort has removed a deletion that was flushed
+      // earlier (F28).
       requireAlive();
     }
     throw (RuntimeException) failure;
   }
 
-  /** False if the statement was cancelled first. */
+  /// Returns false if the statement was cancelled first.
   private boolean await(CompletableFuture<?> done) {
     Cancellation.enter(state.cancellation);
     try {
@@ -204,7 +205,7 @@ final class WriteThrough {
     return done.isDone();
   }
 
-  /** Takes back the writes after a position from what was laid. */
+  /// Removes the writes after a position from the flushed intents.
   void trim(int above) {
     failIfDoomed();
     List<Request> requests = new ArrayList<>();
@@ -215,7 +216,7 @@ final class WriteThrough {
       return;
     }
     awaitFlush();
-    doom = "a rollback to a savepoint did not finish"; // unless it does
+    doom = "a rollback to a savepoint did not finish"; // cleared on success
     Gateway gateway = state.gateway;
     Answer answer =
         new SpanSweep(gateway.sender(), state.lastHeader(), gateway.limits().requestBudget(), null)
@@ -226,10 +227,8 @@ final class WriteThrough {
     doom = null;
   }
 
-  /**
-   * After a read, before its result goes anywhere: the intents that it looked through were still
-   * there, or this throws (F28).
-   */
+  /// Throws unless the transaction's intents are known to still exist. Call it after a read and
+  /// before using its result (F28).
   void requireAlive() {
     Heartbeat beating = heartbeat;
     if (beating != null) {
@@ -245,9 +244,7 @@ final class WriteThrough {
     }
   }
 
-  /**
-   * The transaction rolls back: the record becomes ABORTED and the intents go, in the background.
-   */
+  /// Rolls back: aborts the record and removes the intents, in the background.
   void abandon() {
     Key at = anchor;
     stopHeartbeat();

@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/**
- * The graph of waits. Edges are soft: they expire unless reported again, so that a lost release
- * costs delay and nothing else. A lock can go while its holder runs on, so a cycle counts only when
- * each of its edges is reported again after the cycle closed. Then its member with the largest id,
- * as a rule the youngest, becomes the victim. It is told when the place where it waits reports
- * next. Sans-IO; not thread-safe.
- */
+/// The waits-for graph. An edge expires unless it is reported again, so the end of a wait needs no
+/// message.
+///
+/// A lock can be released while its holder keeps running, so a cycle counts only when each of its
+/// edges is reported again after the cycle closed. The member with the largest id, usually the
+/// youngest, then becomes the victim. It learns that from the next report of its wait. Does no I/O;
+/// not thread-safe.
 final class DeadlockDetector {
   private static final int SWEEPS_PER_LIFETIME = 8;
 
@@ -29,7 +29,7 @@ final class DeadlockDetector {
   private long sweptNanos;
   private long reports;
 
-  /** The waiters that have closed a cycle which is not confirmed, with the report that did. */
+  /// The waiters that may have closed an unconfirmed cycle, each with the number of that report.
   private final Set<Suspect> suspects = new LinkedHashSet<>();
 
   private record Suspect(TransactionId waiter, long report) {}
@@ -41,12 +41,12 @@ final class DeadlockDetector {
     this.edgeNanos = edgeNanos;
   }
 
-  /** Takes edges in; the reported waiters that must give up. */
+  /// Adds the edges, and returns those of their waiters that are victims.
   Set<TransactionId> report(List<Edge> edges, long nowNanos) {
     reports++;
     expire(nowNanos);
     Set<TransactionId> waiters = new LinkedHashSet<>();
-    // Most reports repeat the last, and only a new edge can close a cycle.
+    // Most reports repeat the previous one, and only a new edge can close a cycle.
 
     for (Edge edge : edges) {
       if (edge.waiter().equals(edge.holder())) {
@@ -69,11 +69,12 @@ final class DeadlockDetector {
     return waiters;
   }
 
-  /** Breaks the confirmed cycles that the report closed. Returns whether no other is left. */
+  /// Picks victims for the confirmed cycles through the suspect. Returns whether no unconfirmed
+  /// cycle is left.
   private boolean isCleared(Suspect suspect, long nowNanos) {
     Predicate<Seen> known = it -> it.first() <= suspect.report();
     Predicate<Seen> confirmed = known.and(it -> it.last() > suspect.report());
-    // A victim gives up, so its edges no longer count.
+    // A victim stops waiting, so its edges no longer count.
     for (List<TransactionId> cycle = cycleThrough(suspect.waiter(), confirmed);
         !cycle.isEmpty();
         cycle = cycleThrough(suspect.waiter(), confirmed)) {
@@ -82,7 +83,7 @@ final class DeadlockDetector {
     return cycleThrough(suspect.waiter(), known).isEmpty();
   }
 
-  /** The members of a cycle through the transaction that holds no victim yet, or empty. */
+  /// Returns the members of a cycle through `start` that contains no victim yet, or an empty list.
   private List<TransactionId> cycleThrough(TransactionId start, Predicate<Seen> counts) {
     if (victims.containsKey(start)) {
       return List.of();
@@ -120,7 +121,8 @@ final class DeadlockDetector {
     return path;
   }
 
-  /** Not at each report: long queues have thousands of edges. */
+  /// Removes expired edges. It does not run on every report, because long queues have thousands of
+  /// edges.
   private void expire(long nowNanos) {
     if (Math.abs(nowNanos - sweptNanos) < edgeNanos / SWEEPS_PER_LIFETIME) {
       return;

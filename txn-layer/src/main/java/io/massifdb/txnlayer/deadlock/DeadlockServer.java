@@ -13,9 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The detector on one node; serves while the node holds the system range's lease. Thread-safe. */
+/// Runs the deadlock detector while this node holds the system range's lease. Thread-safe.
 public final class DeadlockServer {
-  /** Lock tables report at least this often while a wait lasts, with room for three losses. */
+  /// The lifetime of an edge. Lock tables repeat their reports often enough that three may be lost.
   private static final long EDGE_NANOS = 2_000_000_000L;
 
   private final LeaseView lease;

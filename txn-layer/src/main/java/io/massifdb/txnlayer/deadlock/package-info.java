@@ -1,8 +1,5 @@
-/**
- * Who waits for whom: {@link io.massifdb.txnlayer.deadlock.DeadlockDetector} is the sans-IO graph,
- * served beside the oracle by {@link io.massifdb.txnlayer.deadlock.DeadlockServer} and fed through
- * {@link io.massifdb.txnlayer.deadlock.DeadlockClient}.
- */
+/// Distributed deadlock detection. [DeadlockDetector] holds the waits-for graph and does no I/O.
+/// [DeadlockServer] runs it on the oracle's node, and [DeadlockClient] reports waits to it.
 @NullMarked
 package io.massifdb.txnlayer.deadlock;
 

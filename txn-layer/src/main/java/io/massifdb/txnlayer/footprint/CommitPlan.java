@@ -13,16 +13,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The write buffer as requests: fixed once, never changed between tries (R9). The anchor's write
- * comes last, before the EndTransaction that travels with it (R10).
- */
+/// The write buffer as a list of requests, which never changes between retries (R9). The anchor's
+/// write comes last, so that it shares a batch with the EndTransaction (R10).
 public record CommitPlan(
     Key anchor, List<Request> writes, List<StagedWrite> staged, long keyBytes, long valueBytes) {
-  /** Intents of a large transaction are resolved by spans of this many of its keys. */
+  /// The intents of a large transaction are resolved in spans that each cover this many keys.
   private static final int KEYS_PER_SPAN = 100;
 
-  /** Everything was laid before: only the record is to be told. */
+  /// Returns the plan of a transaction that has flushed all writes, so that only its record
+  /// changes.
   public static CommitPlan flushed(Key anchor) {
     return new CommitPlan(anchor, List.of(), List.of(), 0, 0);
   }
@@ -75,7 +74,8 @@ public record CommitPlan(
     return all;
   }
 
-  /** What was written, for resolution: points, or for many keys spans that cover them. */
+  /// Returns the spans to resolve: single keys, or covering spans if there are over `pointsMax`
+  /// keys.
   public List<KeySpan> written(int pointsMax) {
     List<KeySpan> spans = new ArrayList<>();
     if (staged.size() <= pointsMax) {

@@ -7,26 +7,25 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rows that were read with a lock, as the ranges hold them: SELECT FOR UPDATE is mostly followed by
- * an UPDATE of the same row, which needs no second round to read and lock it. While S stays, the
- * ranges would answer the same again: what is at or below S does not change once it was read (R3).
- * A lock that was lost meanwhile is not noticed here, as it is not between two rounds either: the
- * read is a guard and the commit validates it (R12). Keys without a row are kept too: an insert
- * after it needs no look of its own. Confined to the transaction's thread.
- */
+/// Caches rows that were read with a lock, because SELECT FOR UPDATE is usually followed by an
+/// UPDATE of the same row, which then needs no round trip. Absent keys are cached too, for a
+/// following insert.
+///
+/// The cache is valid while the read timestamp stays, since data at or below it cannot change once
+/// it was read (R3). A lost lock goes unnoticed here, but the read is a guard, which the commit
+/// validates (R12). Confined to the transaction's thread.
 public final class LockedRows {
   private static final long BYTES_MAX = 1 << 20;
   private static final int ROW_BYTES = 128;
 
-  /** {@code value} is null where no row was. */
+  /// `value` is null if the key has no row.
   public record Row(byte @Nullable [] value, LockStrength lock) {}
 
   private final Map<Key, Row> rows = new HashMap<>();
   private Timestamp readAt = Timestamp.ZERO;
   private long bytes;
 
-  /** Beyond a limit rows are not kept: they are read again. */
+  /// Caches the row, unless the cache is full.
   public void keep(Key key, byte @Nullable [] value, LockStrength lock, Timestamp snapshot) {
     if (!snapshot.equals(readAt)) {
       rows.clear();
@@ -39,18 +38,18 @@ public final class LockedRows {
     }
   }
 
-  /** What was read at S, if it is locked at least that strongly. */
+  /// Returns the row as read at the snapshot, if it is locked at least that strongly.
   public @Nullable Row find(Key key, LockStrength lock, Timestamp snapshot) {
     Row row = snapshot.equals(readAt) ? rows.get(key) : null;
     return row == null || row.lock.compareTo(lock) < 0 ? null : row;
   }
 
-  /** The transaction's own writes may lie over the row from now on. */
+  /// Evicts the row, which the transaction's own writes may cover from now on.
   public void forget(Key key) {
     rows.remove(key);
   }
 
-  /** Everything that was read was found valid there: these rows too. */
+  /// Keeps the cache valid after all reads were refreshed to the snapshot.
   public void moveTo(Timestamp snapshot) {
     readAt = snapshot;
   }

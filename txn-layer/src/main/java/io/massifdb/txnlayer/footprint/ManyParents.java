@@ -10,11 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/**
- * At READ COMMITTED, the rows that must be present at the commit and are too many to keep as
- * objects. Their spans are refreshed, and the packed keys are needed only if something has changed
- * there. Confined to the transaction's thread.
- */
+/// At READ COMMITTED, holds the keys of foreign key parents that must exist at the commit and are
+/// too many to keep as objects. The commit refreshes their spans, and rereads the packed keys only
+/// if something has changed there. Confined to the transaction's thread.
 public final class ManyParents {
   private static final int PAGE_BYTES = 32 << 10;
   private static final int PAGES_MAX = 1_024;

@@ -3,12 +3,12 @@ package io.massifdb.txnlayer.footprint;
 import io.massifdb.kvapi.Key;
 import java.nio.ByteBuffer;
 
-/**
- * A row that moves away from a key leaves a trace: a deletion under {@code table id, index id 2^32
- * - 2, the rest of the key}. Unlike a note of the row's fate it is replicated, so its absence
- * proves that the row did not move. No read finds a deletion, and it is collected like any old
- * version.
- */
+/// Computes the key of a move trace. When a row moves to another key, its writer leaves a tombstone
+/// under `table id, index id 2^32 - 2, the rest of the old key` (ADR 0100).
+///
+/// Unlike the leaseholder's in-memory note of the move, the trace is replicated, so its absence
+/// proves that the row did not move. Reads never return a tombstone, and it is collected like any
+/// old version.
 public final class MoveTraces {
   /** No index can have this id. */
   private static final byte[] INDEX_ID = {(byte) 0xF3, -1, -1, -1, -2};

@@ -8,11 +8,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Rows of which a serializable transaction has read some columns only. Such a read holds at a later
- * timestamp if the row, read again there, has the same in them (ADR 0062). Confined to the
- * transaction's thread.
- */
+/// The rows of which a serializable transaction has read only some columns. Such a read is valid at
+/// a later timestamp if rereading the row there gives the same values in those columns (ADR 0062).
+/// Confined to the transaction's thread.
 public final class PartialReads {
   private static final int READS_MAX = 256;
   private static final long BYTES_MAX = 1 << 20;
@@ -26,7 +24,7 @@ public final class PartialReads {
     }
   }
 
-  /** False when there is no room: the read has to count as one of the whole row. */
+  /// Returns false if there is no room. The caller must then record a read of the whole row.
   public boolean add(Read read) {
     if (reads.size() == READS_MAX || bytes + read.seen().length > BYTES_MAX) {
       return false;

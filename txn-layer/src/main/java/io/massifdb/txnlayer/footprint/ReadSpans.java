@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * What was read and must still be true at the commit timestamp: disjoint spans, each with the
- * timestamp at which it was valid last. Overlapping spans melt (the older timestamp counts), and
- * beyond a limit neighbours do: coarser, never missing. Confined to the transaction's thread.
- */
+/// The read set that must still be valid at the commit timestamp: disjoint spans, each with the
+/// last timestamp at which it was known to be valid.
+///
+/// Overlapping spans are merged and keep the older timestamp. Beyond a limit, neighbours are merged
+/// too, so the set may cover more than was read but never less. Confined to the transaction's
+/// thread.
 public final class ReadSpans {
 
   private final int spansMax;
@@ -26,7 +27,6 @@ public final class ReadSpans {
     this.spansMax = spansMax;
   }
 
-  /** Valid at {@code validAt}. */
   public record ReadSpan(KeySpan span, Timestamp validAt) {}
 
   public void add(KeySpan span, Timestamp validAt) {
@@ -34,7 +34,8 @@ public final class ReadSpans {
     Key end = span.end();
     Timestamp oldest = validAt;
     Map.Entry<Key, ReadSpan> near = byStart.lowerEntry(end);
-    // Neighbours that touch melt too when equally old: the pages of a scan become one span.
+    // Adjacent spans with the same timestamp are merged too, so the pages of a scan become one
+    // span.
     Map.Entry<Key, ReadSpan> touching = byStart.floorEntry(end);
     if (touching != null && touching.getValue().validAt().equals(validAt)) {
       near = touching;
@@ -58,11 +59,9 @@ public final class ReadSpans {
     return order > 0 || (order == 0 && other.validAt().equals(validAt));
   }
 
-  /**
-   * Closes half of the gaps, first those whose ends have most in common: rows of one table melt
-   * before a span reaches over to another one, or to the catalog, where any change would end the
-   * transaction.
-   */
+  /// Closes half of the gaps, starting with those whose ends share the longest prefix. So rows of
+  /// one table are merged before a span reaches into another table or into the catalog, where any
+  /// change would fail the transaction.
   private void coarsen() {
     List<ReadSpan> all = List.copyOf(byStart.values());
     int[] shared = new int[all.size() - 1];
@@ -87,14 +86,13 @@ public final class ReadSpans {
     }
   }
 
-  /** Leading bytes that both sides of a gap share. */
+  /// Returns the number of leading bytes that both sides of a gap share.
   private static int common(ReadSpan left, ReadSpan right) {
     byte[] end = left.span().end().bytes();
     int mismatch = Arrays.mismatch(end, right.span().start().bytes());
     return mismatch < 0 ? end.length : mismatch;
   }
 
-  /** Whether one of the spans holds the key. */
   boolean cover(Key key) {
     Map.Entry<Key, ReadSpan> before = byStart.floorEntry(key);
     return before != null && before.getValue().span().contains(key);
@@ -118,7 +116,7 @@ public final class ReadSpans {
     return new ArrayList<>(byStart.values());
   }
 
-  /** Everything was found valid at {@code at}. */
+  /// Records that all spans were validated at `at`.
   public void allValidAt(Timestamp at) {
     byStart.replaceAll(
         (start, span) -> span.validAt().isBefore(at) ? new ReadSpan(span.span(), at) : span);

@@ -5,18 +5,17 @@ import io.massifdb.kvapi.KeySpan;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The spans in which new leaseholders have asked this gateway for its row locks. A grant that was
- * on its way then is missing from the answer. An entry lasts only as long as an earlier moment is
- * in use. Thread-safe.
- */
+/// Records the spans for which new leaseholders have asked this gateway to list its row locks. A
+/// grant that was in flight at that time is missing from the list, and must be requested again. An
+/// entry stays in memory only while an earlier [Moment] is referenced. Thread-safe.
 public final class ReclaimHistory {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Moment last = new Moment();
 
   private record Reclaim(KeySpan span, Moment after) {}
 
-  /** To be taken before a lock is asked for, and consulted after its grant has been listed. */
+  /// A point in this history. Take it before requesting a lock, and check it after recording the
+  /// grant.
   public static final class Moment {
     private volatile @Nullable Reclaim next;
 
@@ -34,7 +33,7 @@ public final class ReclaimHistory {
     return last;
   }
 
-  /** To be called before the locks are collected. */
+  /// Must be called before the locks are listed.
   public void add(KeySpan span) {
     lock.lock();
     try {

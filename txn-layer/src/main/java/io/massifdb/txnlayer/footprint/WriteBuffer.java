@@ -13,12 +13,12 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a transaction wrote and has not sent yet: per key a chain of values, newest first, each with
- * its sequence. Sequences number the writes and are never reused, so that "as of a position" is
- * "sequence at most that": a statement's start, a savepoint. Truncation pops writes in reverse
- * order and uncovers what lay beneath. Confined to the transaction's thread.
- */
+/// The writes of a transaction that have not been sent yet. Each key has a chain of values, newest
+/// first.
+///
+/// Every write gets a sequence number that is never reused. A *position*, such as a statement's
+/// start or a savepoint, is a sequence number and sees the writes up to it. Truncation removes
+/// writes in reverse order and uncovers the older values. Confined to the transaction's thread.
 public final class WriteBuffer {
   private final TreeMap<Key, Write> newest = new TreeMap<>();
   private final List<Write> log = new ArrayList<>();
@@ -26,10 +26,8 @@ public final class WriteBuffer {
   private long bytes;
   private int flushes;
 
-  /**
-   * One write; {@code value} null deletes. {@code onlyIfAbsent} and {@code readAt} are those of the
-   * first write of the key: what later ones replace is the transaction's own.
-   */
+  /// One write; a null `value` deletes. `onlyIfAbsent` and `readAt` come from the key's first
+  /// write, since later ones replace only the transaction's own value.
   public record Write(
       Key key,
       byte @Nullable [] value,
@@ -46,7 +44,7 @@ public final class WriteBuffer {
     }
   }
 
-  /** The position now; writes to come have higher sequences. */
+  /// Returns the current position. Later writes have higher sequences.
   public int position() {
     return lastSequence;
   }
@@ -55,7 +53,7 @@ public final class WriteBuffer {
     return bytes;
   }
 
-  /** How often the buffer was emptied into the ranges. */
+  /// Returns how often the buffer was flushed.
   public int flushes() {
     return flushes;
   }
@@ -81,7 +79,7 @@ public final class WriteBuffer {
     add(new Write(key, value, ++lastSequence, onlyIfAbsent, firstReadAt, previous));
   }
 
-  /** The key must be absent in the ranges. */
+  /// Buffers a write that the range accepts only if the key is absent.
   public void insert(Key key, byte[] value) {
     Write previous = newest.get(key);
     if (previous != null) {
@@ -110,10 +108,8 @@ public final class WriteBuffer {
     return write;
   }
 
-  /**
-   * The newest visible write of each key in the span, in key order: the first {@code limit} of
-   * them, or with {@code fromEnd} the last.
-   */
+  /// Returns the newest visible write of each key in the span, in key order. It keeps the first
+  /// `limit` of them, or the last if `fromEnd` is set.
   public List<KeyValue> overlay(KeySpan span, int position, int limit, boolean fromEnd) {
     NavigableMap<Key, Write> part = newest.subMap(span.start(), true, span.end(), false);
     List<KeyValue> overlay = new ArrayList<>();
@@ -129,7 +125,7 @@ public final class WriteBuffer {
     return fromEnd ? overlay.reversed() : overlay;
   }
 
-  /** The same for several spans; what lies between them costs nothing. */
+  /// Does the same for several spans, without visiting the keys between them.
   public List<KeyValue> overlay(KeySpans spans, int position, int limit, boolean fromEnd) {
     KeySpan hull = spans.hull();
     if (spans.isSingle() || newest.subMap(hull.start(), hull.end()).isEmpty()) {
@@ -151,11 +147,9 @@ public final class WriteBuffer {
     return newest.values();
   }
 
-  /**
-   * What must be known of each key when the buffer is gone: its newest value, and those that one of
-   * the positions sees. In layers, each in key order: the first has every key's oldest such value,
-   * the next what lies above it.
-   */
+  /// Returns the writes that a flush must keep: each key's newest value, and the older ones that
+  /// one of the positions sees. The first layer has every key's oldest such value, the second the
+  /// next one, and so on. Each layer is in key order.
   public List<List<Write>> layers(NavigableSet<Integer> positions) {
     List<List<Write>> layers = new ArrayList<>();
     for (Write top : newest.values()) {
@@ -182,7 +176,7 @@ public final class WriteBuffer {
     return layers;
   }
 
-  /** All of it was laid as intents; sequences go on. */
+  /// Empties the buffer for a flush. Sequence numbers keep counting.
   public void forgetSent() {
     flushes++;
     newest.clear();
@@ -190,7 +184,6 @@ public final class WriteBuffer {
     bytes = 0;
   }
 
-  /** Forgets all writes after the position. */
   public void truncate(int position) {
     while (!log.isEmpty() && log.getLast().sequence() > position) {
       Write write = log.removeLast();

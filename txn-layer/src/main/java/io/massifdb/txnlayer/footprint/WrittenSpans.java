@@ -34,12 +34,10 @@ public final class WrittenSpans {
     }
   }
 
-  /**
-   * Adds a flush.
-   *
-   * @param writes in key order, with sequences in {@code (above, upTo]}
-   * @param positions where the transaction may still roll back to
-   */
+  /// Adds a flush.
+  ///
+  /// @param writes in key order, with sequences in `(above, upTo]`
+  /// @param positions the positions to which the transaction may still roll back
   public void add(List<Write> writes, int above, int upTo, NavigableSet<Integer> positions) {
     ReadSpans flushed = covering(writes.stream().map(Write::key).toList());
     addAll(flushed, all);
@@ -55,7 +53,7 @@ public final class WrittenSpans {
     }
   }
 
-  /** Adds intents without values, which no rollback to a savepoint takes back. */
+  /// Adds lock-only intents, which a rollback to a savepoint does not remove.
   public void addLocks(List<Key> ascending) {
     addAll(covering(ascending), all);
   }
@@ -82,9 +80,8 @@ public final class WrittenSpans {
     return spansOf(all);
   }
 
-  /**
-   * Where writes after the position lie. The caller takes them back, so they are not told twice.
-   */
+  /// Returns the spans of the writes after the position, and forgets them because the caller undoes
+  /// them.
   public List<KeySpan> takeAfter(int position) {
     ReadSpans later = new ReadSpans(SPANS_MAX);
     while (!generations.isEmpty() && generations.getLast().upTo > position) {

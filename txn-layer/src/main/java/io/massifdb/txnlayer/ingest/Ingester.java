@@ -26,10 +26,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ingests one ascending sequence of entries in batches; one batch travels while the caller fills
- * the next. Confined to the caller's thread.
- */
+/// Ingests one ascending sequence of entries in batches. One batch is in flight while the caller
+/// fills the next. Confined to the caller's thread.
 public final class Ingester implements AutoCloseable {
   /** Bounds how long a range holds the latch of a batch of small entries. */
   private static final int ENTRIES_MAX = 40_000;
@@ -45,11 +43,10 @@ public final class Ingester implements AutoCloseable {
   private final Cancellation cancellation = new Cancellation();
   private @Nullable CompletableFuture<List<KeyValue>> inFlight;
 
-  /**
-   * @param snapshot of a live transaction, and {@code at}: see {@link Request.Upkeep.Ingest}
-   * @param collisions is given each entry whose key holds something else
-   * @param cancelled is asked while the caller waits; throws to give up
-   */
+  /// @param snapshot the snapshot of a live transaction; for it and `at` see
+  ///   [Request.Upkeep.Ingest]
+  /// @param collisions receives each entry whose key already holds another value
+  /// @param cancelled is run while the caller waits, and throws to cancel
   public record Target(
       Timestamp snapshot,
       @Nullable Timestamp at,
@@ -74,7 +71,7 @@ public final class Ingester implements AutoCloseable {
     return limits.bufferBytesMax() / 32;
   }
 
-  /** The key must lie above all that were added before. */
+  /// The key must be greater than all keys added before.
   public void add(Key key, byte[] value) {
     sender.writeGate().pass(key);
     long size = (long) key.length() + value.length;
@@ -94,7 +91,7 @@ public final class Ingester implements AutoCloseable {
     await();
   }
 
-  /** Gives up the batch that is on its way, which may still be applied. */
+  /// Stops waiting for the batch in flight, which may still be applied.
   @Override
   public void close() {
     cancellation.cancel();

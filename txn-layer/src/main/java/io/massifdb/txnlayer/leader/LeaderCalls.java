@@ -18,11 +18,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Calls a service beside the leaseholder of the system range: by the cache's hint, else by asking
- * the replicas in turn. The own node is asked through {@code local}, without the network.
- * Thread-safe.
- */
+/// Calls a service on the leaseholder of the system range. It follows the cached hint, or else
+/// tries the replicas one after another. A call to this node goes through `local` without the
+/// network. Thread-safe.
 public final class LeaderCalls {
   private static final Duration CALL_MAX = Duration.ofMillis(800);
   private static final Backoff RETRY =
@@ -36,7 +34,7 @@ public final class LeaderCalls {
   private final PeerWatch peers;
   private final AtomicInteger turn = new AtomicInteger();
 
-  /** The own node's service; answers NotLeader when the lease is elsewhere. */
+  /// This node's instance of the service. It answers NotLeader if the lease is elsewhere.
   public interface Local {
     LeaderReply serve(byte[] request, Deadline deadline);
   }
@@ -51,7 +49,8 @@ public final class LeaderCalls {
     this.peers = new PeerWatch(transport, clock);
   }
 
-  /** The leader's reply; NotLeader or Unavailable only when the deadline passed. Blocks. */
+  /// Blocks until the leaseholder replies. Returns NotLeader or Unavailable only after the
+  /// deadline.
   public LeaderReply call(byte[] request, Deadline deadline) throws InterruptedException {
     LeaderReply reply = new LeaderReply.Unavailable("no replica of the system range answered");
     while (!deadline.hasPassed()) {
@@ -125,7 +124,8 @@ public final class LeaderCalls {
     }
   }
 
-  /** Every transaction waits for these calls, and to repeat one elsewhere costs little. */
+  /// Gives up early on an unresponsive node, because every transaction waits for these calls and a
+  /// retry elsewhere is cheap.
   private boolean awaitUnlessSilent(NodeId node, CompletableFuture<byte[]> answer, Deadline until)
       throws InterruptedException {
     while (!clock.await(answer, until.remainingUpTo(PeerWatch.STEP))) {

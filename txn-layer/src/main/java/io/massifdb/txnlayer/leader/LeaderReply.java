@@ -6,20 +6,19 @@ import io.massifdb.kvapi.TransactionId;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a service beside the system range's leaseholder answers. */
+/// The reply of a service on the system range's leaseholder.
 public sealed interface LeaderReply {
   /** Consecutive timestamps, issued to the caller alone. */
   record Drawn(Timestamp first, int count) implements LeaderReply {}
 
-  /** The waiters that a deadlock ends. */
+  /// The waiters that were chosen as deadlock victims.
   record Victims(Set<TransactionId> waiters) implements LeaderReply {}
 
-  /** What live gateways need at least; null: not known yet. */
+  /// The oldest timestamp that a live gateway may still read, or null if it is not known yet.
   record OldestNeeded(@Nullable Timestamp at) implements LeaderReply {}
 
-  /** Not served here. */
+  /// This node does not hold the lease.
   record NotLeader(@Nullable NodeId hint) implements LeaderReply {}
 
-  /** The leader cannot serve now. */
   record Unavailable(String message) implements LeaderReply {}
 }

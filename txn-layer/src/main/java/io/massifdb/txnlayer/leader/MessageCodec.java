@@ -18,9 +18,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes of the channels ORACLE, WAITS and TRANSACTION_STATUS ({@code massif.txnlayer.v1}). */
+/// Encodes the messages of the channels ORACLE, WAITS and TRANSACTION_STATUS
+/// (`massif.txnlayer.v1`).
 public final class MessageCodec {
-  /** By their numbers in a message. */
+  /// Indexed by the number that a message uses for the strength.
   private static final List<LockStrength> STRENGTHS =
       List.of(
           LockStrength.KEY_SHARED,
@@ -119,7 +120,7 @@ public final class MessageCodec {
     return report.build().toByteArray();
   }
 
-  /** What a gateway registers; {@code oldest} null: it has no transaction. */
+  /// A gateway's oldest snapshot, which is null if it has no transaction.
   public record SnapshotReport(NodeId gateway, @Nullable Timestamp oldest) {}
 
   public static SnapshotReport snapshotReport(byte[] bytes) {

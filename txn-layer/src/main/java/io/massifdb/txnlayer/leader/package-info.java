@@ -1,8 +1,5 @@
-/**
- * Services that run beside the leaseholder of the system range and how to reach them: {@link
- * io.massifdb.txnlayer.leader.LeaderCalls} follows the lease, {@link
- * io.massifdb.txnlayer.leader.MessageCodec} has the bytes.
- */
+/// Calls to the services that run on the leaseholder of the system range. [LeaderCalls] finds that
+/// node, and [MessageCodec] encodes the messages.
 @NullMarked
 package io.massifdb.txnlayer.leader;
 

@@ -19,12 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Draws timestamps for everybody on this node. Callers that wait together share a request: a batch
- * is closed in the moment its request is sent, so that a value goes only to a caller that was
- * waiting before (F13); what is left over of an answer is discarded; n callers get n values (F14).
- * On the oracle's own node a draw is a plain call. Thread-safe.
- */
+/// Allocates timestamps for all callers on this node. Thread-safe.
+///
+/// Concurrent callers share a request. A batch is closed when its request is sent, so a timestamp
+/// goes only to a caller that was already waiting then (F13). Each caller gets a distinct timestamp
+/// (F14), and unused ones are discarded. On the oracle's own node an allocation is a plain method
+/// call.
 public final class OracleClient implements TimestampSource {
   private static final int REQUESTS_IN_FLIGHT_MAX = 2;
   private static final int BATCH_MAX = 10_000;
@@ -92,7 +92,7 @@ public final class OracleClient implements TimestampSource {
     }
   }
 
-  /** Waits with the others; the batch to send when a request may leave now. */
+  /// Adds a waiter. Returns the batch to send if another request may be sent now, or else null.
   private @Nullable List<CompletableFuture<Timestamp>> join(CompletableFuture<Timestamp> mine) {
     lock.lock();
     try {
@@ -118,7 +118,8 @@ public final class OracleClient implements TimestampSource {
     return batch;
   }
 
-  /** One request for a closed batch; then another thread sends for those who came meanwhile. */
+  /// Sends one request for a closed batch. Another thread then sends for the callers that arrived
+  /// meanwhile.
   private void send(List<CompletableFuture<Timestamp>> batch, Deadline deadline) {
     try {
       LeaderReply reply = leader.call(MessageCodec.drawRequest(batch.size()), deadline);

@@ -29,21 +29,22 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The oracle on one node; serves while {@link LeaseView} says that the node holds the system
- * range's lease. The window's end lies at {@link Keys#ORACLE_WINDOW}, moved by compare-and-set
- * through Raft. Order of each draw (R2): the window is durable in the present term, the values are
- * drawn, the lease is checked again, then the answer leaves. Windows are extended in the background
- * before they end. Thread-safe: {@code lock} guards the core, {@code windowLock} is held by the one
- * who moves the window.
- */
+/// Runs the oracle while [LeaseView] says that this node holds the system range's lease. The end of
+/// the window is stored at [Keys#ORACLE_WINDOW] and advanced by compare-and-set through Raft,
+/// usually in the background before the window runs out.
+///
+/// Each allocation follows this order (R2): the window is durable in the current term, the
+/// timestamps are taken, the lease is checked again, and then the answer is sent.
+///
+/// Thread-safe: `lock` guards the core, and the thread that advances the window holds `windowLock`.
 public final class OracleServer {
   public static final long WINDOW_MILLIS = 3_000;
 
-  /** A year: a cluster may rest for months; a leader in 2093 must not carry it along. */
+  /// The largest accepted clock jump. A cluster may be down for months, but a clock set to 2093
+  /// must not be followed.
   public static final long JUMP_MILLIS_MAX = Duration.ofDays(366).toMillis();
 
-  /** A batch larger than this is a broken client. */
+  /// A larger batch can only come from a broken client.
   private static final int COUNT_MAX = 100_000;
 
   private static final Duration WINDOW_BUDGET = Duration.ofSeconds(5);
@@ -116,13 +117,13 @@ public final class OracleServer {
         : reply;
   }
 
-  /** Draws {@code count} values for this node; blocks while a window is made durable. */
+  /// Allocates `count` timestamps for this node. It blocks while a window is made durable.
   public LeaderReply draw(int count, Deadline deadline) {
     drawnHere.add(count);
     return drawPatiently(count, deadline);
   }
 
-  /** Who asks for how many; the oracle is best where most are asked for. */
+  /// Returns the counts by node. The oracle is best placed on the node that requests the most.
   public DrawnTimestamps drawn() {
     Map<NodeId, Long> elsewhere = new HashMap<>();
     drawnElsewhere.forEach((node, count) -> elsewhere.put(node, count.sum()));
@@ -156,7 +157,7 @@ public final class OracleServer {
     return new LeaderReply.Unavailable("no quorum confirmed the oracle in time");
   }
 
-  /** An operator accepts the wall clock up to this point after a jump. */
+  /// Accepts the wall clock up to this time after a jump, on an operator's confirmation.
   public void confirmClock(long untilMillis) {
     lock.lock();
     try {
@@ -166,7 +167,7 @@ public final class OracleServer {
     }
   }
 
-  /** Without blocking; null when the window must move first. */
+  /// Allocates without blocking. Returns null if the window must advance first.
   private @Nullable CompletableFuture<LeaderReply> tryDraw(int count) {
     if (count < 1 || count > COUNT_MAX) {
       return CompletableFuture.completedFuture(
@@ -190,7 +191,8 @@ public final class OracleServer {
     if (extend) {
       scheduler.spawn("oracle-window", this::extend);
     }
-    // The linearization point: whoever holds the lease now issued these values.
+    // The linearization point: the timestamps are valid only if this node still holds the same
+    // lease.
     if (!lease.leaseTerm(RangeId.SYSTEM).equals(term)) {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
@@ -222,7 +224,8 @@ public final class OracleServer {
     }
   }
 
-  /** Moves the durable end; null when a draw may be tried again. */
+  /// Advances the durable end of the window. Returns null if the allocation may be retried, or else
+  /// the failure.
   private @Nullable LeaderReply moveWindow(Deadline deadline) {
     windowLock.lock();
     try {
@@ -231,7 +234,7 @@ public final class OracleServer {
         return new LeaderReply.NotLeader(null);
       }
       if (!stillNeeded(term.getAsLong())) {
-        return null; // the one before us moved it
+        return null; // another thread has advanced it
       }
       OptionalLong latestMillis = voters.compare();
       if (latestMillis.isEmpty()) {
@@ -286,13 +289,14 @@ public final class OracleServer {
         sender.send(
             new Request.MetaPut(Keys.ORACLE_WINDOW, encoded, present), deadline.remaining());
     if (!(put instanceof Answer.Done)) {
-      // Perhaps done, perhaps another leader was faster: the next try reads what is there.
+      // The write may have succeeded, or another leader was faster. The retry reads the stored
+      // value.
       return put instanceof Answer.MetaConflict || put instanceof Answer.Unknown
           ? null
           : new LeaderReply.Unavailable("moving the oracle's window: " + put);
     }
-    // "In its own term": the entry was accepted while this node held the lease of the term before
-    // and holds it still, so no other leader's window can lie between.
+    // This node held the lease of the same term before and after the write, so no other leader's
+    // window can lie in between.
     if (!lease.leaseTerm(RangeId.SYSTEM).equals(OptionalLong.of(term))) {
       return new LeaderReply.NotLeader(null);
     }

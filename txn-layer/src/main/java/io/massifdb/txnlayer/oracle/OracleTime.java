@@ -1,12 +1,11 @@
 package io.massifdb.txnlayer.oracle;
 
-/**
- * The oracle's present: the wall clock's, unless that lies behind what was issued already, because
- * it was set back or the leader before had a clock that went ahead. Then time goes on from there
- * half as fast as real time until the wall clock has caught up. It must go on: leases, fences and
- * the limits of garbage collection end at timestamps, and with a time that stands still a table
- * whose changer died would stay closed for as long as the clocks are apart.
- */
+/// The physical time that the oracle uses. It is the wall clock, unless that is behind the
+/// timestamps already issued, because it was set back or the previous leader's clock was ahead.
+/// Time then continues from the last timestamp at half speed until the wall clock catches up.
+///
+/// Time must not stand still, because leases, fences and garbage collection limits end at
+/// timestamps. A table whose DDL node died would otherwise stay locked until the clocks agree.
 final class OracleTime {
   private static final long NANOS_PER_MILLI = 2_000_000;
 
@@ -14,17 +13,14 @@ final class OracleTime {
   private long fromMillis;
   private long fromNanos;
 
-  /** Whether the wall clock lay behind at the last reading. */
+  /// Returns whether the wall clock was behind at the last reading.
   boolean isBehind() {
     return behind;
   }
 
-  /**
-   * @param wallMillis what the wall clock says
-   * @param nanos a clock that is never set
-   * @param issuedMillis of the last timestamp that was issued or may have been
-   * @return not before {@code issuedMillis}
-   */
+  /// @param nanos a monotonic clock
+  /// @param issuedMillis the time of the last timestamp that may have been issued
+  /// @return at least `issuedMillis`
   long millis(long wallMillis, long nanos, long issuedMillis) {
     if (wallMillis >= issuedMillis) {
       behind = false;

@@ -3,39 +3,34 @@ package io.massifdb.txnlayer.oracle;
 import io.massifdb.kvapi.Timestamp;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Issues timestamps below the end of a window whose end is durable. Sans-IO: time comes in as a
- * parameter, a longer window is asked for with {@link Draw.WindowNeeded} and granted with {@link
- * #grant}.
- *
- * <pre>
- *   start of a term                    issued            durable end
- *        |------------------------------->|- - - - - - - - - -|
- *        durable end of the term before                       ^ the next term starts here
- * </pre>
- *
- * Invariants: values strictly increase over all terms; none at or above the durable end is issued;
- * nothing is issued in a term before the end was made durable <em>in</em> that term; no value has
- * the counter all ones (those are for {@code AS OF SYSTEM TIME}, F16). The physical part follows
- * the wall clock, never moves back nor stands still ({@link OracleTime}), and a jump of more than a
- * bound is refused until an operator confirms (F17). Not thread-safe: guarded by the server's lock.
- */
+/// Issues timestamps from a window whose end is durable. A new term starts at the durable end of
+/// the previous one. The class does no I/O: time is a parameter, [Allocation.WindowNeeded] asks for
+/// a longer window, and [#grant] supplies it.
+///
+/// Invariants:
+///
+/// - Timestamps strictly increase across all terms.
+/// - No timestamp at or above the durable end is issued.
+/// - Nothing is issued in a term before an end was made durable in that term.
+/// - No timestamp has a counter of all ones, which is reserved for `AS OF SYSTEM TIME` (F16).
+///
+/// The physical part follows the wall clock, but never moves back or stands still ([OracleTime]). A
+/// jump beyond a bound is refused until an operator confirms it (F17). Not thread-safe; the
+/// server's lock guards it.
 final class TimestampOracle {
-  /** The counter of a chosen snapshot; never issued. */
+  /// The counter that is reserved for `AS OF SYSTEM TIME` snapshots.
   static final int COUNTER_NEVER_ISSUED = (1 << Timestamp.COUNTER_BITS) - 1;
 
-  /**
-   * A new term skips the rest of its predecessor's window, and so runs ahead of the wall clock.
-   * Until the clock has caught up, windows are this many times shorter: else a few quick moves of
-   * the oracle would skip the leases of all nodes, and their locks with them.
-   */
+  /// A new term skips the rest of its predecessor's window, and so runs ahead of the wall clock.
+  /// Until the clock catches up, windows are shorter by this factor. Otherwise a few quick
+  /// failovers would skip past the catalog leases of all nodes and end their locks.
   private static final int SHORTER_WHILE_AHEAD = 6;
 
   private final long windowMillis;
   private final long jumpMillisMax;
   private final OracleTime time = new OracleTime();
 
-  /** Of the term that holds the window, or -1 before the first grant. */
+  /// The term in which the window was granted, or -1 before the first grant.
   private long term = -1;
 
   private long next;
@@ -47,21 +42,20 @@ final class TimestampOracle {
     this.jumpMillisMax = jumpMillisMax;
   }
 
-  /** The outcome of a draw. */
+  /// The result of an allocation.
   sealed interface Draw {
-    /** {@code count} values from {@code first} on, issued. */
+    /// `count` consecutive timestamps were issued, starting at `first`.
     record Issued(Timestamp first, int count) implements Draw {}
 
-    /** Nothing issued: make a window durable first; {@link #windowEnd} says up to where. */
+    /// Nothing was issued. The caller must first make a window durable up to [#windowEnd].
     record WindowNeeded() implements Draw {}
   }
 
-  /** The present, which the other methods take, from the wall clock and one that is never set. */
+  /// Computes the time that the other methods take, from the wall clock and a monotonic clock.
   long presentMillis(long wallMillis, long nanos) {
     return time.millis(wallMillis, nanos, new Timestamp(next).millis());
   }
 
-  /** Draws {@code count} values in {@code currentTerm}. */
   Draw draw(long currentTerm, int count, long presentMillis) {
     if (currentTerm != term) {
       return new Draw.WindowNeeded();
@@ -74,9 +68,8 @@ final class TimestampOracle {
     return new Draw.Issued(new Timestamp(first), count);
   }
 
-  /**
-   * The first value at or above {@code from} such that none of {@code count} has a counter of ones.
-   */
+  /// Returns the first value at or above `from` that starts `count` values without the reserved
+  /// counter.
   private static long skipNeverIssued(long from, int count) {
     long untilReserved = COUNTER_NEVER_ISSUED - (from & COUNTER_NEVER_ISSUED);
     return untilReserved >= count ? from : from + untilReserved + 1;
@@ -94,10 +87,7 @@ final class TimestampOracle {
         && Math.max(next, Timestamp.ofMillis(presentMillis).value()) + reserve > end;
   }
 
-  /**
-   * The end to make durable next, or null when the wall clock jumped. {@code durableEnd}: what is
-   * durable now.
-   */
+  /// Returns the next end to make durable after `durableEnd`, or null if the wall clock has jumped.
   @Nullable Timestamp windowEnd(Timestamp durableEnd, long presentMillis) {
     if (jump(presentMillis, durableEnd.value()) != null) {
       return null;
@@ -111,19 +101,17 @@ final class TimestampOracle {
     return ahead ? Math.ceilDiv(windowMillis, SHORTER_WHILE_AHEAD) : windowMillis;
   }
 
-  /** What {@link #windowEnd} found wrong. */
+  /// Describes why [#windowEnd] returned null.
   String jumpMessage(Timestamp durableEnd, long presentMillis) {
     String jump = jump(presentMillis, durableEnd.value());
     return jump == null ? "the oracle cannot serve" : jump;
   }
 
-  /**
-   * The window up to {@code newEnd} is durable in {@code grantedTerm}; {@code previousEnd} was
-   * durable before. In a new term values start there.
-   */
+  /// Records that the window up to `newEnd` is durable in `grantedTerm`. A new term starts issuing
+  /// at `previousEnd`, the end that was durable before.
   void grant(long grantedTerm, Timestamp previousEnd, Timestamp newEnd) {
     if (grantedTerm < term) {
-      return; // late news of a term that ended
+      return; // a stale grant of an earlier term
     }
     if (grantedTerm > term) {
       term = grantedTerm;
@@ -132,7 +120,7 @@ final class TimestampOracle {
     end = Math.max(end, newEnd.value());
   }
 
-  /** An operator accepts the wall clock up to this point. */
+  /// Accepts the wall clock up to this time, on an operator's confirmation.
   void confirm(long untilMillis) {
     confirmedMillis = Math.max(confirmedMillis, untilMillis);
   }

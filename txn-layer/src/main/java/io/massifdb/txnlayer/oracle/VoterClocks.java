@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
-/**
- * The wall clock that the oracle follows (R2, F17): the latest time that the clocks of a majority
- * of the system range's voters have reached, their median when all answer. So one clock that is far
- * ahead cannot carry timestamps along, from where they would never come back. It is compared
- * whenever the oracle's window moves, and nothing is issued beyond a window. Thread-safe.
- */
+/// The wall clock that the oracle follows (R2, F17): the latest time that a majority of the system
+/// range's voters have reached, which is the median if all answer. So a single clock that is far
+/// ahead cannot push timestamps into the future, from where they could never return. The clocks are
+/// compared whenever the oracle's window advances, and nothing is issued beyond a window.
+/// Thread-safe.
 public final class VoterClocks {
-  /** Clocks that differ by no more agree: that may be the time that the answer took. */
+  /// Clocks that differ by at most this much count as equal, since the reply may have taken that
+  /// long.
   private static final long AGREEMENT_MILLIS = 250;
 
   private static final Duration TIMEOUT = Duration.ofMillis(750);
@@ -45,12 +45,10 @@ public final class VoterClocks {
     return clock.wallMillis() + offsetMillis;
   }
 
-  /**
-   * Asks the voters, and waits for all only if they disagree.
-   *
-   * @return the latest that it can be, whatever this node's clock has done meanwhile; empty when no
-   *     majority answered
-   */
+  /// Asks the voters for their time, and waits for all of them only if they disagree.
+  ///
+  /// @return an upper bound of the current time, even if this node's clock has jumped meanwhile;
+  ///   empty if no majority answered
   OptionalLong compare() {
     long begunMillis = clock.wallMillis();
     List<CompletableFuture<Long>> asked = voters.get().stream().map(this::offsetOf).toList();
@@ -88,7 +86,7 @@ public final class VoterClocks {
         .thenApply(offset -> Math.abs(offset) <= AGREEMENT_MILLIS ? 0L : offset);
   }
 
-  /** Of those who have answered, ascending. */
+  /// Returns the offsets of the voters that have answered, in ascending order.
   private static List<Long> offsets(List<CompletableFuture<Long>> asked) {
     return asked.stream()
         .filter(answer -> answer.state() == Future.State.SUCCESS)

@@ -1,9 +1,6 @@
-/**
- * The one order of all transactions (R1, R2): {@link io.massifdb.txnlayer.oracle.TimestampOracle}
- * is the sans-IO core, {@link io.massifdb.txnlayer.oracle.OracleServer} runs it on the node that
- * holds the system range's lease, {@link io.massifdb.txnlayer.oracle.OracleClient} is what
- * everybody draws from.
- */
+/// The timestamp oracle, which orders all transactions (R1, R2). [TimestampOracle] is its core and
+/// does no I/O. [OracleServer] runs it on the leaseholder of the system range, and every node
+/// allocates timestamps through an [OracleClient].
 @NullMarked
 package io.massifdb.txnlayer.oracle;
 

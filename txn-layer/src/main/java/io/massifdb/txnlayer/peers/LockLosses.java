@@ -17,11 +17,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * For each gateway, up to which begin its transactions may have lost row locks. A gateway does not
- * learn of a loss, so it may claim the lock at a later failover, or take it again. The marks in the
- * system range keep such a lock from being confirmed. Thread-safe.
- */
+/// Stores a mark for each gateway in the system range: its transactions that began at or before the
+/// mark may have lost row locks (ADR 0099). A gateway is not told of a loss, so it may report the
+/// lock at a later failover or acquire it again. The mark keeps a commit from confirming such a
+/// lock. Thread-safe.
 public final class LockLosses {
   private static final Duration BUDGET = Duration.ofSeconds(2);
 
@@ -32,12 +31,12 @@ public final class LockLosses {
   private static final class Mark {
     final ReentrantLock lock = new ReentrantLock();
 
-    /** The ranges of one failover share their writes. */
+    /// The highest requested mark, so that all ranges of one failover can share a write.
     final AtomicLong wanted = new AtomicLong();
 
     volatile long stored;
 
-    /** How many inheritances there had been before it was read. */
+    /// The value of `inheritances` when the mark was last read.
     volatile long readAfter;
   }
 

@@ -21,12 +21,10 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/**
- * Asks all gateways for their row locks, for a lease that was not handed over. The range serves
- * nothing meanwhile, so a node that is late loses its locks. Thread-safe.
- *
- * @param gateways empty while some node may not know the question
- */
+/// Asks all gateways for their row locks when a lease was acquired without a handover. The range
+/// serves nothing meanwhile, so a node that answers late loses its locks. Thread-safe.
+///
+/// @param gateways empty while some node may not support this request
 public record LockReclaim(
     TransactionRegistry own,
     Transport transport,

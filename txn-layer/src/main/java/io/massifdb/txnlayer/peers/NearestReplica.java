@@ -14,20 +14,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prefers the own node, then its zone, then its region, then the shortest round trip. Among equals
- * it takes the leaseholder, which is never behind. It passes over a node that is silent, and for a
- * while over one that could not catch up.
- */
+/// Prefers this node, then its zone, then its region, then the shortest round trip. Among equals it
+/// takes the leaseholder, which never lags. It avoids unresponsive nodes and, for a while, nodes
+/// that failed to catch up.
 public final class NearestReplica implements ReplicaChoice {
-  /**
-   * A follower waits longer than this for its log; an intent in the way sends a read on at once.
-   */
+  /// A follower that takes this long to decline was waiting for its log. One that meets an intent
+  /// declines at once.
   private static final Duration BEHIND = Duration.ofMillis(400);
 
   private static final long AVOIDED_NANOS = Duration.ofSeconds(5).toNanos();
 
-  /** A follower must save so much, and a third of the round trip, to be worth the risk. */
+  /// A follower is chosen over the leaseholder only if it saves this much plus a third of the round
+  /// trip.
   private static final long SAVING_NANOS_MIN = Duration.ofMillis(2).toNanos();
 
   private enum Distance {

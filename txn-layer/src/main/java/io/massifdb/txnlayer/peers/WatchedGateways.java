@@ -11,7 +11,8 @@ import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.txnlayer.routing.PeerWatch;
 import java.util.List;
 
-/** Also knows which gateways are lost, so that nobody waits long for what they hold. */
+/// Extends a [TransactionStatusSource] with the detection of lost gateways, so that waits for their
+/// locks end quickly, and with the reclaiming of locks.
 public record WatchedGateways(
     TransactionStatusSource gateways, PeerWatch peers, LockReclaim reclaim, LockLosses losses)
     implements TransactionStatusSource {

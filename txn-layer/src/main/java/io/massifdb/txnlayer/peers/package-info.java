@@ -1,7 +1,5 @@
-/**
- * Which nodes answer and how near they are, and what the routing makes of that. Read {@link
- * io.massifdb.txnlayer.routing.PeerWatch} first.
- */
+/// Tracks which nodes respond and how near they are, for routing and for the recovery of row locks.
+/// Read [PeerWatch] first.
 @NullMarked
 package io.massifdb.txnlayer.peers;
 

@@ -15,19 +15,19 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Parts of a scan that are read on other threads before they are asked for, in key order. A part
- * counts only at the snapshot at which it was read. Whatever is not a plain answer is forgotten,
- * and the part is read again in turn. Confined to the transaction's thread; what runs beside it has
- * its own copy of all it needs.
- */
+/// A queue, in key order, of scan pages that other threads prefetch. A page is used only at the
+/// snapshot at which it was read. Any answer other than rows is discarded, and the scan then reads
+/// that part itself.
+///
+/// Confined to the transaction's thread. The background tasks have their own copies of what they
+/// need.
 public final class EarlyPages {
   private final Scheduler scheduler;
   private final Deque<Page> pages = new ArrayDeque<>();
 
   private record Page(KeySpan span, Timestamp at, CompletableFuture<@Nullable Answer> answer) {}
 
-  /** What was read of a span that begins where the scan goes on. */
+  /// A prefetched answer for a span that starts where the scan continues.
   public record Early(KeySpans part, Answer answer) {}
 
   EarlyPages(Scheduler scheduler) {
@@ -38,22 +38,22 @@ public final class EarlyPages {
     return pages.size();
   }
 
-  /** Where the first one starts; null when there is none. */
+  /// Returns the start of the first page, or null if the queue is empty.
   @Nullable Key start() {
     return pages.isEmpty() ? null : pages.getFirst().span().start();
   }
 
-  /** Where the last one ends; null when there is none. */
+  /// Returns the end of the last page, or null if the queue is empty.
   @Nullable Key end() {
     return pages.isEmpty() ? null : pages.getLast().span().end();
   }
 
-  /** Starts to read a part behind all others. */
+  /// Starts to prefetch a span that follows all queued ones.
   void add(KeySpan span, Timestamp snapshot, Supplier<SendOutcome> request) {
     pages.addLast(new Page(span, snapshot, started(request)));
   }
 
-  /** The part that begins at the key, if it was read at that snapshot; waits for it. */
+  /// Waits for the page that starts at the key. Returns null if there is none for this snapshot.
   @Nullable Early take(Key start, Timestamp snapshot) {
     Page first = pages.peekFirst();
     if (first == null || !first.span().start().equals(start)) {
@@ -68,12 +68,12 @@ public final class EarlyPages {
     try (var _ = Work.waiting()) {
       answer = first.answer().join();
     } catch (CompletionException e) {
-      return null; // whoever reads it in turn meets the same, and tells
+      return null; // the regular read reports the error
     }
     return answer == null ? null : new Early(KeySpans.of(first.span()), answer);
   }
 
-  /** What has to be read before the first part that is on its way. */
+  /// Returns the part of the spans that precedes the first queued page.
   KeySpans before(KeySpans part) {
     Page first = pages.peekFirst();
     if (first == null || first.span().start().compareTo(part.hull().end()) >= 0) {

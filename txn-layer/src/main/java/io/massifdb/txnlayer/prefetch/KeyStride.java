@@ -5,15 +5,13 @@ import io.massifdb.kvapi.KeySpan;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A length in key space: keys as numbers of {@link #DIGITS} bytes behind the prefix that both ends
- * of a span share.
- */
+/// An estimated distance in key space. It treats the [#DIGITS] bytes after the common prefix of a
+/// span's ends as a number.
 record KeyStride(Key prefix, long length) {
   private static final int DIGITS = 7;
   private static final long NUMBERS = 1L << (8 * DIGITS);
 
-  /** Null when the ends are too near to each other to tell how far. */
+  /// Returns the span's length, or null if its ends are too close to measure.
   static @Nullable KeyStride of(KeySpan span) {
     byte[] start = span.start().bytes();
     int shared = Arrays.mismatch(start, span.end().bytes());
@@ -22,9 +20,7 @@ record KeyStride(Key prefix, long length) {
     return length > 0 ? new KeyStride(prefix, length) : null;
   }
 
-  /**
-   * The end of a span that long; null when the key has another prefix, or will have after the step.
-   */
+  /// Returns the key one stride after `key`, or null if either of the two lacks the prefix.
   @Nullable Key after(Key key) {
     if (!key.startsWith(prefix)) {
       return null;

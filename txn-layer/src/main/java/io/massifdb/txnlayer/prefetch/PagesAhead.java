@@ -10,19 +10,17 @@ import io.massifdb.txnlayer.routing.RangeCache;
 import io.massifdb.txnlayer.routing.RangeLocation;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Pages of a long scan that are read before they are asked for, some at a time, so that processors
- * and ranges work side by side. Where a page will end nobody knows before it is read; it is taken
- * to be as long in key space as the full page before. A wrong guess costs a request and no row: of
- * a page that held more the rest is read in turn, one that held little makes the next longer.
- *
- * <p>Confined to the transaction's thread.
- */
+/// Prefetches a few pages of a long scan, so that the gateway and the ranges work in parallel.
+///
+/// A page's end is unknown before it is read, so each is assumed to cover as much key space as the
+/// last full page. A wrong guess costs a request but never loses a row: the scan reads the rest of
+/// an overfull span itself, and a sparse page makes the next one longer. Confined to the
+/// transaction's thread.
 public final class PagesAhead {
-  /** What a scan may hold in memory at its gateway, in pages. */
+  /// How many prefetched pages a scan may hold in memory.
   static final int PAGES_MAX = 3;
 
-  /** A page with so many times fewer rows than a full one was cut too short. */
+  /// A page with fewer rows than a full one divided by this factor counts as sparse.
   private static final int SPARSE = 4;
 
   private final RangeCache cache;
@@ -44,21 +42,25 @@ public final class PagesAhead {
     return pages.before(part);
   }
 
-  /** Where the last page ends that is on its way; null when there is none. */
+  /// Returns the end of the last prefetched page, or null if there is none.
   public @Nullable Key end() {
     return pages.end();
   }
 
-  /** A page was read; {@code full}: it ended at a limit. */
+  /// Adjusts the stride after a page was read.
+  ///
+  /// @param full whether the page ended at a limit
   public void learn(KeySpan covered, long rows, boolean full) {
     if (!full) {
       stride = stride != null && rows * SPARSE < fullRows ? stride.doubled() : stride;
     } else if (covered.start().equals(fullUntil)) {
-      // Its start is a row's: before the first row there may be any length of nothing. A page that
-      // holds a little less than it may is not cut off just before its end.
+      // Only a page that starts at a row is measured, since any amount of empty key space may
+      // precede the first row. The stride is shortened so that a prefetched span usually fits into
+      // one page.
       KeyStride length = KeyStride.of(covered);
       stride = length == null ? null : length.shortened();
-      // A page can be full of versions that the scan does not see. Empty ones must still grow then.
+      // A page can be full of versions that the scan does not see. The stride must still grow after
+      // empty pages.
       fullRows = Math.max(1, rows);
     }
     fullUntil = full ? covered.end() : null;
@@ -68,7 +70,7 @@ public final class PagesAhead {
     return stride;
   }
 
-  /** Starts to read what comes next. */
+  /// Starts to prefetch the next pages.
   public void fetch(KeySpan rest, Timestamp snapshot, ScanPart source) {
     KeyStride length = stride;
     while (length != null && pages.size() < PAGES_MAX) {

@@ -14,22 +14,19 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets ranges work at the same time for a scan that looks at much and answers little: an
- * aggregation beside the data, or a filter that few rows pass. While one range is read in turn, the
- * next ones are read whole, each page by page. What {@link PagesAhead} does within a range goes on
- * before them.
- *
- * <p>Confined to the transaction's thread, but for {@link #readToTheEnd}.
- */
+/// Reads several ranges in parallel for a scan that visits many rows and returns little, such as a
+/// pushed-down aggregation or a selective filter. While the scan reads one range, the next ones are
+/// read to their ends in the background. [PagePrefetcher] covers the keys before those.
+///
+/// Confined to the transaction's thread, except [#readToTheEnd].
 public final class RangesAhead {
-  /** Ranges at work beside the one that is read in turn. */
+  /// How many ranges are read in the background.
   static final int RANGES_MAX = 4;
 
-  /** A page of no more is little. */
+  /// Prefetching ranges pays off only while a page's output is at most this large.
   private static final int LITTLE_BYTES = 64 << 10;
 
-  /** A range that has answered so much waits until it is asked again. */
+  /// The prefetch of a range stops after this much output.
   private static final int HELD_BYTES_MAX = 1 << 20;
 
   private final RangeCache cache;
@@ -50,12 +47,12 @@ public final class RangesAhead {
     return ranges.before(part);
   }
 
-  /** A page of a program's output was read. */
+  /// Decides from the size of a page's output whether to prefetch.
   public void learn(int outputBytes) {
     worthwhile = outputBytes <= LITTLE_BYTES;
   }
 
-  /** What of the rest lies before the ranges that are on their way; null = nothing. */
+  /// Returns the part of `rest` before the first prefetched range, or null if it is empty.
   public @Nullable KeySpan gap(KeySpan rest) {
     Key first = ranges.start();
     if (first == null) {
@@ -64,11 +61,9 @@ public final class RangesAhead {
     return rest.start().compareTo(first) < 0 ? new KeySpan(rest.start(), first) : null;
   }
 
-  /**
-   * Starts to read the ranges behind the one of a key.
-   *
-   * @param reached up to there the scan is read, or being read
-   */
+  /// Starts to prefetch the ranges after the one that holds `reached`.
+  ///
+  /// @param reached the key up to which the scan is read or being read
   public void fetch(Key reached, KeySpan rest, Timestamp snapshot, ScanPart source) {
     while (worthwhile && ranges.size() < RANGES_MAX) {
       Key last = ranges.end();
@@ -80,7 +75,7 @@ public final class RangesAhead {
     }
   }
 
-  /** From the start of a range to its end, if the gateway knows it. */
+  /// Returns the span from `start` to the end of its range, if that range is cached.
   private @Nullable KeySpan nextRange(@Nullable Key start, Key end) {
     if (start == null || start.compareTo(end) >= 0) {
       return null;
@@ -94,10 +89,8 @@ public final class RangesAhead {
     return range == null ? null : range.descriptor().span().end();
   }
 
-  /**
-   * The outputs of all pages as one. When a later page has another answer, the scan meets it again
-   * in turn, where this one ends.
-   */
+  /// Joins the outputs of all pages into one answer. It stops before a page that fails, so that the
+  /// scan meets that failure itself.
   private SendOutcome readToTheEnd(KeySpan span, ScanPart source) {
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     long rows = 0;
@@ -126,7 +119,7 @@ public final class RangesAhead {
     return new SendOutcome.Answered(List.of(answer), false, null);
   }
 
-  /** Nobody wants more. */
+  /// Stops the prefetching.
   public void close() {
     closed = true;
   }

@@ -18,11 +18,9 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One call over several ranges: cut, group by range, send in parallel, regroup what met a split.
- * The requests themselves never change, so regrouping after a lost reply is a resend of the same
- * requests (R9). Confined to the calling thread.
- */
+/// One call that spans several ranges. It splits the requests by range, sends the batches in
+/// parallel, and regroups those that meet a range split. The requests themselves never change, so
+/// regrouping after a lost reply resends the same requests (R9). Confined to the calling thread.
 final class AcrossRanges {
   /** The batches of a bundle wait for each other's evaluation, so all must be short. */
   private static final int BUNDLED_REQUESTS_MAX = 256;
@@ -35,7 +33,7 @@ final class AcrossRanges {
   private final @Nullable Cancellation cancellation;
   private final List<RoutedAnswer> done = new ArrayList<>();
 
-  /** Positions of requests of which a try was lost: they may have been executed. */
+  /// The indexes of requests with a lost attempt, which may have been executed.
   private final Set<Integer> maybeDone = new HashSet<>();
 
   AcrossRanges(
@@ -64,7 +62,7 @@ final class AcrossRanges {
         break;
       }
       open = sendAll(batches);
-      // What is cut anew may meet the same stale knowledge again, until somebody learns better.
+      // Regrouping may use the same stale descriptors again, so it backs off.
       if (!open.isEmpty() && !retries.shortPause(deadline, cancellation)) {
         refuse(open, "the ranges change");
         break;
@@ -84,7 +82,8 @@ final class AcrossRanges {
     }
   }
 
-  /** Not to be done any more is not said of what may have been done. */
+  /// Records the answer. A timeout or cancellation becomes Unknown if an earlier attempt may have
+  /// been executed.
   private void finish(Piece piece, Answer answer) {
     boolean ended =
         answer instanceof Answer.Refused(Answer.Reason reason, String _)
@@ -98,7 +97,7 @@ final class AcrossRanges {
     done.add(new RoutedAnswer(piece.index(), piece.request(), told));
   }
 
-  /** Sends all batches; returns the pieces of those that met a split. */
+  /// Sends all batches, and returns the pieces of those that met a split.
   private List<Piece> sendAll(List<List<Piece>> batches) {
     List<Supplier<SendOutcome>> tasks = new ArrayList<>();
     Bundle bundle = fitOneBundle(batches) ? new Bundle(batches.size()) : null;
@@ -163,7 +162,8 @@ final class AcrossRanges {
     return true;
   }
 
-  /** Where to cut a batch that was refused as too large; 0 if it was not, or must stay whole. */
+  /// Returns where to split a batch that was refused as too large, or 0 if it was not or must stay
+  /// whole.
   private static int halfOfTooLarge(List<Piece> batch, Answer answer) {
     if (!(answer instanceof Answer.Refused refused)
         || refused.reason() != Answer.Reason.TOO_LARGE) {
@@ -182,7 +182,8 @@ final class AcrossRanges {
         : half;
   }
 
-  /** The budget bounds the time without progress, not the size of the call. */
+  /// Renews the deadline on success, so that the budget bounds the time without progress and not
+  /// the whole call.
   private SendOutcome sendOne(List<Request> requests) {
     SendOutcome outcome = sender.sendToOneRange(transaction, requests, deadline, cancellation);
     if (outcome instanceof SendOutcome.Answered answered
@@ -197,7 +198,7 @@ final class AcrossRanges {
     List<Piece> latest = null;
     for (Piece piece : pieces) {
       if (piece.request() instanceof Request.EndTransaction && latest != null) {
-        latest.add(piece); // it stays with the write before it: the anchor's (R10)
+        latest.add(piece); // it stays with the anchor's write (R10)
       } else {
         latest = cut(piece, byRange);
       }
@@ -207,10 +208,9 @@ final class AcrossRanges {
     return batches;
   }
 
-  /**
-   * By span, not by start alone: a stale directory may show a range before it was split, and what
-   * is sent together must lie together. Returns the group of the last part.
-   */
+  /// Splits a request at range boundaries, and returns the group of its last part. Groups are keyed
+  /// by the range's whole span, because a stale directory may still list a range as it was before a
+  /// split, and a batch must fit one range.
   private List<Piece> cut(Piece piece, Map<KeySpan, List<Piece>> byRange) {
     KeySpan rest = piece.request().span();
     while (true) {
@@ -226,13 +226,12 @@ final class AcrossRanges {
     }
   }
 
-  /** Cuts a range's pieces into batches of bounded size. */
   private static void pack(List<Piece> group, List<List<Piece>> batches) {
     List<Piece> batch = new ArrayList<>();
     long bytes = 0;
     for (Piece piece : group) {
       long size = Pieces.bytesOf(piece.request());
-      // An EndTransaction stays with the write before it: the anchor's (R10).
+      // An EndTransaction stays with the anchor's write, which precedes it (R10).
       boolean alone = !(piece.request() instanceof Request.EndTransaction);
       boolean full =
           bytes + size > Pieces.BATCH_BYTES_MAX || batch.size() >= Pieces.BATCH_REQUESTS_MAX;

@@ -46,7 +46,7 @@ public final class Cancellation {
     return cancellation != null && cancellation.isCancelled();
   }
 
-  /** The calling thread may be interrupted from now on. */
+  /// Allows [#cancel] to interrupt the calling thread until [#exit].
   public static void enter(@Nullable Cancellation cancellation) {
     if (cancellation == null) {
       return;
@@ -59,7 +59,7 @@ public final class Cancellation {
     }
   }
 
-  /** Ends what {@link #enter} began; takes back an interrupt of ours. */
+  /// Undoes [#enter], and clears an interrupt that this cancellation caused.
   public static void exit(@Nullable Cancellation cancellation) {
     if (cancellation == null) {
       return;
@@ -68,7 +68,7 @@ public final class Cancellation {
     try {
       cancellation.inside.remove(Thread.currentThread());
       if (cancellation.cancelled) {
-        Thread.interrupted(); // ours: nobody interrupts this thread for the cancellation any more
+        Thread.interrupted(); // no further cancel can interrupt this thread
       }
     } finally {
       cancellation.lock.unlock();

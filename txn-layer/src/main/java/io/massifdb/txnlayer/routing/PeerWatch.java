@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * Times the pings to other nodes. A node that is cut off refuses nothing, so only silence tells of
- * it. The watch has no timer: it pings when somebody who is kept waiting asks. What it says is a
- * hint, on which nothing depends but speed. Thread-safe.
- */
+/// Pings other nodes and measures their response times. A partitioned node refuses nothing, so only
+/// missing replies reveal it. There is no timer: a ping is sent when a waiting caller asks. The
+/// results are hints that affect only speed. Thread-safe.
 public final class PeerWatch {
-  /** How often a caller who waits should ask; also the least time between two pings. */
+  /// How often a waiting caller should ask, and the minimum time between two pings.
   public static final Duration STEP = Duration.ofMillis(200);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -36,14 +34,15 @@ public final class PeerWatch {
       return new Peer(silentSince == NEVER ? now : silentSince, now, lastPing, roundTrip);
     }
 
-    /** A shorter time counts at once: a longer one is more often a pause than a distance. */
+    /// A shorter round trip is adopted at once. A longer one is smoothed, since it is more often a
+    /// pause than distance.
     Peer answered(long took) {
       long average =
           roundTrip < 0 || took < roundTrip ? took : roundTrip + (took - roundTrip) / SMOOTHING;
       return new Peer(NEVER, lastPing, earlierPing, average);
     }
 
-    /** By how much the answer to a ping is late; negative while it is not. */
+    /// Returns how late the reply to a ping is, or a negative number if it is not late.
     long overdue(long sent, long now) {
       return sent == NEVER ? -1 : now - sent - GRACE_NANOS - 2 * Math.max(0, roundTrip);
     }
@@ -58,7 +57,8 @@ public final class PeerWatch {
     this.clock = clock;
   }
 
-  /** A network thread answers this channel, on a lane that carries no statements. */
+  /// A network thread answers this channel, on a lane without statements, so load does not delay
+  /// it.
   public CompletableFuture<byte[]> ping(NodeId node) {
     long sent = clock.monotonicNanos();
     peers.put(node, of(node).pinged(sent));
@@ -78,7 +78,7 @@ public final class PeerWatch {
     return peer.overdue(peer.silentSince, clock.monotonicNanos()) >= 0;
   }
 
-  /** The same, and pings the node if that is due. */
+  /// Like [#seemsSilent], but also pings the node if a ping is due.
   public boolean isSilent(NodeId node) {
     long last = of(node).lastPing;
     if (last == NEVER || clock.monotonicNanos() - last >= STEP.toNanos()) {
@@ -87,10 +87,8 @@ public final class PeerWatch {
     return seemsSilent(node);
   }
 
-  /**
-   * Whether the node has been silent for a second, up to a recent ping. An old one does not count:
-   * the node may be back, or this process may have been paused.
-   */
+  /// Returns whether the node has been silent for a second and has missed a recent ping. An old
+  /// ping does not count: the node may be back, or this process may have been paused.
   public boolean isLost(NodeId node) {
     if (!seemsSilent(node) || !isSilent(node)) {
       return false;

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.Request;
 import java.util.List;
 
-/** Requests cut at range borders and packed into batches. Stateless. */
+/// Helpers for splitting requests at range boundaries and packing them into batches.
 final class Pieces {
   /** A Raft command is at most 4 MiB; keys, sequences and framing fit into the difference. */
   static final long BATCH_BYTES_MAX = 3_500_000;
@@ -17,7 +17,7 @@ final class Pieces {
   /** A request, or a piece of one, that lies in one range. */
   record Piece(int index, Request request) {}
 
-  /** The same request for a part of its span; point requests are never cut. */
+  /// Restricts a request to a part of its span. Point requests are never split.
   static Request clip(Request request, KeySpan part) {
     if (request.span().equals(part)) {
       return request;
@@ -81,7 +81,8 @@ final class Pieces {
         overlay);
   }
 
-  /** Sent a second time after a lost reply, does it do the same and answer truthfully (R9)? */
+  /// Returns whether resending the request after a lost reply has the same effect and gets a
+  /// correct answer (R9).
   static boolean isIdempotent(Request request) {
     return switch (request) {
       // A compare-and-set that succeeded looks like a conflict the second time; administrative
@@ -111,7 +112,7 @@ final class Pieces {
     };
   }
 
-  /** About how many bytes the request adds to a command. */
+  /// Estimates how many bytes the request adds to a command.
   static long bytesOf(Request request) {
     return switch (request) {
       case Request.Put put -> put.key().length() + put.value().length + 48L;

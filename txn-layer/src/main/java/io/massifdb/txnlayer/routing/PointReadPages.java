@@ -10,7 +10,7 @@ import java.util.function.Function;
 final class PointReadPages {
   private PointReadPages() {}
 
-  /** {@code send} sends a batch to the range; each answer holds at least one of its rows. */
+  /// @param send sends a batch to the range, which answers at least one of its reads
   static SendOutcome fetchAll(List<Request> requests, Function<List<Request>, SendOutcome> send) {
     SendOutcome outcome = send.apply(requests);
     if (!(outcome instanceof SendOutcome.Answered first)) {
@@ -22,7 +22,7 @@ final class PointReadPages {
         open = leftOut(requests, answers)) {
       SendOutcome next = send.apply(open.stream().map(requests::get).toList());
       if (!(next instanceof SendOutcome.Answered page)) {
-        return next; // the batch only reads, so the caller may send all of it again
+        return next; // the caller may resend the whole batch
       }
       answers = new ArrayList<>(answers);
       for (int i = 0; i < open.size(); i++) {

@@ -12,13 +12,12 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where ranges are, as far as this node knows: disjoint descriptors by start key, each with the
- * last known leaseholder. Everything in it is a hint; a wrong one costs a round, never correctness,
- * since ranges check epoch and keys of every request. The system range's descriptor is seeded at
- * start and leaves only when a newer one replaces it, so that a lookup always has a place to begin.
- * Thread-safe (one lock).
- */
+/// This node's cache of range descriptors, which are disjoint, each with its last known
+/// leaseholder.
+///
+/// Every entry is a hint. A stale one costs a round trip but never correctness, since ranges check
+/// the epoch and keys of every request. The system range's descriptor is seeded at startup and only
+/// ever replaced by a newer one, so a lookup always has a starting point. Thread-safe.
 public final class RangeCache {
   private final ReentrantLock lock = new ReentrantLock();
   private final TreeMap<Key, RangeLocation> byStart = new TreeMap<>();
@@ -27,7 +26,6 @@ public final class RangeCache {
     insert(system);
   }
 
-  /** The cached range that holds the key. */
   public @Nullable RangeLocation find(Key key) {
     lock.lock();
     try {
@@ -53,7 +51,6 @@ public final class RangeCache {
     }
   }
 
-  /** The system range as known now. */
   public RangeLocation system() {
     lock.lock();
     try {
@@ -68,10 +65,9 @@ public final class RangeCache {
     }
   }
 
-  /**
-   * Takes a descriptor in, unless an equally new one of the same range is here. Whatever it
-   * overlaps leaves: one of the two is stale, and the newcomer was heard of last.
-   */
+  /// Inserts a descriptor, unless the cache has one of the same range that is at least as new.
+  /// Overlapping entries are evicted: one of the two is stale, and the new one is the more recent
+  /// information.
   public void insert(RangeDescriptor descriptor) {
     lock.lock();
     try {
@@ -83,7 +79,7 @@ public final class RangeCache {
         }
         if (!sameRange && present.descriptor().id().equals(RangeId.SYSTEM)) {
           if (!descriptor.epoch().isNewerThan(present.descriptor().epoch())) {
-            return; // stale news must not displace the place where lookups begin
+            return; // a stale entry must not evict the system range
           }
           continue;
         }
@@ -128,7 +124,8 @@ public final class RangeCache {
     }
   }
 
-  /** Drops all hints at a node that has fallen silent: each would cost a timeout of its own. */
+  /// Drops all leaseholder hints that name an unresponsive node, since each would cost its own
+  /// timeout.
   void forgetLeasesOf(NodeId node) {
     lock.lock();
     try {
@@ -141,7 +138,7 @@ public final class RangeCache {
     }
   }
 
-  /** {@code leaseholder} null: the hint proved wrong. */
+  /// @param leaseholder null if the hint proved wrong
   public void noteLeaseholder(RangeDescriptor descriptor, @Nullable NodeId leaseholder) {
     lock.lock();
     try {

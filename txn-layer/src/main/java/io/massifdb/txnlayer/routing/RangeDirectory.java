@@ -14,15 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the range of a key through the two-level directory: the first level lies in the system
- * range ({@link Keys#DIRECTORY_ROOT}), the second in ordinary ranges ({@link
- * Keys#DIRECTORY_START}). On each level the entry with the greatest start at or below the key names
- * the range: one reverse scan with limit 1. Lookups of one key that run at the same time share one
- * walk. Thread-safe.
- */
+/// Finds the range of a key in the two-level directory. The first level is in the system range
+/// ([Keys#DIRECTORY_ROOT]), and the second in ordinary ranges ([Keys#DIRECTORY_START]). On each
+/// level one reverse scan finds the entry with the greatest start at or below the key. Concurrent
+/// lookups of one key share their work. Thread-safe.
 final class RangeDirectory {
-  /** Reads directory entries of one range. */
   interface MetaReader {
     /** The last pair of a span that lies in one range, or null; throws {@link Unreachable}. */
     @Nullable KeyValue last(KeySpan span, Deadline deadline);
@@ -47,7 +43,6 @@ final class RangeDirectory {
     this.reader = reader;
   }
 
-  /** The range that holds the key. */
   RangeLocation locate(Key key, Deadline deadline) {
     RangeLocation cached = cache.find(key);
     return cached != null ? cached : shared(key, deadline);
@@ -59,16 +54,15 @@ final class RangeDirectory {
     if (cached != null) {
       return cached;
     }
-    // A range that ends at or above `end` and starts below it: the walk looks for starts below it.
+    // The wanted range starts below `end` and ends at or above it.
     RangeDescriptor found = walk(end, true, deadline);
     cache.insert(found);
     return new RangeLocation(behindKnownSplits(found, end), null);
   }
 
-  /**
-   * The directory may lag behind a split whose left side the cache knows. A request for keys on
-   * both sides would never be sent, while one for the right side brings the news from the range.
-   */
+  /// Trims a listed range by the splits that the cache already knows, since the directory may lag.
+  /// A request for keys on both sides of such a split would never be sent, but one for the right
+  /// side fetches the new descriptor from the range.
   private RangeDescriptor behindKnownSplits(RangeDescriptor listed, Key end) {
     Key start = listed.span().start();
     for (RangeLocation known = cache.find(start);
@@ -120,7 +114,8 @@ final class RangeDirectory {
     }
   }
 
-  /** Null when the walk of the other failed: then the caller walks itself, in its own budget. */
+  /// Returns null if the shared lookup failed. The caller then looks the key up itself, within its
+  /// own budget.
   private @Nullable RangeLocation await(CompletableFuture<RangeLocation> other, Deadline deadline) {
     try {
       if (!clock.await(other, deadline.remaining())) {
@@ -137,7 +132,7 @@ final class RangeDirectory {
     RangeDescriptor found =
         key.compareTo(Keys.CATALOG_START) >= 0 ? secondLevel(key, below, deadline) : null;
     if (found == null) {
-      // A range of the first level may reach beyond it while the cluster is small.
+      // While the cluster is small, a range that the first level lists may also hold this key.
       found = firstLevel(key, below, deadline);
     }
     boolean fits =
@@ -170,12 +165,13 @@ final class RangeDirectory {
       if (last != null) {
         return decode(last);
       }
-      end = part.start(); // the entry lies in the directory range before
+      end = part.start(); // try the preceding directory range
     }
     return null;
   }
 
-  /** The directory entries of starts at or below (or strictly below) the key. */
+  /// Returns the span of the directory entries for ranges that start at or below the key, or
+  /// strictly below it.
   private static KeySpan entries(Key prefix, Key key, boolean below) {
     Key entry = Keys.append(prefix, key.bytes());
     return new KeySpan(prefix, below && key.length() > 0 ? entry : entry.next());

@@ -4,5 +4,5 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import org.jspecify.annotations.Nullable;
 
-/** A range and the node that held its lease when last heard of. A hint: may be stale. */
+/// A range and its last known leaseholder. Both may be stale.
 public record RangeLocation(RangeDescriptor descriptor, @Nullable NodeId leaseholder) {}

@@ -30,29 +30,24 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Sends requests to the leaseholders of their ranges and owns the retries that stale routing needs:
- *
- * <pre>
- * the node says        what happens
- * -------------------  ---------------------------------------------------------------------------
- * Answers              done; when the range's own waiting limit ended (Refused DEADLINE): once more
- * NotLeaseholder       the hint is followed at once, else the next replica after a pause
- * RangeMismatch        its descriptors enter the cache; the batch goes again or is answered Split
- * RangeNotFound        the cache entry leaves; found again through the directory
- * Unavailable          the next replica after a pause
- * Ambiguous            idempotent batches (all transactional writes, R9) go again with the same
- *                      content until a definite answer; others are Lost at once
- * </pre>
- *
- * The content of a batch never changes between tries. Blocks the calling virtual thread.
- * Thread-safe.
- */
+/// Sends requests to the leaseholders of their ranges, and retries when the routing was stale. It
+/// handles a node's reply as follows:
+///
+/// - `Answers`: returns them. If the range's own wait limit ended (DEADLINE), it sends the batch
+///   again.
+/// - `NotLeaseholder`: follows the hint at once, or else tries the next replica after a pause.
+/// - `RangeMismatch`: caches the new descriptors, and then resends the batch or returns `Split`.
+/// - `RangeNotFound`: tries the other replicas, then evicts the entry and asks the directory.
+/// - `Unavailable`: tries the next replica after a pause.
+/// - `Ambiguous`: resends an idempotent batch until it gets a definite answer. All transactional
+///   writes are idempotent (R9). Other batches are `Lost` at once.
+///
+/// A batch never changes between attempts. Calls block the calling virtual thread. Thread-safe.
 public final class RangeSender implements KvSender {
-  /** One try; a range keeps a request waiting for locks no longer, then it is sent again. */
+  /// How long a range may keep one attempt waiting for locks. The batch is then sent again.
   private static final Duration TRY_BUDGET = Duration.ofSeconds(3);
 
-  /** What a reply may take beyond the range's own waiting. */
+  /// How much longer than the range's wait limit a reply may take.
   private static final Duration REPLY_MARGIN = Duration.ofMillis(500);
 
   private final NodeId self;
@@ -103,12 +98,13 @@ public final class RangeSender implements KvSender {
     return cache;
   }
 
-  /** Whether a timestamp is drawn without a message, as far as is known. */
+  /// Returns whether this node is believed to host the oracle, so that a timestamp costs no
+  /// message.
   public boolean isOracleHere() {
     return self.equals(cache.system().leaseholder());
   }
 
-  /** Replaces one of those who are told the cost of each try for a transaction; null is nobody. */
+  /// Replaces one observer of the cost of a transaction's requests by another. Either may be null.
   public void observe(
       TransactionId transaction,
       @Nullable Consumer<RequestCost> leaving,
@@ -145,7 +141,7 @@ public final class RangeSender implements KvSender {
       return new AcrossRanges(this, transaction, deadline, null)
           .send(requests).stream().map(RoutedAnswer::answer).toList();
     }
-    // To the port's callers a wait that took too long is a deadline like any other.
+    // Callers of the port see a lock timeout as an ordinary deadline.
     return outcome instanceof SendOutcome.NotDone(Answer.Reason reason, String message)
             && reason == Answer.Reason.LOCK_TIMEOUT
         ? toAnswers(new SendOutcome.NotDone(Answer.Reason.DEADLINE, message), requests.size())
@@ -170,11 +166,9 @@ public final class RangeSender implements KvSender {
 
   // ---- across ranges --------------------------------------------------------------------------
 
-  /**
-   * Cuts requests at range borders, sends one batch per range (several when large) in parallel, and
-   * answers each piece, ordered by request and key. An EndTransaction travels in one batch with the
-   * request before it.
-   */
+  /// Splits the requests at range boundaries and sends the batches in parallel: one per range, or
+  /// several if they are large. Returns an answer for each piece, ordered by request and key. An
+  /// EndTransaction shares a batch with the request before it.
   public List<RoutedAnswer> sendAcross(
       @Nullable TransactionHeader transaction,
       List<Request> requests,
@@ -249,7 +243,6 @@ public final class RangeSender implements KvSender {
 
   // ---- one range ------------------------------------------------------------------------------
 
-  /** Sends a batch to the one range that holds all its spans. */
   public SendOutcome sendToOneRange(
       @Nullable TransactionHeader transaction,
       List<Request> requests,
@@ -264,7 +257,7 @@ public final class RangeSender implements KvSender {
     }
   }
 
-  /** The tries of one batch; confined to the sending thread. */
+  /// The attempts to send one batch. Confined to the sending thread.
   private final class OneBatch {
     private final @Nullable TransactionHeader transaction;
     private final List<Request> requests;
@@ -279,7 +272,7 @@ public final class RangeSender implements KvSender {
     private String trouble = "no reply";
     private int replicaTurn;
 
-    /** A read of a chosen past: the nearest replica may serve it, whoever holds the lease. */
+    /// Whether this is a historical read, which the nearest replica may serve without the lease.
     private boolean readsNear;
 
     OneBatch(
@@ -365,7 +358,7 @@ public final class RangeSender implements KvSender {
       return "range " + lastRange.id() + " is unavailable: " + cause;
     }
 
-    /** Null: try again. */
+    /// Returns null if the batch must be sent again.
     private @Nullable SendOutcome oneTry(RangeLocation location) {
       RangeDescriptor range = location.descriptor();
       lastRange = range;
@@ -394,7 +387,7 @@ public final class RangeSender implements KvSender {
         watching.forEach(observer -> observer.accept(cost));
       }
       waitedInRange = false;
-      readsNear = false; // what it does not serve goes the usual way
+      readsNear = false; // retries go to the leaseholder
       return switch (result) {
         case BatchResult.Answers answers ->
             answered(range, near != null ? location.leaseholder() : node, answers);
@@ -447,11 +440,11 @@ public final class RangeSender implements KvSender {
           trouble = message;
           waitedInRange = true;
           retries.shortPause(deadline, cancellation);
-          return null; // the range's limit ended, perhaps not ours: nothing was done, wait on
+          return null; // nothing was done, and our deadline may be later
         }
       }
       if (maybeDone && answers.stream().allMatch(OneBatch::isCancelled)) {
-        // This try was stopped before it could see whether an earlier one had taken effect.
+        // This attempt was cancelled before it could see whether an earlier one took effect.
         return new SendOutcome.Lost("cancelled after a reply was lost");
       }
       return new SendOutcome.Answered(answers, maybeDone, result.begin());
@@ -481,7 +474,7 @@ public final class RangeSender implements KvSender {
       trouble = "range " + range.id() + " changed";
       for (RangeDescriptor descriptor : current) {
         if (descriptor.id().equals(range.id()) && range.epoch().isNewerThan(descriptor.epoch())) {
-          elsewhere(range); // a replica that lags behind what is known here
+          elsewhere(range); // this replica lags behind the cache
           return;
         }
       }
@@ -493,11 +486,11 @@ public final class RangeSender implements KvSender {
     private void elsewhere(RangeDescriptor range) {
       cache.noteLeaseholder(range, null);
       replicaTurn++;
-      // The other replicas are asked quickly; after each of them failed, with growing pauses.
+      // The other replicas are tried quickly. After all have failed, the pauses grow.
       if (replicaTurn % Math.max(1, range.replicas().size()) == 0) {
         List<NodeId> silent = tries.silentNodes();
         if (range.replicas().stream().allMatch(it -> it.learner() || silent.contains(it.node()))) {
-          cache.evict(range); // only the directory can tell that the range lives elsewhere now
+          cache.evict(range); // the range may have moved to other nodes
         }
         retries.pause(deadline, cancellation);
       } else {
@@ -505,7 +498,8 @@ public final class RangeSender implements KvSender {
       }
     }
 
-    /** The leaseholder if known, else the replicas that answer in turn, the own node's first. */
+    /// Returns the leaseholder if it is known. Otherwise it rotates through the responsive
+    /// replicas, starting with this node's.
     private @Nullable NodeId target(RangeLocation location) {
       NodeId hint = location.leaseholder();
       if (hint != null && location.descriptor().replicaOn(hint).isPresent()) {
@@ -527,7 +521,7 @@ public final class RangeSender implements KvSender {
     }
   }
 
-  /** Reads the directory with the same machinery, in the range that holds the span. */
+  /// Reads the last directory entry of a span that lies in one range.
   private @Nullable KeyValue lastMeta(KeySpan span, Deadline deadline) {
     List<Request> scan = List.of(new Request.MetaScan(span, true, 1));
     SendOutcome outcome = new OneBatch(null, scan, deadline, null).run();

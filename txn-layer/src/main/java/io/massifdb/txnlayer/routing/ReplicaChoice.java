@@ -5,19 +5,19 @@ import io.massifdb.kvapi.RangeDescriptor;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Which replica a sender asks when the leaseholder is not needed, or not known. Thread-safe. */
+/// Chooses a replica when the leaseholder is not needed or not known. Thread-safe.
 public interface ReplicaChoice {
-  /** The replica that should serve a read of the past; null: go the usual way. */
+  /// Returns the replica that should serve a historical read, or null to use the leaseholder.
   @Nullable NodeId nearest(RangeDescriptor range, @Nullable NodeId leaseholder);
 
-  /** The nearest replica took so long to decline a read. */
+  /// Reports that the chosen replica declined a read, and how long it took to do so.
   default void declined(NodeId node, Duration after) {}
 
   default boolean seemsSilent(NodeId node) {
     return false;
   }
 
-  /** For a node that knows nothing of the others. */
+  /// Returns a choice that only ever picks this node's own replica.
   static ReplicaChoice own(NodeId self) {
     return (range, _) -> range.replicaOn(self).isPresent() ? self : null;
   }

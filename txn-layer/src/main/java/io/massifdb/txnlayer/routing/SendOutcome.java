@@ -5,29 +5,28 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What became of a batch for one range. */
+/// The outcome of sending a batch to one range.
 public sealed interface SendOutcome {
-  /**
-   * One answer per request. {@code afterLoss}: an earlier try of the same batch was lost and may
-   * still be on its way: it could yet do what these answers say was not done. {@code begin}: what
-   * the range drew for a transaction that began with the batch, or whose S it has moved.
-   */
+  /// The range has answered each request.
+  ///
+  /// @param afterLoss whether an earlier attempt was lost. It may still be in flight, and do what
+  ///   these answers say was not done.
+  /// @param begin the timestamp that the range allocated, if the batch began a transaction or
+  ///   advanced its read timestamp
   record Answered(List<Answer> answers, boolean afterLoss, @Nullable Timestamp begin)
       implements SendOutcome {}
 
-  /**
-   * The requests do not lie in one range any more. {@code maybeDone}: an earlier try of the same
-   * batch was lost and may have been executed; the form may not be changed before its fate is known
-   * (F11).
-   */
+  /// The requests no longer lie in one range.
+  ///
+  /// @param maybeDone whether an earlier attempt was lost and may have been executed. The form of a
+  ///   commit must then stay until its outcome is known (F11).
   record Split(boolean maybeDone) implements SendOutcome {}
 
-  /** The budget ended or the call was cancelled after a try was lost. */
+  /// The call timed out or was cancelled after an attempt was lost, so the batch may have been
+  /// executed.
   record Lost(String message) implements SendOutcome {}
 
-  /**
-   * The budget ended or the call was cancelled, and nothing was done. Reason LOCK_TIMEOUT: the
-   * range was reached and kept the batch waiting for another transaction.
-   */
+  /// The call timed out or was cancelled without any effect. The reason is LOCK_TIMEOUT if the
+  /// range kept the batch waiting for another transaction.
   record NotDone(Answer.Reason reason, String message) implements SendOutcome {}
 }

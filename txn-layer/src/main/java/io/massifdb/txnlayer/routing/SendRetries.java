@@ -12,7 +12,7 @@ final class SendRetries {
   private static final long FIRST_MILLIS = 5;
   private static final long LONGEST_MILLIS = 400;
 
-  /** Pauses double up to this length. A longer one would add much to the time of a failover. */
+  /// Pauses double only up to this length, because longer ones would noticeably prolong a failover.
   private static final long DOUBLED_MILLIS_MAX = 80;
 
   private static final Backoff SHORT = Backoff.constant("routing", Duration.ofMillis(1));
@@ -55,10 +55,8 @@ final class SendRetries {
         && goesOn(deadline, cancellation);
   }
 
-  /**
-   * The first two cost nothing: one stale hint is normal. Then a millisecond, then as {@link
-   * #pause}.
-   */
+  /// Does not sleep the first two times, since one stale hint is normal. It then sleeps a
+  /// millisecond four times, and then acts like [#pause].
   boolean shortPause(Deadline deadline, @Nullable Cancellation cancellation) {
     shortPauses++;
     if (shortPauses <= 2) {

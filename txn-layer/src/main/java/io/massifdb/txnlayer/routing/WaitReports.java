@@ -17,11 +17,11 @@ import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.List;
 
-/** Enters what a range says of a batch's waits into the account of the session that sent it. */
+/// Charges the waits that a range reports for a batch to the session that sent it.
 final class WaitReports {
   private WaitReports() {}
 
-  /** Sends one try of a batch. */
+  /// Sends one attempt of a batch.
   static BatchResult send(
       RangeClient.Tries tries,
       NodeId node,
@@ -51,7 +51,8 @@ final class WaitReports {
     }
   }
 
-  /** Over a long wait, a leaseholder's faster clock can gain more than the messages took. */
+  /// Caps the reported lock wait at the time that has passed here, since the leaseholder's clock
+  /// may run faster.
   private static Waits within(Waits told, long sentNanos, Clock clock) {
     if (told.lockNanos() == 0) {
       return told;
@@ -61,7 +62,7 @@ final class WaitReports {
         Math.clamp(left, 0, told.lockNanos()), told.consensusNanos(), told.oracleNanos());
   }
 
-  /** Returns whether the batch is to wait on for a lock. */
+  /// Records the contention, and returns whether the batch will keep waiting for a lock.
   private static boolean note(
       WaitAccount account, BatchRequest batch, BatchResult.Answers result, Clock clock) {
     if (result.contention().isEmpty()) {
@@ -79,7 +80,8 @@ final class WaitReports {
     return waitsOn;
   }
 
-  /** A node of format version 4 names no key, but the request for a single row does. */
+  /// A node of format version 4 does not report the conflicting key, so it is taken from a point
+  /// request.
   private static void noteUnexplained(
       WaitAccount account, List<Request> requests, List<Answer> answers) {
     for (int i = 0; i < Math.min(answers.size(), requests.size()); i++) {

@@ -13,13 +13,11 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The spans to which this gateway adds no data, because disks are full. A write is refused before
- * it enters a transaction: a range that refused a commit could not know whether an earlier try of
- * it had taken effect. Thread-safe.
- */
+/// The spans to which this gateway adds no data, because disks are full. The gateway refuses a
+/// write before buffering it, because a range that refused the commit could not know whether an
+/// earlier attempt had taken effect. Thread-safe.
 public final class WriteGate {
-  /** Disjoint spans by their start, and why. */
+  /// Disjoint spans by start key, and the reason for closing them.
   private record Closed(NavigableMap<Key, KeySpan> spans, String reason) {}
 
   private volatile @Nullable Closed closed;
@@ -31,7 +29,7 @@ public final class WriteGate {
     closed = spans.isEmpty() ? null : new Closed(byStart, reason);
   }
 
-  /** The same keys in as few spans as possible, in order. */
+  /// Merges the spans into as few as possible, in key order.
   public static List<KeySpan> union(Collection<KeySpan> spans) {
     List<KeySpan> joined = new ArrayList<>();
     for (KeySpan span : spans.stream().sorted(Comparator.comparing(KeySpan::start)).toList()) {

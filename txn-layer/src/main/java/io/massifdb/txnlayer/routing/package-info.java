@@ -1,7 +1,5 @@
-/**
- * From keys to leaseholders: {@link io.massifdb.txnlayer.routing.RangeSender} implements the port
- * {@code KvSender}; {@link io.massifdb.txnlayer.routing.RangeCache} remembers where ranges are.
- */
+/// Routes requests to the leaseholders of their keys. [RangeSender] implements the port `KvSender`,
+/// and [RangeCache] remembers where ranges are.
 @NullMarked
 package io.massifdb.txnlayer.routing;
 

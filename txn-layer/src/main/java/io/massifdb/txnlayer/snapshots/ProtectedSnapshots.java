@@ -7,26 +7,27 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What each gateway registered, for the length of a lease on the holder's monotonic clock. Soft
- * state: after a change of the holder nothing is known until every live gateway had the time to
- * register anew. A gateway that is paused beyond its lease loses its protection, and finds out by
- * an error (F25). Sans-IO; not thread-safe.
- */
+/// The oldest snapshot that each gateway has registered. A registration lasts for one lease on this
+/// node's monotonic clock.
+///
+/// The state is only in memory: after the system range's leaseholder changes, nothing is known
+/// until every live gateway has had time to register again. A gateway that pauses for longer than
+/// the lease loses its protection, and its reads may then fail (F25). Does no I/O; not thread-safe.
 public final class ProtectedSnapshots {
   private final Map<NodeId, Registration> registrations = new TreeMap<>();
   private final long leaseNanos;
   private long term = -1;
   private long sinceNanos;
 
-  /** A registration counts for the length of a lease. */
+  /// @param lease how long a registration lasts
   public ProtectedSnapshots(Duration lease) {
     leaseNanos = lease.toNanos();
   }
 
   private record Registration(@Nullable Timestamp oldest, long atNanos) {}
 
-  /** Registers, and answers what all live gateways together need; null: not known yet. */
+  /// Registers a gateway's snapshot. Returns the oldest snapshot of all live gateways, or null if
+  /// it is not known yet.
   public @Nullable Timestamp register(
       long presentTerm, NodeId gateway, @Nullable Timestamp oldest, long nowNanos) {
     if (presentTerm != term) {

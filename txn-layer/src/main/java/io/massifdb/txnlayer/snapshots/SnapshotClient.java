@@ -17,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A gateway's part: registers the oldest begin and snapshot of its transactions beside the oracle,
- * several times per lease. A transaction that begins between two registrations is unprotected for a
- * moment; the garbage collection keeps everything younger than its time to live anyway.
- * Thread-safe.
- */
+/// Registers the oldest begin timestamp or snapshot of this gateway's transactions with the
+/// oracle's node, several times per lease. A transaction is unprotected until the next
+/// registration, which is safe because garbage collection keeps all versions within the retention
+/// time. Thread-safe.
 public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotClient.class);
   private static final int RENEWALS_PER_LEASE = 4;
@@ -33,9 +31,7 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
   private final LeaderCalls leader;
   private final PeriodicTask renewals;
 
-  /**
-   * @param length how long a registration counts
-   */
+  /// @param length how long a registration lasts
   public SnapshotClient(
       Transport transport,
       Clock clock,

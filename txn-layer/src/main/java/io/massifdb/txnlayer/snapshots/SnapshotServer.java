@@ -13,19 +13,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The protected snapshots on one node; serves while the node holds the system range's lease.
- * Thread-safe.
- */
+/// Keeps the [ProtectedSnapshots] while this node holds the system range's lease. Thread-safe.
 public final class SnapshotServer {
   private final LeaseView lease;
   private final Clock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final ProtectedSnapshots snapshots;
 
-  /**
-   * @param length how long what a gateway registers counts; the same on all nodes
-   */
+  /// @param length how long a registration lasts; it must be the same on all nodes
   public SnapshotServer(LeaseView lease, Clock clock, Duration length) {
     this.lease = lease;
     this.clock = clock;

@@ -1,4 +1,4 @@
-/** What the transactions of live gateways may still read, for garbage collection. */
+/// Protects the snapshots of live gateways' transactions from garbage collection.
 @NullMarked
 package io.massifdb.txnlayer.snapshots;
 

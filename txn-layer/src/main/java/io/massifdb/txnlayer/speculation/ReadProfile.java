@@ -3,20 +3,19 @@ package io.massifdb.txnlayer.speculation;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * What became of the rows that one statement read from one index. A new read locks from the start:
- * had it to fail first, all transactions that begin together would. Times are of the monotonic
- * clock. Thread-safe; changed under {@code lock}.
- */
+/// Learns whether the rows that one statement reads from one index are usually written afterwards.
+/// A new read locks from the start, because otherwise all transactions that begin together would
+/// have to fail first. Times are on the monotonic clock. Thread-safe; changed under `lock`.
 public final class ReadProfile {
-  /** Each is a number of reads without a write that lock before the read stops locking. */
+  /// A credit lets the read lock once more without a write following.
   private static final int CREDIT_FIRST = 4;
 
   private static final int CREDIT_OF_WRITE = 4;
   private static final int CREDIT_OF_CONTENDED_WRITE = 16;
   private static final int CREDIT_MAX = 32;
 
-  /** A failure weighs so many locks that were granted; the third in a short time counts. */
+  /// One failure offsets this many granted locks, so the third failure in a short time takes
+  /// effect.
   private static final int CYCLE_WEIGHT = 32;
 
   private static final int CYCLES_MAX = 2 * CYCLE_WEIGHT;
@@ -35,7 +34,7 @@ public final class ReadProfile {
   private volatile long gatedUntil;
   private volatile long pausedUntil;
 
-  /** Starts at its limit: a cycle among the first locks says enough. */
+  /// Starts at its limit, so that a single cycle among the first locks turns the gate on.
   private int cycles = CYCLES_MAX + CYCLE_WEIGHT / 2;
 
   private int timeouts;
@@ -47,35 +46,35 @@ public final class ReadProfile {
     pausedUntil = now;
   }
 
-  /** Whether the next read should lock. */
   public boolean locks(long now) {
     return credit > 0
         && (now - pausedUntil >= 0 || isGated(now))
         && now - writtenAt < FORGOTTEN_NANOS;
   }
 
-  /** Whether transactions have lately queued for these rows. */
+  /// Whether transactions have recently queued for these rows.
   public boolean isContended(long now) {
     return now - contendedUntil < 0;
   }
 
-  /** Whether transactions have lately waited for each other in a cycle. */
+  /// Whether transactions must queue at the table's gate key, because they have recently waited in
+  /// cycles.
   public boolean isGated(long now) {
     return now - gatedUntil < 0;
   }
 
-  /** Another transaction held the row or committed it while the read was under way. */
+  /// Records that another transaction held or committed the row during the read.
   public void contended(long now) {
     contendedUntil = now + CONTENDED_NANOS;
   }
 
-  /** The transaction went on to write a row of the read. */
+  /// Records that the transaction wrote a row that it had read.
   public void written(boolean contended, long now) {
     writtenAt = now;
     addCredit(contended ? CREDIT_OF_CONTENDED_WRITE : CREDIT_OF_WRITE);
   }
 
-  /** The transaction ended without. */
+  /// Records that the transaction ended without such a write.
   public void notWritten() {
     if (credit > 0) {
       addCredit(-1);
@@ -101,14 +100,14 @@ public final class ReadProfile {
     }
   }
 
-  /** The holder waited for a row that the reader had locked. */
+  /// Records that the lock's holder was waiting for a row that the reader had locked.
   public void metCycle(long now) {
     lock.lock();
     try {
       cycles += CYCLE_WEIGHT;
       if (cycles > CYCLES_MAX) {
         cycles = CYCLES_MAX;
-        gatedUntil = now + GATED_NANOS; // and the waits that the cycles have caused are over
+        gatedUntil = now + GATED_NANOS; // the gate also ends the timeouts that cycles caused
         timeouts = 0;
         contended(now);
       }
@@ -117,7 +116,7 @@ public final class ReadProfile {
     }
   }
 
-  /** The read waited in vain. */
+  /// Records that the read waited without getting the lock.
   public void timedOut(long now) {
     lock.lock();
     try {

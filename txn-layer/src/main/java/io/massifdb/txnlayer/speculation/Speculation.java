@@ -7,19 +7,15 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which plain reads of the running statement may take speculative locks.
- *
- * @param waitMax how long the statement may wait for them in all
- * @param mayRestart whether the statement can still be run again unnoticed
- */
+/// Says which plain reads of the running statement may take speculative locks.
+///
+/// @param waitMax how long the statement may wait for them in total
+/// @param mayRestart whether the statement can still be retried without the client noticing
 public record Speculation(List<Target> targets, Duration waitMax, BooleanSupplier mayRestart) {
-  /**
-   * The statement's reads of one index.
-   *
-   * @param gate a key without a row, the same on all nodes: transactions that lock the table's rows
-   *     in no fixed order queue there first
-   */
+  /// The statement's reads of one index.
+  ///
+  /// @param gate a key that no row has, the same on all nodes. Transactions that lock the table's
+  ///   rows in no fixed order queue there first.
   public record Target(KeySpan index, Key gate, ReadProfile profile) {}
 
   public @Nullable Target targetOf(Key key) {

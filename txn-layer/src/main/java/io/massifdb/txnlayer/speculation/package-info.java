@@ -1,9 +1,5 @@
-/**
- * What decides whether a plain read takes a speculative lock: the {@link
- * io.massifdb.txnlayer.speculation.ReadProfile} that a node keeps of it, and the {@link
- * io.massifdb.txnlayer.speculation.Speculation} by which a statement hands its profiles to its
- * transaction.
- */
+/// Decides whether a plain read takes a speculative lock. A node keeps a [ReadProfile] for each
+/// read, and a statement passes its profiles to its transaction in a [Speculation].
 @NullMarked
 package io.massifdb.txnlayer.speculation;
 

@@ -13,9 +13,8 @@ import io.massifdb.catalog.zone.Zones;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 
-/**
- * The part of {@link Restoration} for a whole cluster, which replaces what a new one starts with.
- */
+/// The part of [Restoration] that restores a whole cluster, replacing the initial objects of a new
+/// one.
 public final class ClusterRestoration {
   private ClusterRestoration() {}
 

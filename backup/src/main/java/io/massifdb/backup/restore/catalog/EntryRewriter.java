@@ -31,20 +31,17 @@ import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns the entries of one index of a backup into those of its copy. Most only get another prefix.
- * Two kinds of columns change as well:
- *
- * <ul>
- *   <li>{@code regclass} and its kin follow their objects to the new ids, unless a generated column
- *       or an index expression was computed from the old number.
- *   <li>The hidden key of a table without a primary key moves below zero. Nodes hold blocks of
- *       positive numbers for new rows and write under them blindly, so no counter could be raised
- *       in time on all of them.
- * </ul>
- */
+/// Converts the entries of one index in a backup into those of the restored index. Most only get a
+/// new prefix. Two kinds of columns change as well:
+///
+/// - Values of `regclass` and similar types get their objects' new ids, unless a generated column
+///   or an index expression was computed from the old id.
+/// - The hidden key of a table without a primary key is shifted below zero. Nodes hold blocks of
+///   positive numbers for new rows and write under them without a check, so no counter could be
+///   raised in time on all of them.
 public final class EntryRewriter {
-  /** No cluster gives out so many hidden keys; a row can be restored 32,767 times in a row. */
+  /// No cluster allocates this many hidden keys. The shift lets a row be restored 32,767 times in
+  /// succession.
   private static final long ROW_ID_SHIFT = 1L << 48;
 
   private final Key oldPrefix;
@@ -52,12 +49,11 @@ public final class EntryRewriter {
   private final boolean holdsRows;
   private final @Nullable Columns columns;
 
-  /// Gives the new value of an entry that has no such columns.
+  /// Computes the new value of an entry in which no column changes.
   private final BiFunction<Key, byte[], byte[]> values;
 
-  /**
-   * @param changed by ordinal, what becomes of a value that is not NULL; null if it stays
-   */
+  /// @param changed by ordinal, the function that converts a non-NULL value; null if the column is
+  ///   unchanged
   private record Columns(
       IndexLayout layout,
       List<@Nullable UnaryOperator<Object>> changed,
@@ -77,11 +73,10 @@ public final class EntryRewriter {
     this.columns = columns;
   }
 
-  /**
-   * In key order, one for each index of the tables, and for the large objects of the databases.
-   *
-   * @param owners as the backup has them
-   */
+  /// Returns, in key order, a rewriter for each index of the tables and for the large objects of
+  /// each database.
+  ///
+  /// @param owners the tables and databases, with the backup's ids
   public static List<EntryRewriter> of(List<Descriptor> owners, IdMap ids) {
     List<EntryRewriter> all = new ArrayList<>();
     for (Descriptor owner : owners) {
@@ -111,7 +106,7 @@ public final class EntryRewriter {
     if (old < SystemSchemas.FIRST_USER_OID && !ids.exists(old)) {
       return stored;
     }
-    // The id of a missing role may be that of another role here.
+    // The id of a missing role may belong to another role in this cluster.
     return entry.withOwner(ids.exists(old) || ids.isRenumbered(old) ? ids.id(old) : 0).encode();
   }
 
@@ -173,7 +168,7 @@ public final class EntryRewriter {
                     .contains(column.id()));
   }
 
-  /** The keys of the backup that it rewrites. */
+  /// Returns the backup's keys that this rewriter converts.
   public KeySpan span() {
     return KeySpan.prefix(oldPrefix);
   }
@@ -183,12 +178,11 @@ public final class EntryRewriter {
     return holdsRows;
   }
 
-  /** Whether the new keys come in the order of the old ones. */
   public boolean keepsOrder() {
     return columns == null || columns.keepsOrder();
   }
 
-  /** Where a range of the copy may begin, at or near the new place of this key. */
+  /// Returns a split point for the restored index at or near the new position of the key.
   public Key border(Key key) {
     if (!key.startsWith(oldPrefix) || key.equals(oldPrefix)) {
       return newPrefix;
@@ -222,7 +216,7 @@ public final class EntryRewriter {
       Object old = in.read(column);
       boolean isTerm = i == 0 && layout.inverted() != null;
       if (isTerm || columns.changed().get(layout.keyOrdinals().get(i)) == null) {
-        // A sort key of ICU's cannot be made again from what it decodes to.
+        // An ICU sort key cannot be recomputed from its decoded value, so its bytes are copied.
         out.writeRaw(Arrays.copyOfRange(key.bytes(), start, in.position()));
       } else {
         out.write(changed(old, layout.keyOrdinals().get(i), columns), column);

@@ -22,11 +22,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Decides which objects of a backup get new ids, and which are stood for by the objects of the same
- * names in this cluster: roles, and for tables their database, schemas, types and routines. A
- * cluster's restore keeps the ids of the first databases, since sessions are connected to them.
- */
+/// Decides which objects of a backup get new ids, and which map to existing objects of the same
+/// name in this cluster. The latter are roles and, when tables are restored, their database,
+/// schemas, types and routines. A cluster restore keeps the ids of the initial databases, since
+/// sessions are connected to them.
 public final class IdAssignment {
   private final Selection selection;
   private final CatalogSnapshot source;
@@ -40,15 +39,13 @@ public final class IdAssignment {
     this.target = target;
   }
 
-  /**
-   * The new ids are provisional: {@link IdMap#first} is the lowest that will do. It lies above
-   * every id of the backup, so that an id which names nothing in a restored row keeps naming
-   * nothing, and above the ids of the restored indexes, which come from the same counter.
-   *
-   * @param highestId that the backup's cluster had given out, if that is known
-   * @param sameCluster whether this cluster made the backup, so that roles still have their ids
-   * @throws SqlException 3D000 if the database for a table does not exist
-   */
+  /// Assigns provisional ids, with [IdMap#first] as low as possible. It is above every id of the
+  /// backup, so that a dangling id in a restored row stays dangling, and above the ids of the
+  /// restored indexes, which come from the same counter.
+  ///
+  /// @param highestId the highest id that the backup's cluster had allocated, if known
+  /// @param sameCluster whether this cluster made the backup, so that roles still have their ids
+  /// @throws SqlException 3D000 if the database for a table does not exist
   public static IdMap of(
       Selection selection, CatalogSnapshot target, long highestId, boolean sameCluster) {
     IdAssignment assignment = new IdAssignment(selection, target);
@@ -63,7 +60,7 @@ public final class IdAssignment {
     for (TableDescriptor table : selection.storedTables()) {
       highest = Math.max(highest, table.nextIndexId());
     }
-    // So that no provisional id is taken for that of an existing object.
+    // A provisional id must not be mistaken for that of an existing object.
     for (DescriptorChange change : target.changesSince(CatalogSnapshot.empty())) {
       highest = Math.max(highest, change.id());
     }
@@ -97,10 +94,8 @@ public final class IdAssignment {
     }
   }
 
-  /**
-   * A namesake must not lend a superuser's rights to restored code, or be another of the backup's
-   * roles under a new name.
-   */
+  /// Matches roles by id or name. A role of the same name does not match if it would give restored
+  /// code a superuser's rights, or if it is another of the backup's roles that was renamed.
   private void bindRoles(boolean sameCluster) {
     for (RoleDescriptor role : source.allRoles()) {
       target
@@ -149,9 +144,10 @@ public final class IdAssignment {
     }
   }
 
-  /** Relations that are not restored count only for the values of {@code regclass} columns. */
+  /// Relations that are not restored matter only for the values of `regclass` columns.
   private void bind(Relation relation, Relation present) {
-    // A dropped column may keep a type that is not chosen, and its place in rows has that width.
+    // A dropped column may have a type that is not restored, and stored rows depend on that type's
+    // width.
     boolean unused = !renumbered.contains(relation.id());
     if (relation instanceof TypeDescriptor type && present instanceof TypeDescriptor there) {
       if (unused || selection.chosen().relation(type.id()).isPresent()) {

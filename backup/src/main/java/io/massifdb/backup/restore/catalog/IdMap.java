@@ -6,21 +6,19 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * What the ids of a backup become in this cluster. The ids in {@code renumbered} get consecutive
- * new ones in the same order, so keys keep their order.
- *
- * @param renumbered ascending
- * @param first the new id of the first of them
- * @param existing the objects of this cluster that stand for objects of the backup
- */
+/// Maps the ids of a backup to ids in this cluster. Renumbered objects get consecutive ids in the
+/// same order, so keys keep their order.
+///
+/// @param renumbered the old ids that get new ones, ascending
+/// @param first the new id of the first of them
+/// @param existing maps objects of the backup to the existing objects that replace them
 public record IdMap(List<Long> renumbered, long first, SortedMap<Long, Long> existing) {
   public IdMap {
     renumbered = List.copyOf(renumbered);
     existing = Collections.unmodifiableSortedMap(new TreeMap<>(existing));
   }
 
-  /** The id by which the restored objects know it; an unknown or built-in one stays. */
+  /// Returns the new id. An unknown or built-in id is unchanged.
   public long id(long old) {
     Long present = existing.get(old);
     if (present != null) {

@@ -23,18 +23,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Leaves in a descriptor only the roles that the restoring cluster has. The user takes the place of
- * a missing owner unless {@link StandInRoles} forbids it, and what was granted to a missing role is
- * dropped.
- */
+/// Removes from descriptors the roles that the restoring cluster lacks. The restoring user replaces
+/// a missing owner unless [StandInRoles] forbids it, and grants to a missing role are dropped.
 final class KnownRoles {
   private final Selection selection;
   private final IdMap ids;
   private final CatalogSnapshot target;
   private final SortedSet<String> missing = new TreeSet<>();
 
-  /// By the name of a missing owner of code, the name that owns its objects.
+  /// Maps each missing owner of stored code to the role that owns its objects instead.
   private final Map<String, String> standIns = new TreeMap<>();
 
   KnownRoles(Selection selection, IdMap ids, CatalogSnapshot target) {
@@ -43,13 +40,13 @@ final class KnownRoles {
     this.target = target;
   }
 
-  /// The target with the stand-in roles. Call it before [#within].
+  /// Returns the target catalog with the stand-in roles. Call it before [#within].
   CatalogSnapshot addStandIns() {
     CatalogSnapshot catalog = target;
     for (String owner : StandInRoles.needed(selection, this::isMatched, target)) {
       RoleDescriptor old = selection.source().role(owner).orElse(null);
       if (old == null) {
-        standIns.put(owner, owner); // a trusted user, who had no role in the backup either
+        standIns.put(owner, owner); // a trusted user without a role
       } else if (ids.isRenumbered(old.id())) {
         RoleDescriptor role = StandInRoles.of(owner, ids.id(old.id()), catalog);
         catalog = catalog.with(role);
@@ -62,7 +59,7 @@ final class KnownRoles {
     return catalog;
   }
 
-  /// Tells of each role that was taken out so far.
+  /// Returns a warning for each role that was removed so far.
   List<String> remarks() {
     return missing.stream()
         .map(role ->
@@ -78,7 +75,8 @@ final class KnownRoles {
     return standIns.getOrDefault(role, selection.request().user());
   }
 
-  /// The ids of owners are still the backup's, and that of a missing role may be another's here.
+  /// Replaces a missing owner by the bootstrap role, because its id in the backup may belong to
+  /// another role here.
   private long ownerId(long id) {
     boolean hasStandIn =
         selection.source().role(id).filter(it -> standIns.containsKey(it.name())).isPresent();
@@ -130,9 +128,9 @@ final class KnownRoles {
     };
   }
 
-  /// Refuses an existing type or routine in the place of the backup's if another role controls it.
-  /// That role's code would run in the restored triggers and policies, and its DROP would take
-  /// columns along.
+  /// Refuses to use an existing type or routine in place of the backup's if another role owns it.
+  /// That role's code would run in the restored triggers and policies, and it could drop restored
+  /// columns by CASCADE.
   void requireTrustedOwner(Relation old, Relation present) {
     RoleDescriptor owner = present.owner().role(target).orElse(null);
     if (owner != null
@@ -163,7 +161,7 @@ final class KnownRoles {
     if (role != null && isMatched(role.id())) {
       return target.role(ids.id(role.id())).map(RoleDescriptor::name);
     }
-    // A trusted user had no role in the backup, or has none here.
+    // A trusted user may have no role in the backup, or none here.
     boolean trusted =
         target.role(name).isPresent() ? role == null : name.equals(selection.request().user());
     return trusted ? Optional.of(name) : Optional.empty();

@@ -11,9 +11,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Finds the foreign keys that guarded restored tables and belong to tables that are not restored.
-/// RESTORE changes no existing table, and today's rows of one may not fit the restored rows, so it
-/// names each key for the user to add.
+/// Finds the foreign keys that applied to restored tables but belong to tables that are not
+/// restored. RESTORE changes no existing table, whose current rows may not match the restored ones,
+/// so it lists each key for the user to add.
 public final class LostForeignKeys {
   private LostForeignKeys() {}
 

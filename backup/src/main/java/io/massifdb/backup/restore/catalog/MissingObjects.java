@@ -21,11 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Deals with the references from chosen relations to others: refuses them, or takes them away if an
- * option says so. What needs a temporary object is taken away in any case, as at the end of that
- * object's session.
- */
+/// Handles references from restored relations to relations that are not restored. It refuses them,
+/// or removes them if an option says so. Anything that needs a temporary object is always removed,
+/// as it would be when that object's session ends.
 final class MissingObjects {
   private final CatalogSnapshot source;
   private final RestoreRequest request;
@@ -122,7 +120,7 @@ final class MissingObjects {
 
   private Relation settleDefinitions(Relation relation) {
     Relation result = relation;
-    // Backwards, since checks are known by their places.
+    // Iterates backwards, because checks are identified by position.
     for (Definition definition : Definition.of(relation).reversed()) {
       long missing = firstMissing(definition);
       if (missing != 0) {
@@ -153,7 +151,7 @@ final class MissingObjects {
       leaveOut("trigger \"" + trigger.name() + "\" of " + describe(table), missing, null);
       return table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid()));
     }
-    // Without one of its policies a table could show more than it did.
+    // Without one of its policies a table could reveal more rows.
     if (!isGone(missing) || definition.isOfPolicy()) {
       throw refusal(describe(owner), missing, null);
     }
@@ -171,7 +169,7 @@ final class MissingObjects {
     return sequence.ownedBy(0, 0);
   }
 
-  /** 0 if all that it refers to is chosen. */
+  /// Returns the id of the first referenced object that is not restored, or 0 if there is none.
   private long firstMissing(Definition definition) {
     return definition.references().stream()
         .mapToLong(StoredText.Reference::objectId)

@@ -12,21 +12,19 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/**
- * A span of a backup's keys with the files, of all backups of the chain, that have keys in it.
- *
- * @param files in the order of their first keys
- */
+/// A unit of restore work: a span of a backup's keys, and all files of the chain that have keys in
+/// it.
+///
+/// @param files in the order of their first keys
 public record Piece(KeySpan span, List<DataFile> files) {
-  /** Fetching a file takes about as long as reading a piece's 64th part. */
+  /// The minimum weight of a file. Fetching one takes about as long as reading 1/64 of a piece.
   private static final long FILE_WEIGHT_MIN = 256 << 10;
 
-  /**
-   * Cuts at the first keys of files, when a piece has {@code bytes}. A file that lies across a cut
-   * is read on both sides, so a cut is put off while such files are more than half of the piece.
-   *
-   * @param wanted ascending spans; a file with no key in them is left out
-   */
+  /// Cuts the files into pieces of about `bytes`, at the first keys of files. A file that straddles
+  /// a cut is read on both sides, so a cut is postponed while such files make up more than half of
+  /// the piece.
+  ///
+  /// @param wanted ascending spans; a file with no key in them is left out
   public static List<Piece> cut(List<DataFile> files, List<KeySpan> wanted, long bytes) {
     NavigableMap<Key, KeySpan> byStart = new TreeMap<>();
     wanted.forEach(span -> byStart.put(span.start(), span));
@@ -67,7 +65,7 @@ public record Piece(KeySpan span, List<DataFile> files) {
     return files.stream().mapToLong(it -> Math.max(it.plainBytes(), FILE_WEIGHT_MIN)).sum();
   }
 
-  /** The files that begin here, so that each file belongs to one piece. */
+  /// Returns the files that start in this piece, which assigns each file to exactly one piece.
   public List<DataFile> ownFiles() {
     return Each.filter(files, it -> span.contains(it.first()));
   }

@@ -32,9 +32,7 @@ final class Renumbering {
   private final LongUnaryOperator ids;
   private final LongFunction<@Nullable SqlType> existingTypes;
 
-  /**
-   * @param existingTypes by old oid, the type of this cluster that is used in its place
-   */
+  /// @param existingTypes returns, for an old oid, the existing type that replaces it
   Renumbering(LongUnaryOperator ids, LongFunction<@Nullable SqlType> existingTypes) {
     this.ids = ids;
     this.existingTypes = existingTypes;
@@ -170,7 +168,8 @@ final class Renumbering {
     };
   }
 
-  /** A datum of an old type, with the new ids in its {@code regclass} and like parts. */
+  /// Converts a value of an old type, giving the new ids to its parts of `regclass` and similar
+  /// types.
   @Nullable Object value(@Nullable Object value, SqlType type) {
     return switch (value) {
       case null -> null;

@@ -23,21 +23,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
-/**
- * A catalog with the restored objects added. RESTORE computes it twice: at its start, to refuse
- * early, and in the transaction that publishes it, because other DDL goes on meanwhile.
- *
- * @param remarks what differs from the backup, for the user
- */
+/// A catalog with the restored objects added. RESTORE computes it twice: at its start, to fail
+/// early, and again in the transaction that publishes it, because other DDL may run meanwhile.
+///
+/// @param remarks the differences from the backup, for the user
 public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
 
-  /**
-   * Looks names up in {@code target}, so that a draft which records its reads conflicts with DDL
-   * that takes them or drops what the restored objects rely on.
-   *
-   * @throws SqlException if a name is in use, or an object that stands for one of the backup is
-   *     gone or differs
-   */
+  /// Looks names up in `target`. If that is a draft which records its reads, the restore conflicts
+  /// with DDL that takes those names or drops what the restored objects rely on.
+  ///
+  /// @throws SqlException if a name is in use, or an existing object that replaces one of the
+  ///   backup is gone or differs
   public static Restoration of(Selection selection, IdMap ids, CatalogSnapshot target) {
     Renumbering renumbering =
         new Renumbering(
@@ -86,7 +82,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
 
   private static Descriptor adapted(Descriptor descriptor, RestoreRequest request) {
     if (request.isOfTables() && descriptor instanceof TableDescriptor table) {
-      // Publications belong to the database. The caller decides which list the table again.
+      // Publications belong to the database. The caller decides which of them list the table again.
       TableReplication old = table.properties().replication();
       return table.withProperties(
           table
@@ -119,7 +115,8 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     }
   }
 
-  /** Rows hold the places of an enum's labels, so the type may have more labels but no others. */
+  /// Rows store enum labels by position, so the existing type may add labels but must not change
+  /// any.
   private static void requireSame(TypeDescriptor wanted, CatalogSnapshot target) {
     String schema = target.schema(wanted.schemaId()).map(SchemaDescriptor::name).orElse("");
     if (!(target.relation(wanted.databaseId(), schema, wanted.name()).orElse(null)
@@ -144,7 +141,8 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     }
   }
 
-  /** Restored indexes and generated columns hold what an immutable function has computed. */
+  /// An immutable function must have the same body, because restored indexes and generated columns
+  /// hold its results.
   private static void requireSame(RoutineDescriptor wanted, CatalogSnapshot target) {
     RoutineDescriptor present =
         target

@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The bytes of {@link RestoreDetails} and {@link RestoreTask}: see {@code restore.proto}. */
+/// Encodes [RestoreDetails] and [RestoreTask] as the messages of `restore.proto`.
 public final class RestoreCodec {
   private RestoreCodec() {}
 

@@ -5,15 +5,13 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.collect.Each;
 import java.util.List;
 
-/**
- * What a RESTORE job stores. A node that runs it derives the descriptors and the pieces from this
- * and the backup's manifests, which never change.
- *
- * @param backup the one of the chain that covers the moment
- * @param pieceBytes fixed at the start, because checkpoints name pieces by their numbers
- * @param storageIds the new ids under which rows are ingested, for the clean-up
- * @param sequenceIds the new ids of sequences, likewise
- */
+/// The stored details of a RESTORE job. The node that runs it derives the descriptors and pieces
+/// from these and from the backup's manifests, which never change.
+///
+/// @param backup the backup in the chain that covers the moment to restore
+/// @param pieceBytes fixed at the start, because checkpoints refer to pieces by number
+/// @param storageIds the new ids under which rows are ingested, for the cleanup
+/// @param sequenceIds the new ids of sequences, for the cleanup
 public record RestoreDetails(
     RestoreSource source,
     String chain,
@@ -24,9 +22,7 @@ public record RestoreDetails(
     List<Long> storageIds,
     List<Long> sequenceIds) {
 
-  /**
-   * @param chain up to the backup that covers the moment
-   */
+  /// @param chain the chain up to the backup that covers the moment to restore
   public static RestoreDetails of(
       RestoreSource source, BackupChain chain, Selection selection, IdMap ids, long pieceBytes) {
     return new RestoreDetails(

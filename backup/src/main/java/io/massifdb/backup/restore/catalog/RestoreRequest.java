@@ -5,21 +5,20 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a RESTORE statement asks for.
- *
- * @param targets by their ids in the backup
- * @param database the new name of the database, or the database that takes the tables; null for the
- *     names in the backup
- * @param user owns the objects whose owners this cluster does not know
- */
+/// The arguments of a RESTORE statement.
+///
+/// @param targets the objects to restore, by their ids in the backup
+/// @param database the database's new name, or the database that receives the tables; null for the
+///   names in the backup
+/// @param user becomes the owner of objects whose owner this cluster lacks
 public record RestoreRequest(
     BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user) {
 
-  /** What is left out, and not refused, if it needs an object that is not restored. */
+  /// The kinds of objects that an option skips, instead of failing, if they need an object that is
+  /// not restored.
   public enum Skipped {
     FOREIGN_KEYS,
-    /** The defaults that draw from them. */
+    /// Column defaults that use a missing sequence.
     SEQUENCES,
     SEQUENCE_OWNERS,
     VIEWS;

@@ -4,7 +4,7 @@ import io.massifdb.backup.archive.Seal;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.DestinationUris;
 
-/** Where a restore reads, and as of when. It holds secrets. */
+/// The location and the moment that a restore reads. It holds secrets.
 public record RestoreSource(String uri, Seal seal, Timestamp moment) {
   @Override
   public String toString() {

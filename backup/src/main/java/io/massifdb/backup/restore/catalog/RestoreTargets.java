@@ -18,14 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * Looks the names of a RESTORE up in a backup's catalog. A name of two parts begins with a schema
- * of the current database or, failing that, with a database.
- *
- * @param source the catalog at the moment that is restored
- * @param held whose rows the backup has
- * @param database the session's
- */
+/// Resolves the names of a RESTORE in a backup's catalog. A two-part name starts with a schema of
+/// the current database or, failing that, with a database.
+///
+/// @param source the catalog at the moment to restore
+/// @param held the objects whose rows the backup has
+/// @param database the session's database
 public record RestoreTargets(
     CatalogSnapshot source, BackupScope held, String database, List<String> searchPath) {
   private static final String HINT = "SHOW BACKUP lists what it has.";
@@ -51,7 +49,7 @@ public record RestoreTargets(
     };
   }
 
-  /// Warns of the tables that a star matches at the moment, and whose rows the backup lacks.
+  /// Warns of the tables that a `*` matches but whose rows the backup lacks.
   public List<String> remarks(BackupTargets targets) {
     List<Relation> lacking =
         targets.names().stream()
@@ -112,7 +110,7 @@ public record RestoreTargets(
     }
   }
 
-  /** Where the name is looked for, in order. */
+  /// Returns the schemas in which to look for a name, in order.
   private List<SchemaDescriptor> schemas(List<String> prefix, boolean star) {
     if (prefix.size() > 2) {
       throw new SqlException(

@@ -7,24 +7,20 @@ import io.massifdb.kvapi.KeySpan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A part of a restore that any node can do, any number of times.
- *
- * @param load null if the files are only checked
- */
+/// An idempotent part of a restore, which any node can run.
+///
+/// @param load null if the files are only verified
 public record RestoreTask(
     long jobId, RestoreSource source, List<DataFile> files, @Nullable Load load) {
 
-  /**
-   * Ingests the rows that the files hold for the moment.
-   *
-   * @param span of the backup's keys; the files may reach beyond it
-   * @param owners the tables and databases in the span that are restored
-   * @param border where the range that was split off for it begins; null if none was
-   */
+  /// Ingests the files' rows as of the moment to restore.
+  ///
+  /// @param span a span of the backup's keys; the files may reach beyond it
+  /// @param owners the restored tables and databases in the span
+  /// @param border the split point made for this load, or null
   public record Load(KeySpan span, List<Descriptor> owners, IdMap ids, @Nullable Key border) {}
 
-  /** What it takes, in bytes. */
+  /// Estimates the task's cost in bytes.
   public long weight() {
     return Piece.weight(files);
   }

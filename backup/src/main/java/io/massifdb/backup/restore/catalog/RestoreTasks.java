@@ -13,11 +13,9 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/**
- * The tasks of a restore. Both lists have one for each {@link Piece}.
- *
- * @param checks read every file once
- */
+/// The tasks of a restore. Both lists have one for each [Piece].
+///
+/// @param checks the tasks that verify the files, each file once
 public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
 
   public static RestoreTasks of(
@@ -55,16 +53,15 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
     return new RestoreTasks(checks, loads);
   }
 
-  /**
-   * @param reached the last key of the pieces before
-   */
+  /// Returns the split point for a piece.
+  ///
+  /// @param reached the last key of the preceding pieces
   private static Key border(EntryRewriter index, Key start, Key reached, IdMap ids) {
     long owner = KeyCodec.tableId(index.span().start().bytes());
     boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
     return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.border(start);
   }
 
-  /** All files that the restore reads. */
   public List<DataFile> files() {
     return checks.stream().flatMap(it -> it.files().stream()).toList();
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 final class RestoredCollations {
   private RestoredCollations() {}
 
-  /** The schema with only those of its collations that the relations use. */
+  /// Returns the schema with only the collations that the relations use.
   static SchemaDescriptor usedBy(
       Collection<Relation> relations, SchemaDescriptor schema, CatalogSnapshot source) {
     CatalogCollations known = new CatalogCollations(source, schema.databaseId());
@@ -43,11 +43,9 @@ final class RestoredCollations {
                                     .equals(defined))));
   }
 
-  /**
-   * Those of a restored schema's collations that the schema which stands for it lacks.
-   *
-   * @throws SqlException 42710 if the database has one with other rules
-   */
+  /// Returns the restored schema's collations that the corresponding target schema lacks.
+  ///
+  /// @throws SqlException 42710 if the database has one of the same name with other rules
   static List<DefinedCollation> lacking(SchemaDescriptor restored, CatalogSnapshot target) {
     CatalogCollations known = new CatalogCollations(target, restored.databaseId());
     List<DefinedCollation> lacking = new ArrayList<>();
@@ -67,7 +65,7 @@ final class RestoredCollations {
     return lacking;
   }
 
-  /** With what the database lacks added to the schema that stands for the restored one. */
+  /// Adds the missing collations to the corresponding target schema.
   static CatalogSnapshot added(SchemaDescriptor restored, CatalogSnapshot target) {
     List<DefinedCollation> lacking = lacking(restored, target);
     if (lacking.isEmpty()) {

@@ -21,11 +21,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The extensions and the objects of text search that restored tables bring into a database. */
+/// The extensions and text search objects that restored tables bring into a database.
 final class RestoredInstallations {
   private RestoredInstallations() {}
 
-  /** The database with only those that its relations among the given ones need. */
+  /// Returns the database with only the extensions and text search objects that its given relations
+  /// need.
   static DatabaseDescriptor usedBy(
       Collection<Relation> all, DatabaseDescriptor database, CatalogSnapshot source) {
     List<Relation> relations = all.stream().filter(it -> it.databaseId() == database.id()).toList();
@@ -62,7 +63,7 @@ final class RestoredInstallations {
     return type.kind() == kind || Each.any(TypeParts.of(type), it -> holds(it, kind));
   }
 
-  /** The ids of the schemas in which a database has them. */
+  /// Returns the ids of the schemas that hold the database's extensions and text search objects.
   static List<Long> schemas(DatabaseDescriptor database) {
     Installations all = database.installations();
     return Stream.concat(
@@ -71,11 +72,9 @@ final class RestoredInstallations {
         .toList();
   }
 
-  /**
-   * With what it lacks added to the database that stands for the restored one.
-   *
-   * @throws SqlException 42710 if another object has the name or the oid of one of text search
-   */
+  /// Adds what is missing to the corresponding target database.
+  ///
+  /// @throws SqlException 42710 if another object has the name or oid of a text search object
   static CatalogSnapshot added(DatabaseDescriptor restored, CatalogSnapshot target) {
     DatabaseDescriptor database = target.database(restored.id()).orElseThrow();
     Installations all = database.installations();
@@ -105,7 +104,7 @@ final class RestoredInstallations {
         all.searchObjects(), it -> isNamesake(it, wanted) && it.schemaId() == wanted.schemaId());
   }
 
-  /** It may have been renamed or changed since the backup. */
+  /// Whether the existing object is the backup's, which may have been renamed or changed since.
   private static boolean standsFor(SearchObject present, SearchObject wanted) {
     return isNamesake(present, wanted) || present.equals(wanted.with(present.header()));
   }

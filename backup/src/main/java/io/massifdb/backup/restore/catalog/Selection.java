@@ -30,22 +30,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/**
- * The objects that a restore takes out of a backup's catalog, under their old ids. Tables bring
- * their partitions, their types, their routines and the sequences that they own. Databases and
- * schemas are listed for every relation, also where the restore only adds to existing ones.
- *
- * @param source the backup's whole catalog
- * @param remarks what was left out, for the user
- */
+/// The objects that a restore takes from a backup's catalog, under their old ids. A table brings
+/// its partitions, types, routines and owned sequences. The database and schema of every relation
+/// are included, even if they already exist in the target.
+///
+/// @param source the backup's whole catalog
+/// @param remarks what was left out, for the user
 public record Selection(
     RestoreRequest request, CatalogSnapshot source, CatalogSnapshot chosen, List<String> remarks) {
 
-  /**
-   * Depends on nothing but its arguments, so that a node that takes the job over chooses the same.
-   *
-   * @throws SqlException 42704 if an object needs one that is not restored
-   */
+  /// The result depends only on the arguments, so a node that takes over the job selects the same
+  /// objects.
+  ///
+  /// @throws SqlException 42704 if an object needs one that is not restored
   public static Selection of(CatalogSnapshot backedUp, RestoreRequest request) {
     // The ids of the backup's roles mean nothing in another cluster.
     CatalogSnapshot source = Ownership.replaced(backedUp, it -> Owner.named(it.name(backedUp)));
@@ -110,7 +107,8 @@ public record Selection(
     return source.schema(schemaId).filter(it -> !CatalogNames.isTemporary(it.name())).isEmpty();
   }
 
-  /** The statement that was building or dropping an index at that moment had not returned. */
+  /// Leaves out the indexes that were being built or dropped, since those statements had not
+  /// returned.
   private static Relation withFinishedIndexes(
       Relation relation, CatalogSnapshot source, List<String> remarks) {
     if (!(relation instanceof TableDescriptor table)) {
@@ -173,7 +171,7 @@ public record Selection(
     return request.isOfTables() ? List.of() : List.copyOf(chosen.databases());
   }
 
-  /** The objects under whose ids something is stored, in the order of their keys. */
+  /// Returns the objects under whose ids data is stored, in key order.
   public List<Descriptor> owners() {
     List<Descriptor> owners = new ArrayList<>(storedTables());
     owners.addAll(wholeDatabases());
@@ -186,7 +184,7 @@ public record Selection(
     return Each.map(chosen.changesSince(CatalogSnapshot.empty()), DescriptorChange::descriptor);
   }
 
-  /** As messages name a relation of the backup. */
+  /// Names a relation of the backup for a message.
   static String describe(Relation relation, CatalogSnapshot source) {
     String schema = source.schema(relation.schemaId()).map(it -> it.name() + ".").orElse("");
     return relation.kindName() + " \"" + schema + relation.name() + "\"";

@@ -23,9 +23,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// A column of a table with rows that takes values from a sequence.
+/// A column that takes its values from a sequence, in a table that stores rows.
 ///
-/// @param owned the column, or that of an ancestor, owns the sequence
+/// @param owned whether the column, or that of an ancestor, owns the sequence
 public record SequenceColumn(TableDescriptor table, ColumnDescriptor column, boolean owned) {
   /// The columns of these tables by the ids of their sequences.
   public static Map<Long, List<SequenceColumn>> bySequence(

@@ -22,7 +22,7 @@ final class StandInRoles {
 
   private StandInRoles() {}
 
-  /// The names of the owners of code that the target lacks.
+  /// Returns the names of the owners of stored code that the target lacks.
   ///
   /// @param isMatched whether the target has a role for this id of the backup
   static SortedSet<String> needed(
@@ -43,7 +43,8 @@ final class StandInRoles {
     return owners;
   }
 
-  /// Only the action of a foreign key evaluates a default as the table's owner.
+  /// Whether the relation has code that runs as its owner. A column default does so only in a
+  /// foreign key's SET DEFAULT action.
   private static boolean holdsCode(Relation relation) {
     boolean runsDefaults =
         relation instanceof TableDescriptor table
@@ -66,7 +67,8 @@ final class StandInRoles {
     return !role.login() && role.name().equals(PREFIX + missing);
   }
 
-  /// The missing name stays free, so that an operator can still create that role.
+  /// Creates a stand-in. The missing name stays free, so that an operator can still create that
+  /// role.
   static RoleDescriptor of(String missing, long id, CatalogSnapshot catalog) {
     String name = PREFIX + missing;
     for (int n = 1;

@@ -28,7 +28,7 @@ final class Backlog implements AutoCloseable {
     return batches == 0;
   }
 
-  /// All that was ever added.
+  /// Returns the total of all bytes ever added.
   long spilledBytes() {
     return spilledBytes;
   }
@@ -43,7 +43,6 @@ final class Backlog implements AutoCloseable {
     batches++;
   }
 
-  /// The oldest batch; there must be one.
   Batch remove() {
     Batch batch = reader == null ? null : reader.next();
     if (batch == null) {

@@ -19,7 +19,7 @@ final class FlowOutbox {
   private int frames;
   private @Nullable CompletableFuture<FlowFrame> pull;
 
-  /// Without its rows; null while more may come.
+  /// The last frame, without its rows; null while more rows may come.
   private @Nullable FlowFrame end;
 
   private boolean failed;
@@ -43,7 +43,7 @@ final class FlowOutbox {
     }
   }
 
-  /// As [#add], for one who has asked [#hasCredit].
+  /// Like [#add] but never blocks. The caller has checked [#hasCredit].
   void put(byte[] batch) {
     change(
         () -> {
@@ -64,7 +64,8 @@ final class FlowOutbox {
     }
   }
 
-  /// Lets a pull go for which there are rows; true when one is left waiting for its first row.
+  /// Answers a waiting pull if there are rows. Returns true if a pull is still waiting for its
+  /// first row.
   boolean starves() {
     lock.lock();
     try {
@@ -90,13 +91,13 @@ final class FlowOutbox {
         false);
   }
 
-  /// Lets a pull go that waits, with whatever there is.
+  /// Answers a waiting pull with the rows so far, if any.
   void flush() {
     change(() -> {}, true);
   }
 
-  /// Is answered when the credit is used up, at the end, or by [#flush]. A pull out of turn means
-  /// that a frame was lost or a message doubled: it fails the flow.
+  /// The future completes when the credit is used up, at the end, or on [#flush]. A pull out of
+  /// sequence means that a frame was lost or a message duplicated, and fails the flow.
   CompletableFuture<FlowFrame> pull(int frame) {
     CompletableFuture<FlowFrame> answer = new CompletableFuture<>();
     change(

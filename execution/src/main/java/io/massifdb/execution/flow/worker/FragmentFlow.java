@@ -43,7 +43,7 @@ public final class FragmentFlow extends Flow {
 
   private static final int PART_BYTES = 4 << 20;
 
-  /// What goes to the gateway. With partitions that is only the report of its efforts.
+  /// The output for the gateway. If the flow feeds a shuffle, this carries only its statistics.
   private final FlowOutbox outbox;
 
   private final ShuffleOutput partitions;
@@ -134,7 +134,7 @@ public final class FragmentFlow extends Flow {
     }
   }
 
-  /// A frame for each partition that it feeds, and for each flow that it reads.
+  /// Allows one frame for each partition that this flow feeds and for each flow that it reads.
   private long bufferBytes() {
     FlowRequest.Wiring wiring = task.wiring();
     return task.creditBytes()
@@ -167,7 +167,8 @@ public final class FragmentFlow extends Flow {
                   evaluation,
                   (some, partition) ->
                       send(some, (part, encoded) -> writer.add(partition, part, encoded))));
-      // Before the partitions end, so that the report is there when the query's rows are.
+      // Report before the partitions end, so that the statistics are ready when the query's rows
+      // are.
       PlanProfile profile = context.profile();
       outbox.finish(
           profile == null ? List.of() : fragment.efforts(profile, writer.spilledBytes()),
@@ -186,7 +187,7 @@ public final class FragmentFlow extends Flow {
     }
   }
 
-  /// A wide batch travels in parts, so that a frame fits into a message.
+  /// Sends a wide batch in parts, so that each frame fits into a message.
   private void send(Batch batch, BiConsumer<Batch, byte[]> target) {
     byte[] encoded = BatchCodec.encode(batch);
     int parts = Math.min(batch.size(), Math.ceilDiv(encoded.length, PART_BYTES));
@@ -201,7 +202,8 @@ public final class FragmentFlow extends Flow {
     }
   }
 
-  /// Other flows of the transaction on this node are heard too.
+  /// Filters by span, because the observer also receives the costs of the transaction's other flows
+  /// on this node.
   private void note(RequestCost cost) {
     KeySpans spans = task.spans();
     if (cost instanceof RequestCost.OfRange request

@@ -10,8 +10,8 @@ import io.massifdb.expression.vector.Vector;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
 
-/// Divides rows by the hash of their keys, so that keys which a join or a grouping holds for equal
-/// meet. All nodes must agree on it: the function is part of the format.
+/// Partitions rows by the hash of their keys, so that keys that a join or grouping treats as equal
+/// reach the same partition. All nodes must agree on the hash, so it is part of the wire format.
 final class Partitioner {
   private final Expressions keys;
   private final int partitions;
@@ -22,7 +22,7 @@ final class Partitioner {
     this.partitions = partitions;
   }
 
-  /// Gives the rows of each partition that has some.
+  /// Passes the rows of each non-empty partition to `target`.
   void divide(Batch batch, EvaluationContext evaluation, ObjIntConsumer<Batch> target) {
     Vector[] values = keys.evaluate(batch, evaluation);
     int[][] rows = new int[partitions][batch.size()];
@@ -30,7 +30,8 @@ final class Partitioner {
     for (int i = 0; i < batch.size(); i++) {
       int row = batch.row(i);
       key.addRow(values, row);
-      // Mixed again: the receiver's hash tables and spill files go by the bits of the same hash.
+      // Mix again, because the receiver's hash tables and spill files use the bits of the same
+      // hash.
       long mixed = Integer.toUnsignedLong(KeyTable.hash(key) * 0x9E3779B9);
       int partition = (int) ((mixed * partitions) >>> 32);
       rows[partition][counts[partition]++] = row;

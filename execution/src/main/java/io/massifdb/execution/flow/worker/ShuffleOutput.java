@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 
 /// The partitions of one flow that wait to be pulled, each with its own credit.
 ///
-/// The flow waits for a partition whose credit is used up, unless the reader of another one waits
-/// for the flow. Then it goes on, and the rows without credit wait on disk. So nobody ever waits
-/// for a flow that waits for a reader, and there is no deadlock in whatever order readers pull.
+/// The flow blocks on a partition without credit, unless the reader of another partition is waiting
+/// for rows. In that case it continues and spills the rows without credit to disk. So no reader
+/// waits for a flow that waits for a reader, and no order of pulls can deadlock.
 ///
 /// Thread-safe; a [Writer] is confined to the flow's thread, which alone touches the disk.
 final class ShuffleOutput {
@@ -84,7 +84,7 @@ final class ShuffleOutput {
       return false;
     }
 
-    /// No more rows. Returns when none is left on disk.
+    /// Ends the output. Blocks until no rows are left on disk.
     void finish() {
       for (boolean done = false; !done; ) {
         refill();

@@ -14,12 +14,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Groups by hash and aggregates; one hash table for each grouping set. Without calls it is
-/// DISTINCT. When the groups exceed an operator's share of memory, rows of further groups go to
-/// disk ([Grouping]); after the groups in memory were delivered, one partition after the other is
-/// aggregated in their place.
+/// Hash aggregation, with one hash table per grouping set. Without calls it is DISTINCT. When the
+/// groups exceed an operator's memory, the rows of further groups spill to disk ([Grouping]). After
+/// the groups in memory are delivered, the spilled partitions are aggregated one at a time.
 public final class AggregateOperator implements Operator {
-  /// Rows of one partition that wait on disk.
   private record Waiting(List<Integer> set, SpillFile file, int level) {}
 
   private final Aggregate plan;
@@ -35,7 +33,8 @@ public final class AggregateOperator implements Operator {
     this.context = context;
   }
 
-  /// Whole groups can be left out, if the column tells all groups apart.
+  /// Passes the filter down only if the column is in every grouping set, so that it removes whole
+  /// groups.
   @Override
   public void restrict(int column, KeyFilter keys) {
     if (column < plan.groups().size()

@@ -18,12 +18,10 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The first row for each combination of values in some columns, delivered as soon as it comes.
-/// When the keys exceed an operator's share of memory, rows with keys that were not seen before go
-/// to disk by the hash of the key; when the input has ended, one partition after the other is read
-/// in its place.
+/// Streams the first row for each combination of values in some columns. When the keys exceed an
+/// operator's memory, rows with unseen keys spill to disk, partitioned by hash. After the input
+/// ends, the partitions are processed one at a time.
 public final class DistinctOperator implements Operator {
-  /// Rows of one partition that wait on disk.
   private record Waiting(SpillFile file, int level) {}
 
   private final PhysicalPlan plan;
@@ -109,7 +107,7 @@ public final class DistinctOperator implements Operator {
     return count == 0 ? null : batch.select(selection, count);
   }
 
-  /// Null when the hash has no more bits to spread by: then the keys must fit.
+  /// Returns null if the hash has no bits left to partition by; the keys must then fit in memory.
   private @Nullable SpillPartitions overflow(KeyTable known) {
     int level = current == null ? 0 : current.level() + 1;
     if (level > SpillPartitions.LEVELS_MAX || known.size() == 0) {
@@ -120,7 +118,8 @@ public final class DistinctOperator implements Operator {
     return files;
   }
 
-  /// The keys of the input so far are done with; null when no partition waits.
+  /// Drops the keys seen so far and starts the next spilled partition. Returns null if there is
+  /// none.
   private @Nullable KeyTable nextPartition(KeyTable known) {
     SpillPartitions files = overflow;
     if (files != null) {

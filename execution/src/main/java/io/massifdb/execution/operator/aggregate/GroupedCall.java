@@ -64,8 +64,7 @@ final class GroupedCall implements AutoCloseable {
         context);
   }
 
-  /// @param groups group of the i-th living row
-  /// @param groupCount groups so far
+  /// @param groups the group of the i-th selected row @param groupCount the number of groups so far
   void add(Batch batch, int[] groups, int groupCount) {
     Batch rows = batch;
     int[] numbers = groups;
@@ -147,7 +146,7 @@ final class GroupedCall implements AutoCloseable {
     }
   }
 
-  /// No more rows.
+  /// Called after the last row.
   void finish(int groupCount) {
     accumulator.ensureGroups(groupCount);
     RowStore store = ordered;
@@ -175,7 +174,6 @@ final class GroupedCall implements AutoCloseable {
     return accumulator.result(group);
   }
 
-  /// Memory reserved for all groups.
   long heldBytes() {
     long held = reservedBytes;
     if (seen != null) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// the rows of known groups are still aggregated, and those of new ones go to partitions on disk,
 /// to be grouped later by a grouping of the next level.
 final class Grouping implements AutoCloseable {
-  /// The number of a row whose group is on disk.
+  /// The group number of a row whose group is not in memory.
   private static final int ELSEWHERE = -1;
 
   private final Aggregate plan;
@@ -37,9 +37,8 @@ final class Grouping implements AutoCloseable {
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
 
-  /// @param set places in the plan's groups
-  /// @param level how often the rows were spread over partitions before
-  /// @param limitBytes beyond it new groups go to disk
+  /// @param set indexes into the plan's groups @param level how many times the rows have been
+  ///   partitioned already @param limitBytes new groups spill above this size
   Grouping(
       Aggregate plan, List<Integer> set, int level, long limitBytes, ExecutionContext context) {
     this.plan = plan;
@@ -125,8 +124,8 @@ final class Grouping implements AutoCloseable {
     }
   }
 
-  /// Where rows of new groups go; null while there is room for groups, or when the hash has no more
-  /// bits to spread by.
+  /// Returns the partitions for rows of new groups. Null while groups still fit, or if the hash has
+  /// no bits left to partition by.
   private @Nullable SpillPartitions overflow() {
     if (overflow == null
         && columns.length > 0
@@ -146,12 +145,12 @@ final class Grouping implements AutoCloseable {
     return held;
   }
 
-  /// No more rows.
+  /// Called after the last row.
   void finish() {
     calls.forEach(call -> call.finish(keys.size()));
   }
 
-  /// The partitions with the rows of other groups; they are the caller's to close.
+  /// Returns the spilled partitions. The caller must close them.
   List<SpillFile> takeSpilled() {
     SpillPartitions files = overflow;
     if (files == null) {
@@ -170,7 +169,6 @@ final class Grouping implements AutoCloseable {
     return keys.size();
   }
 
-  /// Appends the rows of the groups `from` to `to`, exclusively.
   void appendResults(int from, int to, Vector[] results) {
     int keyCount = plan.groups().size();
     for (int place = 0; place < keyCount; place++) {

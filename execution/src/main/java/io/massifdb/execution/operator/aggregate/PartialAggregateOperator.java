@@ -11,8 +11,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The lower phase of an aggregation over any rows. When the groups grow many it delivers them and
-/// begins anew, so it needs no disk.
+/// The first phase of a two-phase aggregation. When its groups grow too large it emits them and
+/// starts again, so it never spills.
 public final class PartialAggregateOperator implements Operator {
   private static final long GROUP_BYTES_MAX = 1 << 20;
 

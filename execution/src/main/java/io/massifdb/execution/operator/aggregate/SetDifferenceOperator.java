@@ -42,7 +42,7 @@ public final class SetDifferenceOperator implements Operator {
         context.evaluation().checkCancelled();
         for (int i = 0; i < batch.size(); i++) {
           key.addRow(batch.columns(), batch.row(i));
-          // Asked first, since it may exchange the array.
+          // Call this first, because it may replace the array.
           int number = number(table);
           counts[number]++;
         }

@@ -19,15 +19,16 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the right plan for each left row, in their order and as far as rows are wanted (ADR 0064).
+/// Runs the right plan for each left row, in order and only as far as rows are wanted (ADR 0064).
 ///
-/// Before that, it tries a group of rows, fetches in one round all that they would read, and tries
-/// them again, until nothing is missing. A row whose trial is complete, or whose values an earlier
-/// row had, needs no run. So errors and volatile calls happen in real runs only, as without groups.
+/// To batch reads, it first runs [Trials] for a group of rows, fetches everything they would read
+/// in one round, and repeats until nothing is missing. A row needs no real run if its trial
+/// completed or an earlier row had the same values. Errors and volatile calls happen only in real
+/// runs, exactly as without batching.
 public final class ApplyOperator implements Operator {
   private static final int FIRST_GROUP_ROWS = 16;
 
-  /// Each round tries a row from its beginning.
+  /// Limits the rounds, because each one restarts a row's trial from the beginning.
   private static final int ROUNDS_MAX = 8;
 
   private final Apply plan;
@@ -39,7 +40,8 @@ public final class ApplyOperator implements Operator {
   private final List<SqlType> types;
   private final Vector[] noRight;
 
-  /// Null within a trial, which collects our reads itself, and when the right plan reads no table.
+  /// Null inside another trial, which collects these reads itself, and if the right plan reads no
+  /// table.
   private final @Nullable BatchedReads reads;
 
   private final @Nullable Trials trials;
@@ -54,7 +56,7 @@ public final class ApplyOperator implements Operator {
   private int groupEnd;
   private int groupRows = FIRST_GROUP_ROWS;
 
-  /// So many rows run without trials when groups turn out not to pay; more each time.
+  /// How many rows run without trials after batching has not paid off. It grows each time.
   private long pauseRows = FIRST_GROUP_ROWS;
 
   private long pausedRows;
@@ -64,9 +66,8 @@ public final class ApplyOperator implements Operator {
   /// How many rows the right plan is asked for at a time; fixed for a group.
   private int rightRows = ALL;
 
-  /// @param right over `data` and `outer`
-  /// @param data from [BatchedReads#over]
-  /// @param copies makes further operators of the right plan
+  /// @param right reads from `data` and `outer` @param data from [BatchedReads#over] @param copies
+  ///   creates further operators for the right plan
   public ApplyOperator(
       Apply plan,
       Operator left,
@@ -153,7 +154,7 @@ public final class ApplyOperator implements Operator {
     }
   }
 
-  /// False when the reads of the group were too many or too long.
+  /// Returns false if the group's reads were too many or too long.
   private boolean tryGroup(BatchedReads reads, Trials trials) {
     reads.makeRoom();
     BitSet open = new BitSet();
@@ -251,7 +252,8 @@ public final class ApplyOperator implements Operator {
     return result.start() < result.end();
   }
 
-  /// Joins one batch of the right plan. A left row may have more partners than fit into memory.
+  /// Joins only one batch of the right plan, because a left row may have more matches than fit in
+  /// memory.
   private void advance(Run current, BatchBuilder builder) {
     Batch found = right.next(rightRowsWanted());
     current.keeps &= outer.volatileCalls() == current.volatileCalls;
@@ -272,7 +274,8 @@ public final class ApplyOperator implements Operator {
     finish(current.leftRow, current.matched, builder);
   }
 
-  /// Trials and runs must ask alike, so that a run finds the pages that were fetched for it.
+  /// Trials and real runs must use the same value, so that a run finds the pages that were fetched
+  /// for it.
   private int rightRowsWanted() {
     return plan.kind().showsRight() ? rightRows : 1;
   }
@@ -301,13 +304,13 @@ public final class ApplyOperator implements Operator {
     }
   }
 
-  /// The right plan while it runs for one left row.
   private final class Run {
     final int leftRow;
     final int start = known.size();
     final long volatileCalls = outer.volatileCalls();
 
-    /// Whether the result is kept for later rows. The one row of a gate has none.
+    /// Whether the result is cached for later rows. A left input of a single row without columns
+    /// has no later rows.
     boolean keeps = rows.columnCount() > 0 || rows.size() > 1;
 
     boolean matched;

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the reads that trials want, fetches them together and keeps the results for the runs
-/// that follow. What is not kept is read from the transaction. A statement sees neither its own
-/// writes nor later ones of others, so a result stays true while it runs.
+/// Collects the reads that trials request, fetches them together and caches the results for the
+/// following runs. Anything not cached is read from the transaction. A statement sees neither its
+/// own writes nor later ones of others, so a result stays valid while it runs.
 public final class BatchedReads extends SubQueryAccess {
   private static final int ENTRY_BYTES = 200;
   private static final int WANTED_MAX = 4096;
@@ -45,7 +45,7 @@ public final class BatchedReads extends SubQueryAccess {
     this.bytesMax = bytesMax(context);
   }
 
-  /// What a sub-query keeps for later rows, of reads and again of results.
+  /// The memory limit of a subquery's read cache, and separately of its result cache.
   static long bytesMax(ExecutionContext context) {
     return Math.min(8 << 20, context.memory().limitBytes() / 32);
   }
@@ -55,7 +55,7 @@ public final class BatchedReads extends SubQueryAccess {
     return context.data() instanceof SubQueryAccess ? context.data() : new BatchedReads(context);
   }
 
-  /// Counts the reads of trials that were not at hand.
+  /// Returns how many reads of trials missed the cache.
   long misses() {
     return misses;
   }
@@ -89,7 +89,7 @@ public final class BatchedReads extends SubQueryAccess {
     }
   }
 
-  /// Fetches what is wanted; false when that was too much, or not worth it.
+  /// Fetches the requested reads. Returns false if they were too large or not worth batching.
   boolean fetch() {
     List<Key> keys = List.copyOf(wantedKeys);
     List<PageRead> reads = List.copyOf(wantedPages);
@@ -113,7 +113,7 @@ public final class BatchedReads extends SubQueryAccess {
     }
   }
 
-  /// Returns how many of them were long, or did not come.
+  /// Returns how many of the pages were long or were not returned.
   private int fetchPages(List<PageRead> reads) {
     List<@Nullable Page> found = data.firstPages(reads);
     int poor = 0;
@@ -142,7 +142,7 @@ public final class BatchedReads extends SubQueryAccess {
     return bytes == null ? 0 : bytes.length;
   }
 
-  /// Before a group of outer rows.
+  /// Called before each group of outer rows.
   void makeRoom() {
     if (bytes > bytesMax / 4) {
       clear();

@@ -6,7 +6,7 @@ import io.massifdb.execution.access.DataAccess.PageRead;
 import io.massifdb.kvapi.KeySpans;
 import org.jspecify.annotations.Nullable;
 
-/// A scan over the pages that were fetched for it, as far as they go.
+/// A scan that is served from prefetched pages for as long as there are any.
 abstract class FetchedChunks implements DataAccess.Chunks {
   private final BatchedReads reads;
 
@@ -20,9 +20,9 @@ abstract class FetchedChunks implements DataAccess.Chunks {
     this.unread = scan;
   }
 
-  /// The next piece from the first page on that is not at hand.
+  /// Returns the next chunk when `page` has not been prefetched.
   ///
-  /// @param rest all that the scan has still to read
+  /// @param rest everything that the scan still has to read
   abstract @Nullable Chunk notFetched(PageRead page, PageRead rest, long rowsMax);
 
   @Override
@@ -43,7 +43,7 @@ abstract class FetchedChunks implements DataAccess.Chunks {
     long left = limit == 0 ? 0 : limit - page.chunk().rows();
     unread = spans == null || (limit > 0 && left <= 0) ? null : rest.over(spans, left);
     Chunk chunk = page.chunk();
-    // As from a cursor, a piece of pairs is not empty.
+    // Like a real cursor, never end with an empty chunk of pairs.
     return chunk.output() == null && chunk.rows() == 0 && unread == null ? null : chunk;
   }
 

@@ -8,11 +8,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The rows that runs of a sub-query have delivered, by the values that they read of the outer row.
+/// Caches the results of a subquery, keyed by the values that it read from the outer row.
 final class KnownResults {
   private static final int ENTRY_BYTES = 150;
 
-  /// The rows of one run.
   record Result(int start, int end) {}
 
   private final List<SqlType> types;
@@ -62,7 +61,7 @@ final class KnownResults {
     return byArguments.isEmpty() ? null : byArguments.get(outer.arguments());
   }
 
-  /// The rows from `start` on are the result for this outer row.
+  /// Records the rows from `start` on as the result for this outer row.
   Result finish(OuterRow outer, int start) {
     Result result = new Result(start, rows);
     List<@Nullable Object> arguments = keyBytes > bytesMax ? null : outer.arguments();
@@ -76,7 +75,7 @@ final class KnownResults {
     return result;
   }
 
-  /// Before a group of outer rows; results that were handed out end here.
+  /// Called before each group of outer rows. It may invalidate results returned earlier.
   void makeRoom() {
     if (bytes() > bytesMax / 2) {
       clear();

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a sub-query sees of the query around it. Notes which columns of the outer row it reads, and
-/// whether it calls volatile functions: that tells when two runs must have the same result.
+/// A subquery's view of the enclosing query. It tracks which columns of the outer row the subquery
+/// reads and whether it calls volatile functions, which tells when two runs must have the same
+/// result.
 public final class OuterRow extends ScopedEvaluation {
   private final int id;
   private final BitSet read = new BitSet();
@@ -19,7 +20,7 @@ public final class OuterRow extends ScopedEvaluation {
   private int place;
   private long volatileCalls;
 
-  /// @param id of the correlation
+  /// @param id the correlation id
   public OuterRow(EvaluationContext outer, int id) {
     super(outer);
     this.id = id;
@@ -45,13 +46,13 @@ public final class OuterRow extends ScopedEvaluation {
     volatileCalls++;
   }
 
-  /// Counts the calls of volatile functions.
   long volatileCalls() {
     return volatileCalls;
   }
 
-  /// The values of the columns that any run has read so far; null if `equals` is not known to tell
-  /// all values of one apart. Lists from before and after another column was read differ in length.
+  /// Returns the values of the columns that any run has read so far, or null if one has a type
+  /// whose `equals` may treat distinct values as equal. Once another column is read the lists get
+  /// longer, so they never equal earlier ones.
   @Nullable List<@Nullable Object> arguments() {
     List<@Nullable Object> values = new ArrayList<>(2);
     for (int column = read.nextSetBit(0); column >= 0; column = read.nextSetBit(column + 1)) {

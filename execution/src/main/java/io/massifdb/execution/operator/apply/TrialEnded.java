@@ -1,6 +1,6 @@
 package io.massifdb.execution.operator.apply;
 
-/// A trial has come to something that only the real run may do.
+/// Thrown when a trial reaches something that only a real run may do.
 public final class TrialEnded extends RuntimeException {
   public TrialEnded() {
     super(null, null, false, false);

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The data as a trial sees it: what is fetched already, and else nothing.
+/// The data as a trial sees it: only what has been fetched already.
 final class TrialReads extends SubQueryAccess {
   private final BatchedReads reads;
   private final TableUsage usage;
@@ -52,7 +52,7 @@ final class TrialReads extends SubQueryAccess {
     }
   }
 
-  /// A scan that is worth flows is worth its round trip.
+  /// Ends the trial: a scan large enough for flows gains nothing from batching.
   @Override
   public @Nullable FlowTargets flows(KeySpans spans) {
     throw new TrialEnded();

@@ -12,22 +12,23 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a copy of a sub-query so that nobody can tell: it sends no request, calls no volatile
-/// function and raises no error. A read that is not at hand finds nothing and is noted as wanted.
+/// Makes trial runs of a subquery, on a copy and without side effects: a trial sends no request,
+/// calls no volatile function and raises no error. A read that is not cached finds nothing and is
+/// recorded for the next fetch.
 final class Trials {
-  /// What computes for longer gains little from a round trip less.
+  /// A subquery that computes for longer gains little from saving a round trip.
   private static final int STEPS_MAX = 4096;
 
-  /// On the empty results of wanted reads a recursion might never end.
+  /// A lower limit after a cache miss, because a recursion might never end on the false empty
+  /// result.
   private static final int STEPS_AFTER_MISS_MAX = 32;
 
-  /// How a trial went.
   enum Outcome {
-    /// It had all that it read: its rows are the sub-query's.
+    /// All its reads were cached, so its rows are the subquery's result.
     COMPLETE,
-    /// It can be tried again when the wanted reads are fetched.
+    /// It can be retried once the requested reads have been fetched.
     WANTS_READS,
-    /// The rest is up to the real run.
+    /// It gave up, so a real run is needed.
     ENDED
   }
 
@@ -67,7 +68,7 @@ final class Trials {
   Outcome attempt(Predicate<Operator> run) {
     Operator operator =
         copy == null ? copies.apply(new TrialReads(reads, usage), evaluation) : copy;
-    // Operators are not made to be opened again after an exception.
+    // Operators cannot be reopened after an exception.
     copy = null;
     steps = 0;
     usage.clear();
@@ -77,9 +78,9 @@ final class Trials {
       complete = run.test(operator);
       copy = operator;
     } catch (TrialEnded _) {
-      // The real run goes on from here.
+      // The real run will do the work.
     } catch (SqlException failure) {
-      // The real run meets it again, unless it is the transaction's or the session's.
+      // The real run will raise the error again, unless it concerns the transaction or the session.
       if (failure.state().code().startsWith("40") || failure.state().code().startsWith("57")) {
         throw failure;
       }
@@ -95,7 +96,7 @@ final class Trials {
     usage.tell(reads.usage());
   }
 
-  /// What a trial has read. It counts only if the trial takes the place of a real run.
+  /// Buffers the read statistics of a trial. They count only if the trial replaces a real run.
   static final class HeldUsage implements TableUsage {
     private final List<Consumer<TableUsage>> held = new ArrayList<>();
 

@@ -28,7 +28,7 @@ public final class CteRows implements AutoCloseable {
     this.first = new RowStore(types, context.memory());
   }
 
-  /// One more scan over all rows.
+  /// Returns a new, independent scan over all rows.
   public Operator reader() {
     return reader(() -> {});
   }
@@ -103,7 +103,6 @@ public final class CteRows implements AutoCloseable {
     }
   }
 
-  /// Computes and keeps the next rows; null at the end.
   private @Nullable Batch fetch() {
     if (!opened) {
       opened = true;

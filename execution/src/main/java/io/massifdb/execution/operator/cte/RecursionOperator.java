@@ -11,7 +11,7 @@ import io.massifdb.planner.plan.PhysicalPlan.Recursion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// WITH RECURSIVE: rounds of the step over what the last round added.
+/// WITH RECURSIVE: runs the step repeatedly over the rows that the previous round added.
 public final class RecursionOperator implements Operator {
   private final Recursion plan;
   private final Operator seed;

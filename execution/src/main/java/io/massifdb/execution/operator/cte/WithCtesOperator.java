@@ -15,7 +15,7 @@ public final class WithCtesOperator implements Operator {
     this.body = body;
   }
 
-  /// For a caller that runs it many times over the same rows of the CTEs.
+  /// Exposed for a caller that runs the body many times over the same CTE rows.
   public Operator body() {
     return body;
   }

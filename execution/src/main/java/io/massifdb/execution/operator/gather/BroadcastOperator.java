@@ -10,8 +10,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The right side of a join in flows. Its rows are collected for them; when they turn out too many,
-/// the join runs at the gateway and gets those that were collected, then the rest.
+/// Collects the right side of a join so that it can be sent to every flow. If it turns out too
+/// large, the join runs at the gateway and reads the collected rows first, then the rest.
 public final class BroadcastOperator implements Operator {
   private static final long BYTES_MAX = 4 << 20;
 
@@ -26,7 +26,7 @@ public final class BroadcastOperator implements Operator {
     this.types = types;
   }
 
-  /// False when they are too large together.
+  /// Returns false if the broadcasts together are too large.
   static boolean collectAll(List<BroadcastOperator> broadcasts) {
     long left = BYTES_MAX;
     for (int i = 0; i < broadcasts.size() && left >= 0; i++) {
@@ -35,7 +35,7 @@ public final class BroadcastOperator implements Operator {
     return left >= 0;
   }
 
-  /// @return what is left of the bytes; negative when they did not suffice
+  /// Returns the unused part of `bytesMax`, which is negative if the rows did not fit.
   private long collect(long bytesMax) {
     open();
     long left = bytesMax;

@@ -7,7 +7,7 @@ import io.massifdb.expression.vector.Batch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Batches as they travel between nodes, read as rows.
+/// Decodes batches from the format in which nodes exchange them.
 final class EncodedRows implements Operator {
   private final List<byte[]> batches;
   private final List<SqlType> types;

@@ -27,10 +27,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
 
-/// The flows of one Gather, seen from the gateway: one for each range or piece of one, of which a
-/// window runs at a time.
+/// The gateway's handle on the flows of one Gather. There is one flow per range or piece of a
+/// range, and a limited window of them runs at a time.
 ///
-/// They are read in key order, so rows come as they would from one scan. Confined to the query's
+/// They are read in key order, so rows arrive as from a single scan. Confined to the query's
 /// thread.
 final class FlowSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 256 << 10;
@@ -45,7 +45,8 @@ final class FlowSet implements AutoCloseable {
   private final Deque<Started> started = new ConcurrentLinkedDeque<>();
   private final int window;
 
-  /// Nodes on which a flow has failed: one that is cut off shall cost one timeout, not one a range.
+  /// Nodes on which a flow has failed. They are skipped, so that an unreachable node costs one
+  /// timeout, not one per range.
   private final Set<NodeId> shunned = new TreeSet<>();
 
   private int frames;
@@ -63,7 +64,7 @@ final class FlowSet implements AutoCloseable {
             Math.min(parts.size(), WINDOW_MAX));
   }
 
-  /// Ends the flow that was read last and turns to the next; null when there is none.
+  /// Closes the current flow and moves to the next. Returns null if there is none.
   @Nullable RangePart advance(byte[] fragment, ExecutionContext context) {
     if (!started.isEmpty()) {
       tell(started.removeFirst(), new FlowRequest.Close());
@@ -75,7 +76,7 @@ final class FlowSet implements AutoCloseable {
       transaction.addReads(part.spans().all(), false);
       started.add(new Started(part, flows.newId(transaction.id())));
       if (!shunned.contains(part.node())) {
-        // Together they hold no more than the query may.
+        // The flows of the window share the query's memory limit.
         MemoryBudget memory = context.memory();
         tell(
             started.getLast(),
@@ -97,7 +98,7 @@ final class FlowSet implements AutoCloseable {
     return started.isEmpty() ? null : started.getFirst().part();
   }
 
-  /// The next frame of the present flow; null when that has failed.
+  /// Returns the next frame of the current flow, or null if that flow has failed.
   @Nullable FlowFrame pull(ExecutionContext context) {
     Started flow = started.getFirst();
     RangePart part = flow.part();
@@ -115,7 +116,7 @@ final class FlowSet implements AutoCloseable {
       tell(flow, new FlowRequest.Close());
     }
     PlanProfile profile = context.profile();
-    // What flows of this node ask of their ranges the profile is told by the transaction.
+    // The transaction already reports the range requests of local flows to the profile.
     if (profile != null && (frame == null || !part.node().equals(flows.self()))) {
       profile.add(
           new RequestCost.OfRange(
@@ -137,7 +138,7 @@ final class FlowSet implements AutoCloseable {
     return frame.isCompletedExceptionally() ? null : frame.resultNow();
   }
 
-  /// On the clock's thread: the query's may be busy with rows for long.
+  /// Runs on the clock's thread, because the query's thread may be busy with rows for a long time.
   private void keepAlive() {
     if (!closed) {
       started.forEach(flow -> tell(flow, new FlowRequest.Keep()));

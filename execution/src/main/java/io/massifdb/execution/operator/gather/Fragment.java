@@ -19,14 +19,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What stands below a Gather or a Shuffle, down to a scan and the next Shuffles, as another node
-/// gets it: without parameters, session or catalog.
+/// The part of a plan that is sent to another node: everything below a Gather or a Shuffle, down to
+/// a scan and the next Shuffles. It needs no parameters, session or catalog.
 ///
-/// @param root its leaves tell nothing but their columns
-/// @param scan null when there is a Shuffle in its place
-/// @param broadcasts the batches of the right sides of joins, from the lowest to the highest
-/// @param keys of the Shuffle above it; empty below a Gather
-/// @param counted null without a scan, and from a gateway that keeps no statistics
+/// @param root its leaves carry only their columns @param scan null when there is a Shuffle in its
+///   place @param broadcasts the batches of the right sides of joins, from the lowest to the
+///   highest @param keys the keys of the Shuffle above it; empty below a Gather @param counted null
+///   without a scan, or if the gateway keeps no statistics
 public record Fragment(
     PhysicalPlan root,
     @Nullable ScanProgram scan,
@@ -34,16 +33,16 @@ public record Fragment(
     List<Expression> keys,
     @Nullable Counted counted) {
 
-  /// For whom the entries of the scan are counted, as [TableUsage#read] takes it.
+  /// The table and index to which [TableUsage#read] attributes the scanned entries.
   record Counted(long tableId, int indexId) {
     static Counted of(PhysicalPlan.IndexScan scan) {
       return new Counted(scan.index().tableId(), Reads.indexId(scan));
     }
   }
 
-  /// The operators for some of the scan's spans, and for one partition of the Shuffles.
+  /// Creates the operators for some of the scan's spans and one partition of the Shuffles.
   ///
-  /// @param inputs for each of [Distribution#shuffles]
+  /// @param inputs one for each of [Distribution#shuffles]
   public Operator over(
       @Nullable KeySpans spans,
       List<Operator> inputs,
@@ -71,14 +70,14 @@ public record Fragment(
     return factory.create(root);
   }
 
-  /// What the stages did, from the root to the scan.
+  /// Returns the statistics of the stages, from the root to the scan.
   public List<FlowFrame.Effort> efforts(PlanProfile profile) {
     return Distribution.stages(root).stream()
         .map(stage -> profile.measure(stage).toEffort())
         .toList();
   }
 
-  /// The same, after what the Shuffle above did.
+  /// Returns the statistics of the Shuffle above, followed by those of the stages.
   public List<FlowFrame.Effort> efforts(PlanProfile profile, long spilledBytes) {
     List<FlowFrame.Effort> efforts = new ArrayList<>(efforts(profile));
     FlowFrame.Effort top = efforts.getFirst();

@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of a [Fragment].
+/// Encodes and decodes a [Fragment].
 public final class FragmentCodec {
   private final ProgramBinder binder;
   private final Iterator<List<byte[]>> broadcasts;
@@ -40,7 +40,7 @@ public final class FragmentCodec {
     this.broadcasts = fragment.broadcasts().iterator();
   }
 
-  /// @param session gives the values of all that has no column in it
+  /// @param session evaluates the subexpressions that reference no column
   static byte[] encode(Fragment fragment, EvaluationContext session) {
     FragmentCodec codec = new FragmentCodec(fragment, session);
     var out = FlowProto.Fragment.newBuilder().addAllKeys(codec.bytesOfAll(fragment.keys()));
@@ -149,7 +149,7 @@ public final class FragmentCodec {
         : ByteString.copyFrom(ExpressionCodec.encode(binder.bind(expression)));
   }
 
-  /// @throws IllegalArgumentException when it is none, or one of a later version
+  /// @throws IllegalArgumentException if the bytes are malformed or come from a later version
   public static Fragment decode(byte[] bytes) {
     FlowProto.Fragment in;
     try {

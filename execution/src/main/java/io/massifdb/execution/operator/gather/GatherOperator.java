@@ -27,12 +27,13 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Has its input computed by [Flows], or runs it here: when the scan is small and lies on this
-/// node, the transaction has written, a join above has keys for the scan, or too much would be
-/// broadcast.
+/// Computes its input with [Flows]. It runs the input locally instead if the scan is small and on
+/// this node, the transaction has written, a join above has a key filter for the scan, or the
+/// broadcast would be too large.
 ///
-/// No row of a flow is passed on before its last frame has come; more than one frame waits on disk.
-/// So the part of a flow that fails can be computed again, and no row is lost or doubled.
+/// No row of a flow is passed on before its last frame has arrived; a result of several frames
+/// waits on disk. So the part of a failed flow can be recomputed without losing or duplicating
+/// rows.
 public final class GatherOperator implements Operator {
   private final PhysicalPlan.Gather plan;
   private final Operator whole;
@@ -43,7 +44,7 @@ public final class GatherOperator implements Operator {
   private @Nullable FlowSet flows;
   private byte[] fragment = new byte[0];
 
-  /// The rows of the present range, and the file that they are in if they are in one.
+  /// The rows of the current range. `spool` is their file if they were spilled.
   private @Nullable Operator part;
 
   private @Nullable SpillFile spool;
@@ -99,7 +100,7 @@ public final class GatherOperator implements Operator {
     }
   }
 
-  /// Such a join does not even begin its scan.
+  /// Whether an inner or semi join has an empty right side. Such a join never starts its scan.
   private boolean joinsNothing() {
     Iterator<BroadcastOperator> rights = broadcasts.iterator();
     for (PhysicalPlan stage : plan.stages().reversed()) {
@@ -161,7 +162,7 @@ public final class GatherOperator implements Operator {
     return rows;
   }
 
-  /// All rows of the present flow; null when it has failed.
+  /// Returns all rows of the current flow, or null if it has failed.
   private @Nullable Operator received(FlowSet from) {
     for (FlowFrame frame = from.pull(context); frame != null; frame = from.pull(context)) {
       Operator rows = new EncodedRows(frame.batches(), plan.types());

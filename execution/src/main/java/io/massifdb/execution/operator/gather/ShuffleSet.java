@@ -26,19 +26,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// The flows of one Gather with Shuffles below it, seen from the gateway (ADR 0063). A fragment
-/// with a scan runs once on each node that leads some of it, any other once for each partition. All
-/// run at the same time. Confined to the query's thread.
+/// The gateway's handle on the flows of one Gather with Shuffles below it (ADR 0063). A fragment
+/// with a scan runs once on each node that is leaseholder for part of the scan; any other runs once
+/// per partition. All run at the same time. Confined to the query's thread.
 final class ShuffleSet implements AutoCloseable {
   private static final int CREDIT_BYTES = 128 << 10;
 
   private final Flows flows;
   private final Transaction transaction;
 
-  /// For each scan, what each node has of it.
+  /// For each scan, its spans by node.
   private final List<Map<NodeId, List<KeySpan>>> scans;
 
-  /// The node of each partition.
   private final List<NodeId> nodes;
 
   private final List<Address> started = new CopyOnWriteArrayList<>();
@@ -55,7 +54,7 @@ final class ShuffleSet implements AutoCloseable {
     this.nodes = nodes;
   }
 
-  /// Null when the gateway leads all that is scanned.
+  /// Returns null if the gateway is the leaseholder of everything scanned.
   static @Nullable ShuffleSet of(Flows flows, Transaction transaction, List<KeySpans> scans) {
     List<Map<NodeId, List<KeySpan>>> located = new ArrayList<>();
     Set<NodeId> nodes = new LinkedHashSet<>(List.of(flows.self()));
@@ -78,10 +77,9 @@ final class ShuffleSet implements AutoCloseable {
 
   /// One fragment to run.
   ///
-  /// @param scan the place of its scan among those of the set; -1 when it has none
-  /// @param inputs the flows that feed each of its Shuffles
-  /// @param feedsShuffle else its rows go to the gateway
-  /// @param sharers so many fragments share what the query may hold on a node
+  /// @param scan the index of its scan among those of the set; -1 if it has none @param inputs the
+  ///   flows that feed each of its Shuffles @param feedsShuffle false if its rows go to the gateway
+  ///   @param sharers the number of fragments that share the query's memory limit on a node
   record Job(
       byte[] fragment, int scan, List<List<Address>> inputs, boolean feedsShuffle, int sharers) {}
 
@@ -132,12 +130,12 @@ final class ShuffleSet implements AutoCloseable {
         Span.current().context());
   }
 
-  /// What the flows have for the gateway.
+  /// Starts pulling the frames that these flows send to the gateway.
   Inflow read(List<Address> sources, ExecutionContext context) {
     return new Inflow(flows, sources, FlowRequest.Pull.FOR_GATEWAY, context.evaluation());
   }
 
-  /// On the clock's thread: the query's may be busy with rows for long.
+  /// Runs on the clock's thread, because the query's thread may be busy with rows for a long time.
   private void keepAlive() {
     if (!closed) {
       tellAll(new FlowRequest.Keep());

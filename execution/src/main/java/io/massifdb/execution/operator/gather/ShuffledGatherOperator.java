@@ -34,10 +34,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A Gather with Shuffles below it. It runs its input here in the cases in which [GatherOperator]
-/// does, and when any flow fails: it has taken all rows of all flows before it passes one on.
+/// A Gather with Shuffles below it. It runs its input locally in the same cases as
+/// [GatherOperator], and also if any flow fails. That is safe because it receives all rows of all
+/// flows before passing one on.
 public final class ShuffledGatherOperator implements Operator {
-  /// The flows below a Shuffle.
   private record Feeders(Shuffle shuffle, List<Address> flows) {}
 
   private final PhysicalPlan.Gather plan;
@@ -53,8 +53,8 @@ public final class ShuffledGatherOperator implements Operator {
   private @Nullable ExternalSort merge;
   private @Nullable Supplier<@Nullable Batch> gathered;
 
-  /// @param whole the input, all in one partition
-  /// @param broadcastOf gives the operator within it of a Broadcast
+  /// @param whole the input as a single partition @param broadcastOf maps a Broadcast node to its
+  ///   operator within `whole`
   public ShuffledGatherOperator(
       PhysicalPlan.Gather plan,
       Operator whole,
@@ -200,7 +200,7 @@ public final class ShuffledGatherOperator implements Operator {
     }
   }
 
-  /// A Shuffle has the figures of the flows that feed it, not of those that read it.
+  /// A Shuffle shows the statistics of the flows that feed it, not of those that read it.
   private void note(List<PhysicalPlan> nodes, List<FlowFrame.Effort> efforts, int firstStage) {
     PlanProfile profile = Objects.requireNonNull(context.profile());
     for (int i = 0; i < efforts.size(); i++) {

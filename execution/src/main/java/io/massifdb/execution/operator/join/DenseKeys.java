@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 /// Join keys that are whole numbers close together, as serial keys are. A key's distance from the
 /// smallest one is its number, so no hash table is needed.
 record DenseKeys(long minimum, long maximum) {
-  /// An int for each number of the range is then no more memory than a hash table.
+  /// Up to this ratio, one int per value in the range takes no more memory than a hash table.
   private static final int RANGE_PER_ROW_MAX = 8;
 
-  /// Of the values that are not NULL; null when they are no numbers, none, or too far apart.
+  /// Returns the range of the non-NULL keys, or null if they are not integers, there are none, or
+  /// they are too far apart.
   static @Nullable DenseKeys of(Vector keys, int rows) {
     if (!(keys instanceof LongVector numbers)) {
       return null;

@@ -24,7 +24,7 @@ final class HashJoinOperator extends PairingOperator {
   private final boolean[] nullEqual;
   private @Nullable RowKeys keys;
 
-  /// Numbers the keys in place of the table, if it can.
+  /// If not null, numbers the keys instead of the hash table.
   private @Nullable DenseKeys dense;
 
   private int[] firstRow = new int[0];
@@ -87,7 +87,6 @@ final class HashJoinOperator extends PairingOperator {
     }
   }
 
-  /// False when a NULL keeps the row from matching anything.
   private boolean canMatch(Vector[] values, int row) {
     for (int i = 0; i < values.length; i++) {
       if (values[i].isNull(row) && !nullEqual[i]) {
@@ -113,7 +112,7 @@ final class HashJoinOperator extends PairingOperator {
               ? KeyTable.ABSENT
               : range == null ? table.find(values, row) : range.number(values[0], row);
     }
-    // In a loop of its own the processor waits for many of these reads at once.
+    // A separate loop lets the processor overlap these cache misses.
     for (int i = 0; i < candidates.length; i++) {
       candidates[i] = candidates[i] == KeyTable.ABSENT ? END : firstRow[candidates[i]];
     }

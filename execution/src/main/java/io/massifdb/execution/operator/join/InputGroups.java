@@ -7,13 +7,13 @@ import io.massifdb.expression.vector.Batch;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the batches of an input together to groups: a filter often leaves a few rows of each batch,
-/// and a request for a few rows costs nearly what one for hundreds does.
+/// Combines the batches of an input into larger groups. A filter often leaves few rows per batch,
+/// and a request for a few rows costs nearly as much as one for hundreds.
 public final class InputGroups {
   private final Operator input;
   private final BatchBuilder builder;
 
-  /// What did not fit into the last group.
+  /// The batch that did not fit into the last group.
   private @Nullable Batch pending;
 
   public InputGroups(Operator input, List<SqlType> types) {
@@ -26,7 +26,7 @@ public final class InputGroups {
     input.open();
   }
 
-  /// At least so many rows, unless the input ends or a batch is full; null at the end.
+  /// Returns at least `rowsMin` rows, unless the input ends or a batch is full; null at the end.
   ///
   /// @param wanted as for [Operator#next(int)]
   public @Nullable Batch next(int rowsMin, int wanted) {

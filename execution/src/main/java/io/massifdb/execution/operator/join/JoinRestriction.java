@@ -7,12 +7,11 @@ import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.planner.plan.JoinKind;
 import java.util.List;
 
-/// Hands on to the inputs of a join which of its output rows are of use ([Restrictable]).
+/// Pushes a key filter on a join's output down to its inputs ([Restrictable]).
 ///
-/// @param leftWidth number of the left input's columns
-/// @param leftKeys over the left input
-/// @param rightKeys over the right input alone; where a row is joined, the i-th equals the i-th of
-///   the left ones
+/// @param leftWidth the number of the left input's columns @param leftKeys over the left input
+///   @param rightKeys over the right input alone; in a joined row, each equals the left key at the
+///   same index
 record JoinRestriction(
     JoinKind kind, int leftWidth, List<Expression> leftKeys, List<Expression> rightKeys) {
 
@@ -28,7 +27,7 @@ record JoinRestriction(
     }
   }
 
-  /// Whether the join of fewer rows is the join without the output of those that are missing.
+  /// Whether dropping rows from this side removes only their own output rows and changes no others.
   private boolean mayLeaveOut(boolean ofRight) {
     return switch (kind) {
       case INNER -> true;

@@ -34,18 +34,18 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the input in groups of rows. The index entries for all keys of a group are read by one
-/// scan, filtered beside the data; group and entries are then joined by hash, so that every kind of
-/// join means what it means there.
+/// Joins groups of input rows with an index. One scan, filtered at the ranges, reads the entries
+/// for all keys of a group. The group and its entries are then hash-joined, so every kind of join
+/// behaves as a hash join does.
 ///
-/// A small group with whole keys of a unique index is read by key instead ([RowFetcher]).
+/// A small group with complete keys of a unique index is read by key instead ([RowFetcher]).
 ///
-/// Groups are small at first, for the sake of a LIMIT above, and grow as long as the entries of a
-/// group stay few. A group whose entries are more than an operator may hold is halved.
+/// Groups start small, in case there is a LIMIT above, and grow while they find few entries. A
+/// group whose entries exceed an operator's memory is halved.
 public final class LookupJoinOperator implements Operator {
   private static final int FIRST_ROWS = 32;
 
-  /// Entries that a group should find at most: they are held in memory.
+  /// The most entries that a group should find, because they are held in memory.
   private static final int ENTRIES_MAX = 16_384;
 
   private static final int PAGE_PARTNERS_MIN = 8;
@@ -62,7 +62,7 @@ public final class LookupJoinOperator implements Operator {
   private final @Nullable RowFetcher fetcher;
   private final ExecutionContext context;
 
-  // Made when they are needed, which for most reads by a secondary index is never.
+  // Created on demand. Most reads through a secondary index never need them.
   private @Nullable HashJoinOperator join;
   private byte @Nullable [] program;
 
@@ -170,7 +170,8 @@ public final class LookupJoinOperator implements Operator {
     }
   }
 
-  /// Twice the input rows whose partners should be enough, so that one round mostly does.
+  /// Returns twice the input rows expected to produce `wanted` matches, so that one round usually
+  /// suffices.
   private int inputRowsFor(int wanted) {
     return wanted == ALL || !plan.kind().showsRight()
         ? wanted
@@ -202,7 +203,7 @@ public final class LookupJoinOperator implements Operator {
     }
   }
 
-  /// Null when the rows have too many partners.
+  /// Returns null if the rows have too many matches.
   private @Nullable RowStore find(Batch rows, int wanted) {
     RowStore found = new RowStore(entries.types(), context.memory());
     try {
@@ -226,14 +227,14 @@ public final class LookupJoinOperator implements Operator {
     }
   }
 
-  /// One scan over all keys is faster than a read for each, unless the keys have many entries. For
-  /// a page the time hardly counts, while each entry that is read can conflict with a writer.
+  /// One scan over all keys is faster than a read per key, unless the keys have many entries. Under
+  /// a limit the time hardly matters, but every entry read can conflict with a writer.
   private boolean stopsAtFirstPartner(int wanted) {
     return plan.needsOnePartner()
         && plan.partners() >= (wanted == ALL ? JoinCosts.SEEK : PAGE_PARTNERS_MIN);
   }
 
-  /// Reads one entry of each span in one round. Returns the spans that this has not settled.
+  /// Reads one entry of each span in one round. Returns the spans that still need a scan.
   private List<KeySpan> readFirstEntries(List<KeySpan> spans, RowStore found) {
     List<DataAccess.@Nullable Page> pages =
         context
@@ -279,7 +280,7 @@ public final class LookupJoinOperator implements Operator {
     }
   }
 
-  /// Where the partners of the rows lie, in key order.
+  /// Returns the index spans that hold the rows' matches, in key order.
   private List<KeySpan> spans(Batch rows) {
     Vector[] values = keys.evaluate(rows, context.evaluation());
     List<Key> wanted = new ArrayList<>(rows.size());
@@ -290,7 +291,7 @@ public final class LookupJoinOperator implements Operator {
         parts[k] = values[k].get(rows.row(i));
         hasNull |= parts[k] == null;
       }
-      if (!hasNull) { // which is equal to nothing
+      if (!hasNull) { // NULL equals nothing.
         wanted.add(index.keyOf(Arrays.asList(parts)));
       }
     }
@@ -312,7 +313,6 @@ public final class LookupJoinOperator implements Operator {
     groups.close();
   }
 
-  /// The group as the left input of its join.
   private static final class OneBatch implements Operator {
     private @Nullable Batch batch;
 

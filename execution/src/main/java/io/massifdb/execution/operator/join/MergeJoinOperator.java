@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads both inputs once, side by side, in the order of the join keys. Of the right one it keeps
-/// the rows that match the present left batch, and nothing else.
+/// Reads both inputs once, side by side, in the order of the join keys. It keeps only the right
+/// rows that match the current left batch.
 public final class MergeJoinOperator extends PairingOperator {
   private final MergeJoin plan;
   private final ExecutionContext context;
@@ -29,7 +29,7 @@ public final class MergeJoinOperator extends PairingOperator {
   private int rightIndex;
   private boolean rightEnded;
 
-  /// Where the matches of the last left row begin; the next batch may begin with its equals.
+  /// Where the matches of the last left row begin. The next batch may start with the same key.
   private int lastRun;
 
   private int[] first = new int[0];
@@ -114,7 +114,7 @@ public final class MergeJoinOperator extends PairingOperator {
     }
   }
 
-  /// Goes on in the right input until it is beyond a left row.
+  /// Advances the right input past the key of a left row, and keeps the matching rows.
   private void takeMatches(Vector[] left, int row) {
     for (Batch batch = right(); batch != null; batch = right()) {
       int order = compare(left, row, batch.columns(), batch.row(rightIndex));

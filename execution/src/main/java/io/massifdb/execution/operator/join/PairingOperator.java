@@ -17,10 +17,10 @@ import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What all joins share that hold right rows in memory, all or those that matter to a left batch. A
-/// subclass names the candidates among them for each left row; this class tests the condition on
-/// them, a batch of pairs at a time, and delivers what the kind of join asks for. INNER, LEFT, SEMI
-/// and ANTI keep the order of the left rows.
+/// The base of joins that hold right rows in memory, either all or those relevant to a left batch.
+/// A subclass supplies the candidate right rows for each left row. This class tests the condition
+/// on batches of pairs and produces the output for the kind of join. INNER, LEFT, SEMI and ANTI
+/// keep the order of the left rows.
 abstract class PairingOperator implements Operator {
   private final JoinKind kind;
   private final int pairsMax;
@@ -61,18 +61,19 @@ abstract class PairingOperator implements Operator {
     this.context = context;
   }
 
-  /// Before the first left batch.
+  /// Called before the first left batch.
   abstract void prepareRight(RowStore rows);
 
-  /// Whether there is no right row for any further left one.
+  /// Whether no right rows remain for any further left row.
   boolean isWithoutRight(RowStore rows) {
     return rows.size() == 0;
   }
 
-  /// A new left batch is about to be joined.
+  /// Called before each left batch is joined.
   abstract void prepareLeft(Batch batch);
 
-  /// The next right row to try for a living left row, after `last` (-1 at first); -1 = no more.
+  /// Returns the next right row to try for a left row after `last` (-1 at first), or -1 if there is
+  /// none.
   abstract int nextCandidate(int leftIndex, int last);
 
   @Override
@@ -80,7 +81,7 @@ abstract class PairingOperator implements Operator {
     openWith(RowStore.drain(rightInput, rightTypes, context.memory(), context.evaluation()));
   }
 
-  /// Opens with the right rows, which are this operator's from now on.
+  /// Opens with the given right rows and takes ownership of them.
   final void openWith(RowStore rows) {
     right = rows;
     leftBatch = null;
@@ -119,7 +120,7 @@ abstract class PairingOperator implements Operator {
     }
   }
 
-  /// Without right rows there is no result at all.
+  /// Whether an empty right side makes the result empty.
   private boolean rightDecides() {
     return kind == JoinKind.INNER
         || kind == JoinKind.SEMI
@@ -135,8 +136,8 @@ abstract class PairingOperator implements Operator {
     prepareLeft(batch);
   }
 
-  /// Pairs up to a batch of candidates; at the end of the left batch what is left over of it. Null
-  /// when there is nothing to deliver yet.
+  /// Joins up to one batch of candidate pairs. At the end of the left batch, returns the left rows
+  /// still due for output. Returns null if there is nothing to deliver yet.
   private @Nullable Batch joinSome(RowStore rows) {
     Batch batch = leftBatch;
     if (batch == null) {
@@ -227,7 +228,7 @@ abstract class PairingOperator implements Operator {
     return kind.showsRight() && joined.size() > 0 ? joined : null;
   }
 
-  /// A right row below 0 stands for NULLs.
+  /// A negative right row number stands for NULLs.
   private Batch gathered(Batch batch, RowStore rows, int[] lefts, int[] rights, int count) {
     Vector[] columns = new Vector[pairTypes.size()];
     int[] leftRows = new int[count];

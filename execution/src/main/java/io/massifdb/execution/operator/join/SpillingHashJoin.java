@@ -22,14 +22,13 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A hash join of inputs of any size. As long as the right rows fit into an operator's share of
-/// memory it is a [HashJoinOperator] over them. When they do not, both inputs are spread over
-/// partitions on disk by the hash of their keys, and each pair of partitions is joined by a join of
-/// its own, which may spread its rows again. (A grace hash join.)
+/// A grace hash join, for inputs of any size. While the right rows fit into an operator's memory it
+/// is a [HashJoinOperator]. Otherwise both inputs are partitioned on disk by the hash of their
+/// keys, and each pair of partitions is joined separately, which may partition again.
 ///
-/// That gives up the order of the left rows, so the right rows of an ordered join have to fit.
+/// Partitioning loses the order of the left rows, so the right rows of an ordered join must fit in
+/// memory.
 public final class SpillingHashJoin implements Operator {
-  /// The rows of one partition on both sides.
   private record Pair(@Nullable SpillFile left, @Nullable SpillFile right) {
     void close() {
       if (left != null) {
@@ -91,7 +90,8 @@ public final class SpillingHashJoin implements Operator {
     }
   }
 
-  /// Lets left rows without a partner stay where they are, if nobody asks for them.
+  /// Pushes the right side's keys down to the left input as a filter, unless the join outputs
+  /// unmatched left rows.
   private void restrictLeft(RowStore rows) {
     boolean wanted = plan.kind().keepsLeft() || plan.kind() == JoinKind.ANTI;
     for (int i = 0; i < plan.leftKeys().size() && !wanted && rows.size() > 0; i++) {
@@ -232,7 +232,6 @@ public final class SpillingHashJoin implements Operator {
     pairs.clear();
   }
 
-  /// Spreads the rows of one side by the hash of its keys.
   private static final class KeyHashes {
     private final Expressions keys;
     private final ExecutionContext context;

@@ -24,7 +24,8 @@ record ColumnsRead(RowLayout layout, List<Source> sources) implements PartOfRow 
     return Arrays.equals(part(seen), part(now));
   }
 
-  /// As bytes: values that are equal, such as 1.0 and 1.00, need not read the same.
+  /// Returns the columns as bytes, because equal values such as 1.0 and 1.00 can still differ when
+  /// read.
   private byte[] part(byte[] value) {
     @Nullable Object[] all = RowCodec.decode(layout, value);
     List<@Nullable Object> kept = new ArrayList<>(all.length);

@@ -23,7 +23,6 @@ public final class EntryDecoder {
     this.needsValue = sources.stream().anyMatch(source -> source instanceof Source.ValuePart);
   }
 
-  /// Types of the wanted columns.
   public List<SqlType> types() {
     return sources.stream()
         .map(source ->

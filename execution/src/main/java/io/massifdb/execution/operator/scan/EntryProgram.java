@@ -24,7 +24,7 @@ final class EntryProgram {
   private static final PlanParts.Kind<PhysicalPlan.IndexScan, Columns> OF_SCAN =
       new PlanParts.Kind<>(scan -> Columns.of(scan.index(), scan.sources()));
 
-  /// @param pattern is only copied
+  /// @param pattern a prototype that is copied and never used itself
   private record Columns(EntryReader pattern, List<SqlType> types) {
     static Columns of(IndexLayout index, List<ScanProgram.Source> sources) {
       ScanProgram program =
@@ -59,7 +59,8 @@ final class EntryProgram {
     this.projections = projections.isEmpty() ? null : new Expressions(projections, parts);
   }
 
-  /// The i-th physical row is that of the i-th entry. A batch without living rows is not projected.
+  /// The i-th physical row belongs to the i-th entry. A batch with no selected rows is not
+  /// projected.
   Batch run(List<Key> keys, List<byte[]> values, EvaluationContext context) {
     Vector[] columns = Batch.vectors(types, keys.size());
     for (Vector column : columns) {

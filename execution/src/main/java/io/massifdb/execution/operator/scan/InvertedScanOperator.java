@@ -46,7 +46,7 @@ public final class InvertedScanOperator implements Operator {
   private long fetched;
   private boolean exact;
 
-  /// @param scope knows the correlations
+  /// @param scope supplies the correlation values
   public InvertedScanOperator(
       PhysicalPlan.InvertedScan plan, ExecutionContext context, EvaluationContext scope) {
     this.plan = plan;
@@ -68,7 +68,8 @@ public final class InvertedScanOperator implements Operator {
             : around(nearest, (TermCondition.Match) plan.terms()));
   }
 
-  /// The query of the least radius that holds enough rows. All rows beyond it come after these.
+  /// Returns the query with the smallest radius that contains enough rows. All rows outside the
+  /// radius sort after these.
   private TermQuery around(Nearest nearest, TermCondition.Match match) {
     Object operand = Evaluator.evaluateConstant(match.operand(), scope);
     if (operand == null
@@ -254,7 +255,7 @@ public final class InvertedScanOperator implements Operator {
     rest = null;
   }
 
-  /// Each index counts a scan, and the first one the entries and rows of all.
+  /// Counts one scan for each index, and attributes all entries and rows to the first.
   private void report(long entries) {
     List<IndexLayout> indexes = plan.terms().indexes();
     TableUsage usage = context.data().usage();

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// For each batch of input rows fetches and locks the rows of a unique index that their keys name,
-/// in one request of sorted keys.
+/// Fetches and locks the rows of a unique index whose keys the input supplies, with one request of
+/// sorted keys per batch.
 public final class KeyLookupOperator implements Operator {
   private final KeyLookup plan;
   private final Operator input;
@@ -33,8 +33,8 @@ public final class KeyLookupOperator implements Operator {
   private final @Nullable CompiledExpression condition;
   private final List<SqlType> pairTypes;
 
-  /// Under SKIP LOCKED the input goes on at a later snapshot, where a row may have moved ahead of
-  /// it.
+  /// Prevents duplicates under SKIP LOCKED, where the input resumes at a later snapshot and may
+  /// meet a moved row again.
   private final Set<Key> delivered = new HashSet<>();
 
   public KeyLookupOperator(

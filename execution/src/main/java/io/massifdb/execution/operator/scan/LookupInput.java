@@ -20,11 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the input of a [LookupJoin] so that the rows which the join will look up come with it,
-/// where one node leads both.
+/// Reads the input of a [LookupJoin] so that the rows to be looked up are returned with it, if one
+/// node is the leaseholder of both.
 public final class LookupInput {
-  /// A scan goes from range to range, reads by key go to all at once. With so few keys the scan
-  /// takes no more rounds than the timestamp, the entries and the rows would.
+  /// A scan visits ranges one after another, while reads by key go to all at once. With this few
+  /// keys the scan takes no more round trips than fetching the timestamp, the entries and the rows
+  /// separately.
   private static final int KEYS_MAX = 3;
 
   private static final PlanParts.Kind<LookupJoin, Optional<Input>> INPUT =

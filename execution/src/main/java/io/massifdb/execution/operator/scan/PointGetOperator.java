@@ -117,7 +117,6 @@ public final class PointGetOperator implements Operator {
         : data.getAll(chunk, plan.locking());
   }
 
-  /// Returns the values that exist, and adds their keys to `present`.
   private static List<byte[]> present(
       List<Key> chunk, List<byte @Nullable []> values, List<Key> present) {
     List<byte[]> rows = new ArrayList<>(chunk.size());
@@ -131,7 +130,8 @@ public final class PointGetOperator implements Operator {
     return rows;
   }
 
-  /// As [#present]. A row whose key has changed matches only if the new key is wanted too.
+  /// Like [#present], but locks the rows. A row whose key has changed matches only if the new key
+  /// is wanted too.
   private List<byte[]> lock(List<Key> chunk, List<Key> present) {
     List<@Nullable KeyValue> locked = follow(chunk);
     List<byte[]> rows = new ArrayList<>(chunk.size());
@@ -145,13 +145,14 @@ public final class PointGetOperator implements Operator {
     return rows;
   }
 
-  /// If a row has to be awaited, `test` first gets it as the snapshot has it.
+  /// Before waiting for a row's lock, passes the row as of the snapshot to `test`.
   public void beforeWait(Consumer<Batch> test) {
     beforeWait = test;
     keepSnapshot();
   }
 
-  /// Asks without waiting first. That keeps the commit of a row's holder out of the snapshot.
+  /// Tries each lock without waiting first, which keeps the lock holder's commit out of the
+  /// snapshot.
   public void keepSnapshot() {
     keepsSnapshot = true;
   }

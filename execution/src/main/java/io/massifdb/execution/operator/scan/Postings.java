@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The rows that satisfy a query over terms, as their primary keys in order.
 interface Postings extends AutoCloseable {
-  /// The first key that is not below this one; null when there is none. Keys are asked for in
-  /// order.
+  /// Returns the first key at or above `least`, or null if there is none. Callers must seek in
+  /// ascending order.
   @Nullable Key seek(Key least);
 
   @Override

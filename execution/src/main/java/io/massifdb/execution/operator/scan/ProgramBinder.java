@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Makes an expression ready for the journey to a range, where there is neither session nor
-/// parameter: whatever has no column in it becomes a constant.
+/// Prepares an expression to run at a range, which has neither session nor parameters: every
+/// subexpression without a column becomes a constant.
 public final class ProgramBinder {
   private final EvaluationContext context;
 
@@ -22,7 +22,7 @@ public final class ProgramBinder {
     this.context = context;
   }
 
-  /// From the top, as `CASE` and `AND` have a value although a part of them has none.
+  /// Works top-down, because `CASE` and `AND` can have a value even if one of their operands fails.
   public Expression bind(Expression node) {
     if (node instanceof Constant || node instanceof Column) {
       return node;
@@ -36,8 +36,7 @@ public final class ProgramBinder {
       if (endsStatement(e)) {
         throw e;
       }
-      // The error belongs to the rows that reach the expression, if there are any: it is raised
-      // where it is evaluated.
+      // Raise the error only if a row reaches the expression, at the place where it is evaluated.
       return context instanceof ScopedEvaluation scope && !ScanProgram.isPushable(node)
           ? scope.deferredErrors().standIn(e, node.type())
           : withBoundChildren(node);

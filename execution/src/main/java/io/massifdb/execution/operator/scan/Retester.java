@@ -10,15 +10,14 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the second test of rows. Most statements never need it, so its operators are made on
-/// demand.
+/// Re-evaluates a statement's conditions on rows that changed before they were locked. Most
+/// statements never need it, so its operators are created on demand.
 public final class Retester implements AutoCloseable {
   private final Retest plan;
   private final ScopedEvaluation scope;
   private final Supplier<WithCtesOperator> maker;
   private @Nullable WithCtesOperator query;
 
-  /// @param scope in which the operators of `maker` evaluate
   public Retester(Retest plan, ScopedEvaluation scope, Supplier<WithCtesOperator> maker) {
     this.plan = plan;
     this.scope = scope;

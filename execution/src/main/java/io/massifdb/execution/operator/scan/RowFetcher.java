@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of a [LookupJoin] for few input rows with a whole key each. They are read by key,
-/// from all their ranges in one round, and tested at the gateway.
+/// Fetches the entries of a [LookupJoin] for a few input rows that each have a complete key. They
+/// are read by key, from all their ranges in one round, and filtered at the gateway.
 public final class RowFetcher {
-  /// Whole rows come to the gateway, however wide. For more of them a scan is better: it filters
-  /// and projects beside the data, and its pages are bounded.
+  /// Whole rows are sent to the gateway, however wide. For more rows a scan is better: it filters
+  /// and projects at the range, and its pages are bounded.
   public static final int ROWS_MAX = Request.Scan.ROW_KEYS_MAX;
 
   private final LookupJoin plan;

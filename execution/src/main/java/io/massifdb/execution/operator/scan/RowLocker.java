@@ -26,7 +26,7 @@ record RowLocker(
     Locking locking,
     DataAccess data,
     EvaluationContext context) {
-  /// For each living row; null where a part of the key is NULL.
+  /// Returns the key of each selected row, or null where part of the key is NULL.
   @Nullable Key[] keys(Batch batch) {
     Vector[] values = keys.evaluate(batch, context);
     @Nullable Key[] wanted = new @Nullable Key[batch.size()];
@@ -43,7 +43,7 @@ record RowLocker(
     return wanted;
   }
 
-  /// The rows that are there and were not left out, locked, by one request of sorted keys.
+  /// Locks and returns the rows that exist and were not skipped, with one request of sorted keys.
   Map<Key, byte[]> fetch(@Nullable Key[] wanted) {
     return fetch(wanted, sorted -> data.getAll(sorted, locking));
   }
@@ -70,7 +70,7 @@ record RowLocker(
     return found;
   }
 
-  /// The same for a caller that tests the rows again, and so can take newer versions.
+  /// Like [#fetch], but returns the newest versions. The caller must test the rows again.
   Map<Key, KeyValue> fetchNewest(@Nullable Key[] wanted) {
     return fetch(wanted, sorted -> data.followRows(sorted, locking, /* searched= */ true));
   }

@@ -23,25 +23,26 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads spans of an index, chunk by chunk; filter and projections run beside the data, and the
-/// lower phase of an aggregation too.
+/// Reads spans of an index, chunk by chunk. The filter, the projections and the first phase of an
+/// aggregation run at the ranges.
 public final class ScanOperator implements Operator {
-  /// Who wants more rows gets whole pages, which are read ahead and from memory.
+  /// A caller that wants more rows gets whole pages, which are read ahead and can be served from
+  /// memory.
   private static final int SMALL_PAGE_ROWS_MAX = 2048;
 
   private final IndexScan plan;
 
-  /// Null when the scan's rows are delivered.
+  /// Null if the scan delivers rows, not groups.
   private final @Nullable ScanAggregation aggregation;
 
-  /// See [DataAccess#scanForRows]; null when nobody fetches rows for the entries.
+  /// See [DataAccess#scanForRows]; null if no rows are fetched for the entries.
   private byte @Nullable [] rowKeys;
 
   private final ScanRestriction restriction;
   private final DataAccess data;
   private final EvaluationContext context;
 
-  /// Is told of the rows that stay beside the data; null when nobody wants to know.
+  /// Counts the rows that are aggregated at the ranges; null if not profiling.
   private final @Nullable PlanProfile profile;
 
   private final Deque<KeySpans> spans = new ArrayDeque<>();
@@ -61,7 +62,6 @@ public final class ScanOperator implements Operator {
     this.profile = null;
   }
 
-  /// Reads entries whose rows are fetched next.
   static ScanOperator forRows(
       IndexScan plan, byte[] rowKeys, DataAccess data, EvaluationContext context) {
     ScanOperator scan = new ScanOperator(plan, data, context);
@@ -125,7 +125,7 @@ public final class ScanOperator implements Operator {
     return encoder.spans(plan.spans());
   }
 
-  /// What is done with an entry beside the data, with the parameters of this run in it.
+  /// Returns the scan program with this run's parameters bound.
   public static ScanProgram program(IndexScan plan, EvaluationContext context) {
     ProgramBinder binder = new ProgramBinder(context);
     Expression filter = plan.filter();
@@ -160,12 +160,12 @@ public final class ScanOperator implements Operator {
       }
     }
     Batch batch = batches.pollFirst();
-    // Without projections a range gives what the filter read, too.
+    // Without projections, a range also returns the columns that the filter read.
     boolean hasColumns = aggregation != null || !plan.columns().isEmpty();
     return batch == null || hasColumns ? batch : batch.withoutColumns();
   }
 
-  /// Pages grow while the rows turn out not to be enough; 0 = no limit.
+  /// Returns the page size, which grows each time more rows are needed. 0 means no limit.
   private long pageRows(int wanted) {
     if (plan.locking().locks()) {
       return wanted == ALL ? 0 : wanted;

@@ -10,10 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Gathers which rows of a scan a join has a use for, and has them tested beside the data.
+/// Collects the key filters that joins put on a scan, so that they run at the ranges.
 ///
-/// @param plan the scan
-/// @param aggregation of its rows; null = none
+/// @param aggregation the aggregation of the scan's rows, or null
 public record ScanRestriction(
     IndexScan plan, @Nullable ScanAggregation aggregation, List<ScanProgram.JoinKey> keys)
     implements Restrictable {
@@ -25,14 +24,14 @@ public record ScanRestriction(
 
   @Override
   public void restrict(int column, KeyFilter partners) {
-    // A limit and locks are for the rows that the plan names.
+    // A filter would change which rows are counted by a limit or are locked.
     int source = plan.limit() != null || plan.locking().locks() ? ABSENT : source(column);
     if (source != ABSENT) {
       keys.add(new ScanProgram.JoinKey(source, partners));
     }
   }
 
-  /// Which of the entry's columns is delivered there.
+  /// Maps an output column to a column of the entry, or to `ABSENT`.
   private int source(int column) {
     int shown = column;
     if (aggregation != null) {
@@ -45,14 +44,14 @@ public record ScanRestriction(
     return plan.projections().get(shown) instanceof Column source ? source.index() : ABSENT;
   }
 
-  /// The tests; what comes next starts anew.
+  /// Returns the collected filters and clears them.
   public List<ScanProgram.JoinKey> takeKeys() {
     List<ScanProgram.JoinKey> taken = List.copyOf(keys);
     keys.clear();
     return taken;
   }
 
-  /// The program with the tests; what comes next starts anew.
+  /// Adds the collected filters to the program and clears them.
   public ScanProgram take(ScanProgram program) {
     ScanProgram tested = keys.isEmpty() ? program : program.joining(keys);
     keys.clear();

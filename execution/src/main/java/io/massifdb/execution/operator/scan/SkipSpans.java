@@ -17,8 +17,8 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The spans of a skip scan. The values of the first key column are found by reading one entry of
-/// each; as the gaps between them are read too, a value that comes later is a conflict like any
+/// Computes the spans of a skip scan. It finds the values of the first key column by reading one
+/// entry of each. The gaps between them are read too, so a value inserted later conflicts like any
 /// phantom.
 final class SkipSpans {
   /// With more values the statistics were wrong, and the rest of the index is read whole.
@@ -41,7 +41,7 @@ final class SkipSpans {
       Object value = KeyCodec.decode(first.bytes(), index.keyColumns().subList(0, 1))[0];
       Key prefix = index.keyOf(Collections.<@Nullable Object>singletonList(value));
       if (!first.startsWith(prefix)) {
-        // The key of a nondeterministic collation does not give a string back.
+        // The key of a nondeterministic collation cannot be decoded to the original string.
         break;
       }
       branch.set(

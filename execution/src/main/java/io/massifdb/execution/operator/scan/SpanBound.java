@@ -6,13 +6,12 @@ import io.massifdb.expression.value.Numeric;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 
-/// A value seen from a column of another type: where it stands among the values that the column can
-/// hold.
+/// The position of a value among the values that a column of another type can hold.
 sealed interface SpanBound {
-  /// The column can hold it.
+  /// The column can hold the value exactly.
   record Exact(Object value) implements SpanBound {}
 
-  /// It lies between this value of the column and the next one.
+  /// The value falls between this value of the column and the next one.
   record Above(Object value) implements SpanBound {}
 
   record BelowAll() implements SpanBound {}

@@ -81,7 +81,7 @@ public final class SpanEncoder {
         columns, it -> it instanceof ColumnSpan.Points points && points.values().size() == 1);
   }
 
-  /// Empty if a value equals none of its column's type.
+  /// Returns no key if a value cannot be represented in its column's type.
   private List<Key> singleKey(List<ColumnSpan> columns) {
     List<@Nullable Object> values = new ArrayList<>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
@@ -142,7 +142,7 @@ public final class SpanEncoder {
     return KeySpan.prefix(encode(values));
   }
 
-  /// Null when nothing lies between the bounds.
+  /// Returns null if the range is empty.
   private @Nullable KeySpan rangeSpan(List<@Nullable Object> prefix, ColumnSpan.Range range) {
     KeyColumn column = index.keyColumns().get(prefix.size());
     Key all = encode(prefix);

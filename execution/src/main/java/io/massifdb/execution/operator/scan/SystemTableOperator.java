@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a table of the catalogue.
+/// Reads the rows of a system table.
 public final class SystemTableOperator implements Operator {
   private final SystemTableScan plan;
   private final ExecutionContext context;
@@ -52,7 +52,7 @@ public final class SystemTableOperator implements Operator {
       rows = table.rows(context.system().get(), plan.ordinals(), lookup.key(), values);
       return;
     }
-    // A correlated sub-query opens it for each outer row. Only a sequence moves meanwhile.
+    // A correlated subquery reopens this for each outer row. Only a sequence can change meanwhile.
     if (all == null || table instanceof SequenceRow) {
       all = table.rows(context.system().get(), plan.ordinals());
     }

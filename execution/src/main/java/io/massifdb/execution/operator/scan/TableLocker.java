@@ -28,8 +28,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Locks the rows of one table for a batch of candidates, each in its partition, and tells which
-/// have changed. A change of columns that the statement does not read is none.
+/// Locks the rows of one table for a batch of candidates, each in its partition, and reports which
+/// have changed. Changes to columns that the statement does not read are ignored.
 final class TableLocker {
   private final LockedTable plan;
   private final List<Integer> places;
@@ -37,13 +37,13 @@ final class TableLocker {
   private final EvaluationContext context;
   private final Expressions choice;
 
-  /// The rows of the batch that have no row of this table, or no longer.
+  /// The rows of the batch whose row of this table is missing or was deleted.
   private final BitSet absent = new BitSet();
 
   private final Map<Integer, Version> newer = new HashMap<>();
 
-  /// Under SKIP LOCKED the read of a lone table goes on at a later snapshot, where a row may have
-  /// moved ahead of it. Null otherwise.
+  /// Prevents duplicates under SKIP LOCKED, where the read of a single table resumes at a later
+  /// snapshot and may meet a moved row again. Null otherwise.
   private final @Nullable Set<Key> delivered;
 
   private record Version(List<Integer> fields, RecordValue row) {}
@@ -139,7 +139,7 @@ final class TableLocker {
     }
   }
 
-  /// Puts what was locked for a row of the last batch into its outer rows.
+  /// Copies the locked version of a row of the last batch into its outer rows.
   void renew(int row, List<@Nullable Object[]> outerRows) {
     @Nullable Object[] values = outerRows.get(plan.outerRow());
     values[values.length - 1] = !absent.get(row);

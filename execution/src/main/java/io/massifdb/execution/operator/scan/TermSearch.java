@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// The entries of one term are in the order of the rows and are read a page at a time; those of
 /// several are sorted, on disk if need be.
 final class TermSearch {
-  /// Further conditions of an AND are left to the test of the rows.
+  /// Further conditions of an AND are checked only on the fetched rows.
   private static final int INTERSECTED_MAX = 12;
 
   private static final int PAGE_MIN = 64;
@@ -37,13 +37,12 @@ final class TermSearch {
   private final ExecutionContext context;
   private long entries;
 
-  /// @param layout of any inverted index of the table
+  /// @param layout the layout of any inverted index of the table
   TermSearch(InvertedLayout layout, ExecutionContext context) {
     this.layout = layout;
     this.context = context;
   }
 
-  /// How many entries have been read.
   long entries() {
     return entries;
   }
@@ -79,7 +78,6 @@ final class TermSearch {
     };
   }
 
-  /// Whether [#postings] gives only rows that satisfy the query.
   static boolean answersExactly(TermQuery query) {
     return switch (query) {
       case TermQuery.Constant _ -> query.equals(TermQuery.NONE);
@@ -136,7 +134,7 @@ final class TermSearch {
     }
   }
 
-  /// The rows that at least so many of the queries find.
+  /// The rows that at least `count` of the queries find.
   private final class Sorted implements Postings {
     private final int count;
     private final List<TermQuery> queries;

@@ -10,12 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Sorts any number of rows in bounded memory; rows with equal keys keep their order. Whenever the
-/// rows held exceed an operator's share, they are sorted and become a run on disk; in the end the
-/// runs are merged. Few enough runs are merged while they are read; more are first merged to longer
-/// ones.
+/// A stable sort of any number of rows in bounded memory. Whenever the buffered rows exceed an
+/// operator's memory, they are sorted and written to disk as a run. At the end the runs are merged
+/// while they are read; if there are too many, they are first merged into longer ones.
 public final class ExternalSort implements AutoCloseable {
-  /// A run that is read holds some 200 KiB.
+  /// Each run being read takes about 200 KiB.
   private static final int FAN_IN_MAX = 64;
 
   private final List<SqlType> types;
@@ -55,7 +54,7 @@ public final class ExternalSort implements AutoCloseable {
     }
   }
 
-  /// Rows that are sorted already; the file is closed with the sort.
+  /// Adds rows that are already sorted, and takes ownership of the file.
   public void addRun(SpillFile run) {
     runs.add(run);
     run.finish();
@@ -95,7 +94,7 @@ public final class ExternalSort implements AutoCloseable {
     store = new RowStore(types, context.memory());
   }
 
-  /// Neighbouring runs become one, so that equal rows keep their order.
+  /// Merges only neighbouring runs, so that equal rows keep their order.
   private void mergeOnce() {
     for (int first = 0; first < runs.size(); first++) {
       mergeFrom(first);
@@ -117,7 +116,6 @@ public final class ExternalSort implements AutoCloseable {
     some.clear();
   }
 
-  /// The next rows in order, null at the end.
   public @Nullable Batch next() {
     RunMerge merging = merge;
     if (merging != null) {
@@ -131,7 +129,6 @@ public final class ExternalSort implements AutoCloseable {
     return batch;
   }
 
-  /// Bytes written to disk.
   public long spilledBytes() {
     return spilledBytes;
   }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Runs a sort, an aggregation or a window on one segment of a sorted input after the other, so
-/// that the first rows come before the input has ended.
+/// Runs a sort, an aggregation or a window on successive segments of a sorted input, so that the
+/// first rows are ready before the input ends.
 ///
-/// A segment holds whole groups of rows that agree in the presorted columns. It is either a part of
-/// one batch, or a single group that spans batches. So an operator that spills, and then gives up
-/// the order of its input, never has more than one group.
+/// A segment holds whole groups of rows that agree in the presorted columns. It is either part of
+/// one batch, or a single group that spans batches. So an operator that spills, and thereby loses
+/// the order of its input, never holds more than one group.
 public final class IncrementalOperator implements Operator {
   private final Operator input;
   private final Operator operation;
@@ -49,7 +49,6 @@ public final class IncrementalOperator implements Operator {
     this.context = context;
   }
 
-  /// @param operation makes the node's operator over an input
   public static Operator of(
       PhysicalPlan.Incremental plan,
       Operator input,
@@ -78,7 +77,7 @@ public final class IncrementalOperator implements Operator {
 
   @Override
   public @Nullable Batch next(int wanted) {
-    // Only the row behind the last wanted one shows that its group has ended.
+    // Ask for one extra row, because only the next row shows that a group has ended.
     this.wanted = wanted == ALL ? ALL : wanted + 1;
     while (true) {
       Batch result = running ? operation.next() : null;
@@ -158,7 +157,6 @@ public final class IncrementalOperator implements Operator {
     }
   }
 
-  /// The current segment as the input of the operation.
   private final class Segment implements Operator {
     @Override
     public void restrict(int column, KeyFilter keys) {

@@ -6,7 +6,6 @@ import java.util.Arrays;
 final class IntSort {
   private static final int INSERTION_MAX = 8;
 
-  /// Compares two of the numbers.
   interface Order {
     int compare(int first, int second);
   }
@@ -19,7 +18,8 @@ final class IntSort {
     }
   }
 
-  /// Sorts what both arrays hold between the bounds into `to`; `from` is used up.
+  /// Sorts the elements from `start` to `end`, which both arrays hold, into `to`. `from` is
+  /// overwritten.
   private static void sort(int[] from, int[] to, int start, int end, Order order) {
     if (end - start <= INSERTION_MAX) {
       insertionSort(to, start, end, order);

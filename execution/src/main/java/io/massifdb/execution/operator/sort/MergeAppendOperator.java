@@ -24,12 +24,12 @@ public final class MergeAppendOperator implements Operator {
   private final EvaluationContext context;
   private final PriorityQueue<Cursor> heads;
 
-  /// Inputs whose batch is used up. They are asked only when another row is wanted.
+  /// Inputs whose batch is used up. They are refilled only when another row is wanted.
   private final Deque<Cursor> empty = new ArrayDeque<>();
 
   private List<Operator> inputs = List.of();
 
-  /// @param chosenInputs is asked at each `open`
+  /// @param chosenInputs is called at each `open`
   public MergeAppendOperator(
       Supplier<List<Operator>> chosenInputs,
       List<SqlType> types,
@@ -96,7 +96,6 @@ public final class MergeAppendOperator implements Operator {
     inputs = List.of();
   }
 
-  /// The position in the rows of one input.
   private static final class Cursor {
     final int number;
     Batch batch = new Batch(0);

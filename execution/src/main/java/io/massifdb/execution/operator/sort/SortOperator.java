@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Sorts all rows, on disk when they are many; rows with equal keys keep their order.
 public final class SortOperator implements Operator {
-  /// On average.
+  /// The average number of comparisons between checks for cancellation.
   private static final int COMPARISONS_PER_CHECK = 1024;
 
   private final Sort plan;
@@ -38,7 +38,7 @@ public final class SortOperator implements Operator {
     context.noteSpill(plan, sorting.spilledBytes());
   }
 
-  /// The rows of the store in order.
+  /// Returns the store's row numbers in sorted order.
   public static int[] order(RowStore rows, RowOrder rowOrder, ExecutionContext context) {
     // The numbers and the merge's copy of them.
     long bytes = rows.size() * 8L;

@@ -11,8 +11,8 @@ import io.massifdb.planner.plan.SortKey;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the first `offset + limit` rows of an order: whenever twice as many have come, it sorts
-/// them and drops the rest. When even those are too many for memory, all go through a sort on disk.
+/// Keeps the first `offset + limit` rows of an order: whenever it holds twice as many, it sorts
+/// them and drops the rest. If even those do not fit in memory, it falls back to an external sort.
 public final class TopNOperator implements Operator {
   private final TopN plan;
   private final List<SortKey> keys;

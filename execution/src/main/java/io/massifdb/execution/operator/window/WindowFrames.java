@@ -47,7 +47,7 @@ final class WindowFrames {
               ? "invalid preceding or following size in window function"
               : "frame " + which + " offset must not be negative");
     }
-    // No partition is longer, and the sum with a place must not overflow.
+    // No partition is longer, and adding a row number must not overflow.
     return value instanceof Number number ? Math.min(number.longValue(), Integer.MAX_VALUE) : 0;
   }
 
@@ -92,7 +92,6 @@ final class WindowFrames {
         });
   }
 
-  /// Whether a row of the frame of `row` is left out of it.
   boolean isExcluded(int row, int other) {
     boolean peers = partition.group(row) == partition.group(other);
     return switch (frame.exclude()) {

@@ -25,7 +25,6 @@ final class WindowFunction {
     this.frames = frames;
   }
 
-  /// The value for each row of the partition.
   @Nullable Object[] compute() {
     Function aggregate = call.aggregate();
     @Nullable Object[] values = new @Nullable Object[partition.size()];
@@ -126,7 +125,6 @@ final class WindowFunction {
     return null;
   }
 
-  // ---- aggregates
 
   private void aggregate(Function function, @Nullable Object[] values) {
     if (!(function.implementation() instanceof Function.Aggregate implementation)) {

@@ -80,7 +80,6 @@ public final class WindowOperator implements Operator {
     return new Batch(left.rowCount(), columns);
   }
 
-  /// The sorted rows up to the first one of another partition.
   private RowStore nextPartition() {
     RowStore partition = new RowStore(plan.input().types(), context.memory());
     rows = partition;

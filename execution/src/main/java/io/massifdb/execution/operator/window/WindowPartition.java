@@ -22,7 +22,6 @@ final class WindowPartition {
   private final int groups;
   private final boolean descending;
 
-  /// @param keys the order of the rows
   WindowPartition(RowStore rows, int[] order, int from, int end, List<SortKey> keys) {
     RowOrder rowOrder = new RowOrder(keys);
     this.descending = !keys.isEmpty() && keys.getFirst().descending();
@@ -57,13 +56,13 @@ final class WindowPartition {
     return groupOf[row];
   }
 
-  /// First row of a peer group; of the group behind the last one, the size.
+  /// Returns the first row of a peer group, or the partition's size for the group after the last.
   int groupStart(int group) {
     return groupStart[Math.max(0, Math.min(group, groups))];
   }
 
-  /// The first row that is not before what the limit of `row` says, or, if `beyond`, that is behind
-  /// it. Rows without a value are near each other only.
+  /// Returns the first row at or after the RANGE bound of `row`, or strictly after it if `beyond`.
+  /// Rows with a NULL value are in range only of each other.
   int first(Limit limit, int row, boolean beyond) {
     Vector positions = rows.columns()[limit.position()];
     Vector values = rows.columns()[limit.value()];

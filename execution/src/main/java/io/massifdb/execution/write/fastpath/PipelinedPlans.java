@@ -41,14 +41,15 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Which statements of a batch or pipeline can share round trips with their neighbours. None of
-/// them calls a function that waits, or whose effect outlasts a rollback.
+/// Decides which statements of a batch or pipeline can share round trips with their neighbours.
+/// Such a statement must not call a function that waits or whose effect survives a rollback.
 public final class PipelinedPlans {
   private static final Set<String> WITHOUT_EFFECT = Set.of("gen_random_uuid", "clock_timestamp");
 
   private PipelinedPlans() {}
 
-  /// An INSERT of given rows: it reads nothing, so [PostponedWrites] can take its writes.
+  /// Whether the plan is an INSERT of literal or parameter rows. It reads nothing, so
+  /// [PostponedWrites] can record its writes.
   public static boolean mayBePostponed(PhysicalPlan plan) {
     return plan instanceof Insert insert
         && insert.conflict() == null
@@ -63,7 +64,7 @@ public final class PipelinedPlans {
     return Each.all(insert.references(), it -> !it.timing().isDeferrable());
   }
 
-  /// The keys that the statement reads first follow from its parameters: see [#addReads].
+  /// Whether the keys that the statement reads first follow from its parameters; see [#addReads].
   public static boolean hasKnownKeys(PhysicalPlan plan) {
     return switch (plan) {
       case PointGet get ->
@@ -188,7 +189,6 @@ public final class PipelinedPlans {
         && areGiven(compute.input());
   }
 
-  /// For rows that [#areGiven].
   private static Operator given(PhysicalPlan rows, EvaluationContext context) {
     Values values = GivenRows.of(rows);
     return values != null

@@ -31,15 +31,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An UPDATE or DELETE by full primary key as a write program: what the statement does to its one
-/// row, to be done where the row lies.
+/// An UPDATE or DELETE by full primary key, compiled to a write program that runs at the row's
+/// range.
 ///
-/// Possible when nothing but the row's primary entry changes (no index, foreign key or generated
-/// column has to follow), and when the expressions need neither session nor catalogue beside the
-/// data once parameters are bound. Everything else takes the way of the operators, with a locked
-/// read before the write.
+/// This is possible if only the row's primary entry changes (no index, foreign key or generated
+/// column is affected), and the expressions need neither session nor catalog once parameters are
+/// bound. Other statements run through the operators, with a locking read before the write.
 ///
-/// @param returningTypes types of RETURNING's columns; null without the clause
+/// @param returningTypes the types of RETURNING's columns; null without the clause
 public record PointWrite(
     IndexLayout primary,
     SpanTemplate spans,
@@ -51,9 +50,10 @@ public record PointWrite(
     @Nullable List<Expression> returning,
     @Nullable List<SqlType> returningTypes) {
 
-  /// The program of a plan, null when it is not one.
+  /// Returns null if the plan does not qualify.
   public static @Nullable PointWrite of(PhysicalPlan plan) {
-    // Taken apart by component, so that a new duty of these nodes cannot be forgotten here.
+    // Record patterns make this fail to compile when a node gains a component that must be
+    // considered here.
     return switch (plan) {
       case Update(
               var _,
@@ -163,7 +163,6 @@ public record PointWrite(
     return Stream.of(filters, rows, checks.stream(), returned).flatMap(it -> it);
   }
 
-  /// Whether no assigned column is in a secondary index or in the key.
   private static boolean touchesOnlyPrimary(TableLayout table, List<Expression> row) {
     for (int i = 0; i < row.size(); i++) {
       boolean kept = row.get(i) instanceof Column column && column.index() == i;
@@ -190,7 +189,7 @@ public record PointWrite(
       }
       for (int i = 0; i < table.columns().size(); i++) {
         if (!table.columns().get(i).state().isWritten() || table.columns().get(i).virtual()) {
-          continue; // the row holds nothing that matters
+          continue; // The stored row has no relevant value for this column.
         }
         Source source = table.primary().source(table.columns().get(i).id());
         if (!(row.columns.get(i) instanceof Column column)
@@ -235,18 +234,17 @@ public record PointWrite(
     }
   }
 
-  // ---- one execution
 
-  /// A program with its constants bound, ready to be sent.
   public record Bound(Key key, byte[] program) {}
 
-  /// Null when the parameters name no row or several, or an expression cannot travel after all.
+  /// Returns null if the parameters do not identify exactly one row, or an expression cannot run at
+  /// the range after all.
   public @Nullable Bound bind(EvaluationContext context) {
     List<Key> keys;
     try {
       keys = new SpanEncoder(primary, context).keys(spans);
     } catch (SqlException _) {
-      return null; // raised again, in its turn, by the operators
+      return null; // The operators will raise it again at the proper time.
     }
     if (keys.size() != 1) {
       return null;
@@ -266,7 +264,7 @@ public record PointWrite(
     return isBound(program) ? new Bound(keys.getFirst(), program.encode()) : null;
   }
 
-  /// Tells of one execution, which changed so many rows.
+  /// Counts one execution in the statistics.
   public void count(TableUsage usage, long rows) {
     usage.read(primary.tableId(), primary.indexId(), 1, rows);
     usage.written(

@@ -51,17 +51,15 @@ public final class PostponedWrites implements DataAccess {
     return usage;
   }
 
-  /// How many keys are written or checked.
   public int keys() {
     return keys;
   }
 
-  /// The size of the written values.
   public long bytes() {
     return bytes;
   }
 
-  /// Hands over what was recorded, and starts anew.
+  /// Moves the recorded steps to `other`.
   public void moveTo(PostponedWrites other) {
     other.steps.addAll(steps);
     other.keys += keys;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns many runs of an INSERT of one row into one INSERT whose input is their parameters.
 public final class VectorInsert {
-  /// All rows would get the time of one statement.
+  /// Functions that prevent merging, because all rows would get the time of one statement.
   private static final Set<String> STATEMENT_TIMES =
       Set.of("statement_timestamp", "follower_read_timestamp");
 
@@ -51,7 +51,8 @@ public final class VectorInsert {
         : null;
   }
 
-  /// Other expressions could make a row far larger than its parameters, by which runs are limited.
+  /// Only plain parameters qualify. The number of runs is limited by parameter size, and other
+  /// expressions could make a row far larger.
   private static boolean isParameter(Expression cell, List<SqlType> types) {
     return switch (cell) {
       case Expression.Parameter parameter ->
@@ -79,7 +80,6 @@ public final class VectorInsert {
                 : node);
   }
 
-  /// Returns the plan for the runs with these parameters.
   public Insert plan(List<List<@Nullable Object>> runs) {
     Values given = new Values(parameters, Each.map(runs, this::constants));
     return new Insert(

@@ -53,7 +53,8 @@ final class LeafInserts {
     }
   }
 
-  /// False if the rows must be routed again.
+  /// Locks a level of the partition tree. Returns false if it has changed, so that the rows must be
+  /// routed again.
   private boolean enter(Routing.Level level, Batch rows) {
     PhysicalPlan.PartitionedWrite current = level == plan.routing() ? plan : lock(level.tableId());
     if (current == plan) {
@@ -66,7 +67,6 @@ final class LeafInserts {
     return false;
   }
 
-  /// The plan for rows that were routed to the leaf.
   PhysicalPlan.Insert open(int leaf, Batch rows) {
     TableLayout table = plan.targets().get(leaf).table();
     PhysicalPlan.PartitionedWrite current = lock(table.tableId());
@@ -84,7 +84,8 @@ final class LeafInserts {
     return opened.computeIfAbsent(tableId, _ -> context.partitions().open(plan, tableId));
   }
 
-  /// A default partition gives up the values of a sibling that is attached meanwhile.
+  /// Fails if the rows no longer belong in this table, as when a sibling was attached that takes
+  /// them from a default partition.
   private void requireWithin(
       PhysicalPlan.PartitionedWrite current, long tableId, String name, Batch rows) {
     BitSet passed = new BitSet();

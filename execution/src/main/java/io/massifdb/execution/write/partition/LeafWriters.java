@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeafWriters {
   private final OperatorBuilder factory;
 
-  /// Made when they are first needed: of hundreds of partitions a statement may write to one.
+  /// Created on first use, because a statement may write to only one of hundreds of partitions.
   private final IdentityHashMap<PhysicalPlan, Operator> operators = new IdentityHashMap<>();
 
   private @Nullable Batch pending;
@@ -25,7 +25,6 @@ public final class LeafWriters {
     this.factory = factory;
   }
 
-  /// Returns what the plan returns for the rows, in their order.
   Batch run(PhysicalPlan plan, Batch rows) {
     BatchBuilder returned = new BatchBuilder(plan.types());
     pending = rows;

@@ -126,7 +126,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
   @Override
   protected void findKeyChanges(Batch input, KeyChanges changes) {
     Batch pairs = beside(newRows(input), input);
-    // Until its BEFORE triggers have run, a row need not be fit to be routed.
+    // A row may not be routable until its BEFORE triggers have run.
     boolean isFinal = Each.all(plan.targets(), it -> it.before() == null);
     int[] targets = plan.moves() && isFinal ? router.targets(pairs) : null;
     byLeaf(pairs, width, false)
@@ -194,7 +194,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
     return ordered.take();
   }
 
-  /// The rows before one that no partition takes have their waits and errors first.
+  /// If no partition accepts a row, first inserts the rows before it, so that their waits and
+  /// errors come first.
   private int[] route(Batch rows) {
     try {
       return inserts.route(rows);
@@ -316,7 +317,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
     IntStream.range(0, pairs.size()).forEach(i -> keys.noteMoved(rows.datums(i)));
   }
 
-  /// The rows were locked for an update, which admits those who refer to their keys.
+  /// Upgrades the locks of moving rows, because an update's lock still admits transactions that
+  /// reference their keys.
   private void lockLeaving(PartitionTarget target, Batch pairs) {
     Batch rows = oldRows(target, pairs);
     LeavingKeys keys = leavingKeys(target);
@@ -339,7 +341,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
     ReferenceWatch references =
         new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
     if (inserted.size() == 0) {
-      // A trigger has skipped the one row, which is gone then.
+      // A trigger skipped the insert of the only row, so the row is deleted.
       references.removed(pairs.datums(0, width, 2 * width), null);
       return inserted;
     }
@@ -368,10 +370,10 @@ public final class PartitionedWriteOperator extends WritingOperator {
         });
   }
 
-  /// Rows that move are written last, but RETURNING shows them in their turn.
+  /// Rows that move are written last, but RETURNING must show them in input order.
   ///
-  /// @param places from a row to its place in the input
-  /// @param held gets the rows that must wait for that
+  /// @param places maps a row to its index in the input @param held receives the rows that are held
+  ///   back for reordering
   private void updated(Batch pairs, IntUnaryOperator places, SortedMap<Integer, Batch> held) {
     if (!plan.moves() || !returnsRows()) {
       updated(pairs);

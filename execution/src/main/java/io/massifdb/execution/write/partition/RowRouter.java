@@ -34,7 +34,7 @@ final class RowRouter {
     this(routing, context, (_, _) -> true);
   }
 
-  /// @param enters is asked before rows go down from a level; those that it turns away get no
+  /// @param enters is called before rows descend from a level; if it returns false they get no
   ///   target
   RowRouter(Routing routing, EvaluationContext context, BiPredicate<Routing.Level, Batch> enters) {
     this.enters = enters;
@@ -65,7 +65,7 @@ final class RowRouter {
     }
   }
 
-  /// The rows by what the function gives for their physical numbers.
+  /// Groups the rows by the function's result for their physical row numbers.
   static SortedMap<Integer, Batch> groups(Batch rows, IntUnaryOperator group) {
     Map<Integer, IntStream.Builder> selections = new HashMap<>();
     for (int i = 0; i < rows.size(); i++) {

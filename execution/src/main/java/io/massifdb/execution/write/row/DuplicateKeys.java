@@ -38,7 +38,7 @@ public final class DuplicateKeys {
         SqlState.UNIQUE_VIOLATION, "duplicate key value violates unique constraint");
   }
 
-  /// For a key of any index of the table.
+  /// Builds the error for a key in any index of the table.
   public static SqlException error(TableLayout table, Key key, EvaluationContext context) {
     for (IndexLayout index : table.indexes()) {
       if (index.span().contains(key)) {
@@ -48,13 +48,12 @@ public final class DuplicateKeys {
     throw new AssertionError("key " + key + " is of no index of " + table.name());
   }
 
-  /// For rows that collide in a unique index which is being built.
   public static SqlException ofNewIndex(
       TableLayout table, IndexLayout index, Key key, EvaluationContext context) {
     return ofNewIndex(index, error(table, index, key, context));
   }
 
-  /// The same from the error of an insertion into that index.
+  /// Converts the error of an insert into an index that is being built.
   public static SqlException ofNewIndex(IndexLayout index, SqlException inserting) {
     String detail = inserting.detail();
     return new SqlException(
@@ -70,7 +69,7 @@ public final class DuplicateKeys {
     return error(table, index, KeyCodec.decode(key.bytes(), index.keyColumns()), context);
   }
 
-  /// For these values of the index's first columns.
+  /// Builds the error for these values of the index's leading columns.
   public static SqlException error(
       TableLayout table, IndexLayout index, @Nullable Object[] values, EvaluationContext context) {
     List<String> names = new ArrayList<>();

@@ -32,15 +32,15 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Checks rows against an exclusion constraint, many in one scan of its index. The scan sees the
-/// statement's own writes and is validated at the commit at every isolation level: of two
-/// transactions that write conflicting rows unseen by each other, only one commits.
+/// statement's own writes and is validated at commit at every isolation level, so of two concurrent
+/// transactions that write conflicting rows only one commits.
 ///
-/// Before that, the writer of a few rows locks their claims ([InvertedLayout#claims]) and deletes
-/// them. Who has waited for such a lock thus meets a newer version, goes on at a snapshot that has
-/// the other's row, and fails with 23P01 rather than 40001.
+/// A writer of a few rows first locks and deletes their claim keys ([InvertedLayout#claims]). A
+/// transaction that waited for such a lock finds a newer version, continues at a snapshot that
+/// contains the other's row, and so fails with 23P01 rather than 40001.
 public final class Exclusion {
-  /// More rows go without locks, which take memory, and without the narrow search, which takes
-  /// time.
+  /// Above this many rows the check skips the locks, which take memory, and the narrow search,
+  /// which takes time.
   private static final int FEW_MAX = 64;
 
   private final TableLayout table;
@@ -52,7 +52,7 @@ public final class Exclusion {
   private final List<BiPredicate<Object, Object>> operators = new ArrayList<>();
   private final List<@Nullable Object[]> noted = new ArrayList<>();
 
-  /// Where the entries of a row's rivals lie.
+  /// An index span that holds the entries of rows that may conflict with `row`.
   @SuppressWarnings("ArrayRecordComponent")
   private record Probe(KeySpan span, @Nullable Object[] row) {}
 
@@ -86,7 +86,7 @@ public final class Exclusion {
     return index;
   }
 
-  /// A row that has been written, or is about to be.
+  /// Queues a row that has been written, or is about to be, for the next check.
   public void note(@Nullable Object[] row) {
     if (index.includes(row)) {
       noted.add(row);
@@ -104,7 +104,7 @@ public final class Exclusion {
             .showing(table.shown(Each.map(layout.parts(), InvertedLayout.Part::ordinal))));
   }
 
-  /// As [#checkNoted], for a writer that can wait.
+  /// Like [#checkNoted], but first locks the claim keys, and so may wait.
   void claimAndCheckNoted() {
     if (noted.size() <= FEW_MAX) {
       lockClaims(noted).forEach(data::delete);
@@ -115,7 +115,6 @@ public final class Exclusion {
     }
   }
 
-  /// Checks the rows as they are now.
   private void checkStored(List<Key> keys) {
     noted.clear(); // a statement that failed may have left some
     List<byte @Nullable []> values = data.check(keys, Locking.NONE);
@@ -144,7 +143,7 @@ public final class Exclusion {
     return claims;
   }
 
-  /// As [#checkNoted], for rows that are older than the constraint.
+  /// Like [#checkNoted], with the error message for rows that predate the constraint.
   public void validateNoted() {
     check((row, rival) ->
         violation(
@@ -166,7 +165,7 @@ public final class Exclusion {
         });
   }
 
-  /// Gives each noted row that has conflicts, with one of the rows that it conflicts with.
+  /// Reports each noted row that has conflicts, with one of the rows that it conflicts with.
   public void findAmongNoted(BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts) {
     List<@Nullable Object[]> rows = List.copyOf(noted);
     noted.clear();
@@ -188,9 +187,10 @@ public final class Exclusion {
     return Each.map(rows, table.primary()::key).lastIndexOf(table.primary().key(stored));
   }
 
-  /// Checks the rows that have these values now, and their neighbours.
+  /// Checks the stored rows that have these values, and the other rows that the same index search
+  /// finds.
   ///
-  /// @param values each of the constraint's columns
+  /// @param values each element has a value for every column of the constraint
   public void checkHolders(List<@Nullable Object[]> values) {
     List<@Nullable Object[]> rows = new ArrayList<>();
     for (@Nullable Object[] given : values) {
@@ -230,7 +230,8 @@ public final class Exclusion {
         && (oldRow == null || !index.includes(oldRow) || !layout.agree(oldRow, row));
   }
 
-  /// Gives each row with the primary key of each row that excluded it when the statement began.
+  /// Reports each row together with the primary key of every row that conflicted with it when the
+  /// statement began.
   void findEarlierRivals(List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], Key> found) {
     for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
       forEachRival(
@@ -249,7 +250,8 @@ public final class Exclusion {
     forEachRival(rows, /* earlier= */ false, pairs);
   }
 
-  /// Goes through the entries and the spans of all rows side by side.
+  /// Reports each row with each possibly conflicting stored row, by merging the index entries with
+  /// the spans of all rows.
   ///
   /// @param earlier whether to read the table without the running statement's writes
   private void forEachRival(

@@ -27,7 +27,6 @@ public final class GeneratedColumns {
     return row;
   }
 
-  /// The same rows with their generated columns.
   public Batch fill(Batch rows) {
     if (generated.isEmpty() || rows.size() == 0) {
       return rows;

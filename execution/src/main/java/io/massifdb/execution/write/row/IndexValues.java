@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Predicates come first, and an expression is computed only for the rows that one of its indexes
 /// includes.
 public final class IndexValues {
-  /// The classes of SQLSTATEs that tell of the transaction or the server, and not of a row.
+  /// The SQLSTATE classes of errors that concern the transaction or the server, not a row.
   private static final Set<String> NOT_OF_A_ROW =
       Set.of("08", "25", "40", "53", "55", "57", "58", "XX");
 
@@ -41,12 +41,11 @@ public final class IndexValues {
       Set<Integer> inputs,
       boolean predicate) {}
 
-  /// For a writer of rows.
+  /// Computes the values for all secondary indexes.
   public IndexValues(TableLayout table, EvaluationContext context) {
     this(table, table.secondaries(), table.expressions(), context);
   }
 
-  /// Computes only what these indexes need.
   public IndexValues(TableLayout table, List<IndexLayout> indexes, EvaluationContext context) {
     this(
         table,
@@ -109,25 +108,26 @@ public final class IndexValues {
         List.of(new Expression.When(condition, value)), null, value.type());
   }
 
-  /// Completes rows that are to get entries.
+  /// Fills in the hidden columns of rows that are about to get index entries.
   public Batch ofNew(Batch rows) {
     return complete(rows, false);
   }
 
-  /// Completes one such row in place.
+  /// Like [#ofNew(Batch)], for one row in place.
   public void ofNew(@Nullable Object[] row) {
     complete(row, false);
   }
 
-  /// Completes stored rows, whose entries are to be found. An expression that has begun to fail
-  /// must not keep a row from being deleted: it gives NULL, and a predicate gives true.
+  /// Fills in the hidden columns of stored rows, so that their entries can be found. An expression
+  /// that now fails must not prevent deleting a row, so it yields NULL, and a predicate yields
+  /// true.
   ///
   /// @param rows each starts with a table row
   public Batch ofStored(Batch rows) {
     return complete(rows, true);
   }
 
-  /// Completes one such row in place.
+  /// Like [#ofStored(Batch)], for one row in place.
   public void ofStored(@Nullable Object[] row) {
     complete(row, true);
   }

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps a table's inverted indexes up with its rows, and has new values checked against exclusion
-/// constraints. An update writes only the entries that differ.
+/// Maintains a table's inverted indexes and checks new values against exclusion constraints. An
+/// update writes only the entries that differ.
 final class InvertedEntries {
   private final TableLayout table;
   private final DataAccess data;
@@ -34,7 +34,7 @@ final class InvertedEntries {
     }
   }
 
-  /// The constraints that are checked at once.
+  /// The exclusion constraints that are not deferrable.
   List<Exclusion> exclusions() {
     return exclusions;
   }
@@ -62,7 +62,7 @@ final class InvertedEntries {
     }
   }
 
-  /// Call it when the rows that were added can be read.
+  /// Call this once the added rows can be read.
   void check() {
     exclusions.forEach(Exclusion::claimAndCheckNoted);
   }

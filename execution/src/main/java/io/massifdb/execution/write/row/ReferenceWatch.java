@@ -30,9 +30,9 @@ import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/// The foreign keys of a statement that writes. The keys of new rows are looked up in the
-/// referenced index in one round trip for all of them. They are locked FOR KEY SHARE, and that they
-/// are still there is validated at commit.
+/// Enforces the foreign keys of a writing statement. The keys of all new rows are looked up in the
+/// referenced index in one round trip. They are locked FOR KEY SHARE, and the commit validates that
+/// they still exist.
 public final class ReferenceWatch {
   private final TableLayout table;
   private final List<ReferenceCheck> checks;
@@ -59,7 +59,7 @@ public final class ReferenceWatch {
     return !checks.isEmpty();
   }
 
-  /// Notes what goes; keys with a NULL are nobody's reference.
+  /// Records the referenced keys that a row loses. A key with a NULL cannot be referenced.
   public void removed(@Nullable Object[] before, @Nullable Object @Nullable [] after) {
     for (ReferencedKey key : referenced) {
       if (Each.any(key.columns(), ordinal -> before[ordinal] == null)) {
@@ -94,7 +94,6 @@ public final class ReferenceWatch {
     }
   }
 
-  /// Adds an event with the values that each of the table rows has in the columns.
   private void note(long keyOid, Kind kind, List<Integer> columns, @Nullable Object[]... rows) {
     List<SqlType> types = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
@@ -112,7 +111,7 @@ public final class ReferenceWatch {
     return Each.all(columns, i -> Objects.deepEquals(before[i], after[i]));
   }
 
-  /// Looks for the keys that the new rows refer to. After the statement's last write.
+  /// Looks up the keys that the new rows refer to. Call it after the statement's last write.
   public void check(Batch rows) {
     for (ReferenceCheck check : checks) {
       if (rows.size() > 0 && !defersParents(check) && !refers(check, rows, _ -> false)) {
@@ -122,8 +121,8 @@ public final class ReferenceWatch {
     }
   }
 
-  /// The same for updated rows. A reference that stays as it was is not looked up: if the statement
-  /// changed the key that it refers to, the action of the foreign key decides.
+  /// Like `check`, for updated rows. An unchanged reference is not looked up: if the statement
+  /// changed the referenced key, the foreign key's action decides.
   ///
   /// @param pairs each new table row followed by its old one, which is all NULL for an inserted row
   public void checkChanged(Batch pairs) {
@@ -144,7 +143,7 @@ public final class ReferenceWatch {
     readAhead(rows, writer, _ -> _ -> false);
   }
 
-  /// The same for [#checkChanged].
+  /// Like `readAhead`, for [#checkChanged].
   public void readAheadChanged(Batch pairs, RowWriter writer) {
     readAhead(pairs, writer, check -> unchanged(check, pairs));
   }
@@ -168,7 +167,7 @@ public final class ReferenceWatch {
         }
       }
     } catch (SqlException _) {
-      return; // The check fails or waits, after the errors that come before it.
+      return; // The check itself will fail or wait later, after any errors that must come first.
     }
     if (!parents.isEmpty()) {
       context.data().readAhead(writer.pendingKeys(), parents);

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Policies, NOT NULL and CHECK on new table rows, in this order.
+/// Tests new table rows against policies, NOT NULL and CHECK, in this order.
 public final class RowConstraints {
   /// Runs the sub-query of a check. The executor does so, and it stands above the operators.
   public interface Queries {
@@ -63,13 +63,11 @@ public final class RowConstraints {
     }
   }
 
-  /// For the rows that ON CONFLICT DO UPDATE makes.
   public static RowConstraints afterConflict(
       TableLayout table, List<RowCheck> checks, Queries queries, ExecutionContext context) {
     return new RowConstraints(table, checks, CheckKind.POLICY, queries, context);
   }
 
-  /// @param rows new table rows
   public void test(Batch rows) {
     testChecks(rows, true);
     for (int i = 0; i < rows.size(); i++) {
@@ -78,7 +76,7 @@ public final class RowConstraints {
     testChecks(rows, false);
   }
 
-  /// Without policies and NOT NULL.
+  /// Tests the checks only, without policies and NOT NULL.
   public void testChecks(Batch rows) {
     testChecks(rows, false);
   }

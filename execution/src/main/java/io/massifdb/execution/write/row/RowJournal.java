@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Records what a [RowWriter] does to a published table.
+/// Records the changes that a [RowWriter] makes to a published table.
 ///
 /// The writer checks unique and exclusion constraints for many rows at once, but a consumer checks
-/// them after each row. So a row that takes a value is recorded after the row that gives it up.
-/// Where rows wait for each other in a cycle, one of them is recorded as two halves: it leaves
-/// first and comes back last.
+/// them after each row. So a row that takes a value is recorded after the row that gives it up. If
+/// rows depend on each other in a cycle, one is recorded as two halves: its removal first and its
+/// insertion last.
 final class RowJournal {
   private static final long PENDING_BYTES_MAX = 16 << 20;
   private static final int OVERHEAD_BYTES = 256;
@@ -55,7 +55,6 @@ final class RowJournal {
     final @Nullable Object @Nullable [] newRow;
     final RowChange change;
 
-    /// The changes that must come first.
     final List<Pending> blockers = new ArrayList<>();
 
     State state = State.UNSEEN;
@@ -161,8 +160,9 @@ final class RowJournal {
     }
   }
 
-  /// Frees the memory before the later changes are known. A row that takes a value which any row
-  /// had when the statement began leaves now, and comes back at the end of the step.
+  /// Frees memory before the later changes are known. A row that takes a value which any row had
+  /// when the statement began is split: its removal is recorded now and its insertion at the end of
+  /// the step.
   private void recordEarly() {
     List<Pending> takers = new ArrayList<>();
     List<Key> keys = new ArrayList<>();
@@ -193,8 +193,8 @@ final class RowJournal {
     forgetPending();
   }
 
-  /// Gives the unique keys that each row takes, and the primary keys of the other rows whose values
-  /// at the start of the statement exclude it.
+  /// Reports the unique keys that each row takes, and the primary keys of other rows whose values
+  /// at the start of the statement conflict with it under an exclusion constraint.
   private void forEachNeed(BiConsumer<Pending, Key> needs) {
     for (Pending row : pending) {
       keysOnlyOf(row.newRow, row.oldRow).forEach(key -> needs.accept(row, key));
@@ -220,7 +220,6 @@ final class RowJournal {
     }
   }
 
-  /// The unique keys that one version of a row has and the other lacks.
   private List<Key> keysOnlyOf(
       @Nullable Object @Nullable [] row, @Nullable Object @Nullable [] other) {
     List<Key> keys = new ArrayList<>();

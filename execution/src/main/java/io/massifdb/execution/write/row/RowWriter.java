@@ -29,11 +29,10 @@ public final class RowWriter {
   private final EvaluationContext context;
   private final @Nullable RowJournal journal;
 
-  /// Null unless a cursor is open on the table.
   private final @Nullable RowMoves moves;
 
-  /// Whether the rows are stored under numbers of [RowIdSource]. Nobody else has them, so that
-  /// nothing is looked up: what a long COPY has read must be valid at its commit.
+  /// Whether the rows are keyed by numbers from [RowIdSource]. These are unique, so no duplicate
+  /// check reads them; the commit of a long COPY would have to validate every such read.
   private final boolean numbered;
 
   private final List<KeyValue> pending = new ArrayList<>();
@@ -103,7 +102,6 @@ public final class RowWriter {
     }
   }
 
-  /// The keys that inserting the row would check.
   public List<Key> checkedKeys(@Nullable Object[] row) {
     return indexes.stream()
         .filter(index ->
@@ -130,7 +128,6 @@ public final class RowWriter {
     data.insert(entries, taken -> DuplicateKeys.error(table, taken, context));
   }
 
-  /// The keys that [#flush] will check.
   List<Key> pendingKeys() {
     return Each.map(pending, KeyValue::key);
   }
@@ -192,7 +189,7 @@ public final class RowWriter {
     return changesKey(table.primary(), oldRow, newRow);
   }
 
-  /// Equal integers and texts give equal keys, so most updates encode none to find that out.
+  /// Equal integers and texts give equal keys, so most updates need not encode the keys.
   private static boolean changesKey(
       IndexLayout index, @Nullable Object[] oldRow, @Nullable Object[] newRow) {
     for (int ordinal : index.keyOrdinals()) {
@@ -204,8 +201,8 @@ public final class RowWriter {
     return false;
   }
 
-  /// First half of an update: removes the entries whose key changes. The halves are apart so that a
-  /// statement can move rows to keys that others of its rows leave.
+  /// The first half of an update: removes the entries whose key changes. The halves are separate so
+  /// that a statement can move rows to keys that its other rows vacate.
   public void removeOld(@Nullable Object[] oldRow, @Nullable Object[] newRow) {
     record(oldRow, newRow);
     if (moves != null && changesKey(oldRow, newRow)) {

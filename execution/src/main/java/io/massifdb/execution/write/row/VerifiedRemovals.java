@@ -19,9 +19,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Removes entries from an ordered index whose expressions may give other values than when the
-/// entries were written, as after CREATE OR REPLACE FUNCTION. Deleting the computed key unseen
-/// would leave the real entry behind, and could remove that of another row. So the entry is read
-/// first, and if it is not there the index is searched for it.
+/// entries were written, as after CREATE OR REPLACE FUNCTION. Blindly deleting the computed key
+/// would leave the real entry behind, and could remove another row's. So the entry is read first,
+/// and if it is missing the index is searched for it.
 final class VerifiedRemovals {
   private static final int EXPECTED_MAX = 1000;
   private static final int LOST_MAX = 100_000;

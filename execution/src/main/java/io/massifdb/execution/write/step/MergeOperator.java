@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A MERGE that works row by row: a clause writes each joined row before the next is computed.
-/// [StepsOperator] runs the others, clause by clause.
+/// Other MERGEs run clause by clause in [StepsOperator].
 public final class MergeOperator implements MutationOperator {
   private final StepsOperator.Part join;
   private final List<Operator> clauses;

@@ -17,12 +17,12 @@ public final class StepRows {
     rows = spool;
   }
 
-  /// The step runs as far as its readers ask.
+  /// Makes the step run only as far as its readers ask.
   void computeOnDemand(CteRows source) {
     onDemand = source;
   }
 
-  /// Runs such a step to its end.
+  /// Runs an on-demand step to its end.
   void finish() {
     Objects.requireNonNull(onDemand).finish();
   }
@@ -31,7 +31,7 @@ public final class StepRows {
     return rows != null;
   }
 
-  /// One more scan over all rows; they must be set when it opens.
+  /// Returns a new scan over all rows. The rows must be set before it opens.
   public Operator reader() {
     return new Operator() {
       private @Nullable Supplier<@Nullable Batch> unread;

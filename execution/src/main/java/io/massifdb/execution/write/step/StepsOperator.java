@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Runs the steps of a statement to their ends, keeping their rows, and its body. No part reads
-/// what another writes, but of two that change one row the first wins ([ChangedRows]). So the order
-/// is PostgreSQL's: the CTEs that the body reads, the body, then the other CTEs from last to first.
-/// Plain INSERTs go last, so that they may take keys that other parts free.
+/// Runs the steps of a statement to completion, storing their rows, and runs its body. No part sees
+/// another's writes, and if two change the same row the first wins ([ChangedRows]). So the order is
+/// PostgreSQL's: the CTEs that the body reads, the body, then the other CTEs from last to first.
+/// Plain INSERTs run last, so that they can take keys that other parts free.
 public final class StepsOperator implements MutationOperator {
   private final WithSteps plan;
   private final List<Part> parts;
@@ -133,10 +133,11 @@ public final class StepsOperator implements MutationOperator {
         && change.table().tableId() == insert.table().tableId();
   }
 
-  /// Runs all but the plain INSERTs that nobody reads.
+  /// Runs all steps except the plain INSERTs whose rows are not read.
   private void runCtes() {
     runSources(readByBody);
-    // A query reads before those parts can wait, or it might see what they have waited for.
+    // Run a query body before the remaining parts can wait for locks, or it might see the commits
+    // that they waited for.
     if ((changesOldRows(plan.body()) || plan.body().isReadOnly())
         && parts.stream().anyMatch(part -> !part.rows().isSet())) {
       drain(body, plan.body(), earlyResult);

@@ -103,7 +103,7 @@ public final class BitFunctions {
     return datum(part(digits, 1, start) + placed + part(digits, end, Long.MAX_VALUE));
   }
 
-  /// Places count from 1; the end is left out.
+  /// Positions count from 1, and `end` is exclusive.
   private static String part(String digits, long start, long end) {
     int from = Math.clamp(start - 1, 0, digits.length());
     return digits.substring(from, Math.clamp(end - 1, from, digits.length()));

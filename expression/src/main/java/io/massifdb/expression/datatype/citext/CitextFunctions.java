@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What `citext` does otherwise than `text`: patterns and searches ignore case.
+/// The functions in which `citext` differs from `text`: patterns and searches ignore case.
 public final class CitextFunctions {
   private CitextFunctions() {}
 
@@ -79,7 +79,7 @@ public final class CitextFunctions {
                 .call(withFlags(a, 2), site));
   }
 
-  /// The flag `c` asks for case again.
+  /// Adds the flag `i`, unless the flag `c` asks for a case-sensitive match.
   private static @Nullable Object[] withFlags(@Nullable Object[] a, int index) {
     String flags = a.length > index ? Arguments.text(a, index) : "";
     @Nullable Object[] all = Arrays.copyOf(a, index + 1);
@@ -87,7 +87,7 @@ public final class CitextFunctions {
     return all;
   }
 
-  /// The first argument, split at the second in any case.
+  /// Splits the first argument at the second, ignoring case.
   private static List<String> parts(@Nullable Object[] a) {
     String text = Arguments.text(a, 0);
     String lower = folded(a, 0);

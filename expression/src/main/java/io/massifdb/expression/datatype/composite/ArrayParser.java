@@ -100,7 +100,7 @@ final class ArrayParser {
     return bounds;
   }
 
-  /// Parses `{...}`; returns the number of entries.
+  /// Parses one `{...}` level.
   private void parseLevel(int depth) {
     if (depth >= 6) {
       throw new SqlException(

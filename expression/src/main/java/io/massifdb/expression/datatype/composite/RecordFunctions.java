@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Rows taken apart, and rows made from JSON objects. `json_to_record(j) AS t(a int)` is, since the
-/// query names the fields, `json_populate_record(NULL, j)` with the type of that row.
+/// Functions that access the fields of rows or build rows from JSON objects. `json_to_record(j) AS
+/// t(a int)` runs as `json_populate_record(NULL, j)` with the row type that the query declares.
 public final class RecordFunctions {
   private RecordFunctions() {}
 

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// How two shapes lie to each other. Boxes, circles and polygons have an inside.
+/// Spatial relations between two shapes. Boxes, circles and polygons have an interior.
 final class Positions {
   private Positions() {}
 

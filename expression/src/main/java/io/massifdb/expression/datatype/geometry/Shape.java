@@ -72,7 +72,7 @@ public sealed interface Shape {
       return hypotenuse(x - other.x, y - other.y);
     }
 
-    /// By this formula the last digit is PostgreSQL's.
+    /// Uses PostgreSQL's formula, so that the last digit agrees.
     static double hypotenuse(double one, double other) {
       double longer = Math.max(Math.abs(one), Math.abs(other));
       double ratio = Math.min(Math.abs(one), Math.abs(other)) / longer;
@@ -229,7 +229,6 @@ public sealed interface Shape {
     }
   }
 
-  /// `circle`.
   record Circle(Point middle, double radius) implements Shape {
     @Override
     public List<Point> points() {
@@ -247,9 +246,7 @@ public sealed interface Shape {
     }
   }
 
-  /// `path`.
   record Path(List<Point> points, boolean closed) implements Shape {}
 
-  /// `polygon`.
   record Polygon(List<Point> points) implements Shape {}
 }

@@ -76,7 +76,7 @@ final class ShapeParser {
   private List<Point> points() {
     open = accept('[');
     boolean enclosed = open || acceptOuterParenthesis(true);
-    // Between just two the comma may be left out.
+    // In types with exactly two points, the comma between them is optional.
     boolean hasTwoPoints = type.kind() != TypeKind.PATH && type.kind() != TypeKind.POLYGON;
     List<Point> points = new ArrayList<>();
     do {
@@ -87,7 +87,7 @@ final class ShapeParser {
     return points;
   }
 
-  /// One that does not belong to the first point.
+  /// Accepts an opening parenthesis that does not belong to the first point.
   private boolean acceptOuterParenthesis(boolean whenAlone) {
     int start = at;
     if (accept('(') && (peek() == '(' || (whenAlone && text.indexOf('(', at) < 0))) {

@@ -121,7 +121,7 @@ public final class Hstore {
     return out.append('}').toString();
   }
 
-  /// Of keys and values in turn, or of an array with two columns.
+  /// Builds an hstore from alternating keys and values, or from a two-column array.
   static byte[] ofArray(ArrayValue array) {
     int dimensions = array.dimensions().size();
     if (dimensions > 2

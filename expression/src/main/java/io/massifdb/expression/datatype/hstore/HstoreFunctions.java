@@ -56,7 +56,7 @@ public final class HstoreFunctions {
     return a[index] == null ? new HashMap<>() : Hstore.of(bytes(a, index));
   }
 
-  /// Of the first argument, the pair whose key is the second.
+  /// Returns the pair of the first argument whose key is the second argument.
   private static Map<String, @Nullable String> pair(@Nullable Object[] a) {
     return Hstore.partOf(bytes(a, 0), text(a, 1));
   }

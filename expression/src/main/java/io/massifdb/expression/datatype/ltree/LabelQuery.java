@@ -61,7 +61,6 @@ sealed interface LabelQuery {
     };
   }
 
-  /// Reads one query.
   final class Reader {
     private final String text;
     private final LongLoop loop = new LongLoop();

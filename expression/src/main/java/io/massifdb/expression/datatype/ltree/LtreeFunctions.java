@@ -97,7 +97,7 @@ public final class LtreeFunctions {
         .orElse(null);
   }
 
-  /// Of an array; anything else is its one element.
+  /// Returns the elements of an array, or a non-array value as a list of one.
   static List<String> elements(Object value) {
     if (!(value instanceof ArrayValue array)) {
       return List.of((String) value);
@@ -149,7 +149,7 @@ public final class LtreeFunctions {
     return -1;
   }
 
-  /// The longest path that is above all of them, and none of them.
+  /// Returns the longest path that is a proper ancestor of all the paths.
   private static @Nullable String commonAncestor(List<String> paths) {
     if (paths.isEmpty() || paths.contains("")) {
       return null;

@@ -53,7 +53,8 @@ public final class InetType implements DataType {
     return NetworkAddresses.of(address, bits);
   }
 
-  /// The length of a network that does not tell it: that of its class, or of what was written.
+  /// Returns the default prefix length of a network: that of its address class, or of the octets
+  /// written.
   private static int classBits(byte[] given) {
     int first = given[0] & 0xff;
     int ofClass = first >= 240 ? 32 : first >= 224 ? 8 : first >= 192 ? 24 : first >= 128 ? 16 : 8;

@@ -46,7 +46,7 @@ public record Bound(@Nullable Object value, SqlType subtype, boolean inclusive, 
         && compareValues(value, next.value) == 0;
   }
 
-  /// From the value: -1, 0 or 1.
+  /// The position relative to the value: -1 just before, 0 at, 1 just after.
   int offset() {
     return inclusive ? 0 : lower ? 1 : -1;
   }

@@ -35,7 +35,7 @@ public final class DefinedRanges implements DataType {
     return RangeType.required(type).order(type);
   }
 
-  /// That of some subtypes is.
+  /// The text of some subtypes depends on session settings.
   @Override
   public boolean hasStyledText() {
     return true;

@@ -2,7 +2,7 @@ package io.massifdb.expression.datatype.range;
 
 /// The values between two bounds. Of a discrete subtype the bounds are `[a,b)`.
 public record Range(Bound lower, Bound upper) implements Comparable<Range> {
-  /// From above all values to below all.
+  /// Its lower bound is above all values, and its upper bound below all.
   public static final Range EMPTY = new Range(Bound.none(false), Bound.none(true));
 
   static Range between(Bound lower, Bound upper) {
@@ -26,7 +26,7 @@ public record Range(Bound lower, Bound upper) implements Comparable<Range> {
     return upper.touches(other.lower) || other.upper.touches(lower);
   }
 
-  /// Of two ranges that are not empty: whether all of this one is below all of the other.
+  /// Whether this range is entirely below the other. Neither may be empty.
   boolean isBefore(Range other) {
     return upper.compareTo(other.lower) < 0;
   }

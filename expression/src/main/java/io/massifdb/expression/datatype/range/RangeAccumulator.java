@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class RangeAccumulator extends BoxedAccumulator<RangeAccumulator.Gathered> {
   private static final int RANGE_BYTES = 160;
 
-  /// The ranges of one group.
   static final class Gathered {
     private List<Range> ranges = new ArrayList<>();
     private int merged;

@@ -96,7 +96,7 @@ public final class RangeFunctions {
     return (a, site) -> test.test(set(a, 0, site), set(a, 1, site));
   }
 
-  /// What is empty lies nowhere.
+  /// Compares the hulls. The result is false if either operand is empty.
   private static Function.Scalar ofHulls(BiPredicate<Range, Range> test) {
     return ofSets(
         (a, b) -> !a.isEmpty() && !b.isEmpty() && test.test(RangeSets.hull(a), RangeSets.hull(b)));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 final class RangeSets {
   private RangeSets() {}
 
-  /// The set that any ranges cover.
+  /// Returns the union of arbitrary ranges.
   static List<Range> of(List<Range> ranges) {
     List<Range> set = new ArrayList<>();
     LongLoop loop = new LongLoop();

@@ -53,7 +53,7 @@ public record RangeTerms(boolean exact) implements TermScheme {
         .forEach(terms);
   }
 
-  /// Of an element too.
+  /// Also accepts a single element, as a range of one value.
   private static List<Extent> extents(Object value, SqlType type, SqlType column) {
     RangeType ranges = RangeType.required(column);
     return RangeType.of(type) == null
@@ -70,7 +70,7 @@ public record RangeTerms(boolean exact) implements TermScheme {
     return new Extent(low, endsBefore ? high - 1 : high);
   }
 
-  /// Of other values than numbers, the first eight bytes of their key, behind its tag.
+  /// A bound that is not a number uses the first eight bytes of its key after the tag.
   private static long position(Object bound, SqlType subtype) {
     return switch (bound) {
       case Long number -> number;

@@ -287,7 +287,7 @@ public final class RangeType implements DataType {
     return multirange && context == Casts.Context.EXPLICIT ? name(false) + ">" + name(true) : "";
   }
 
-  /// Of the range type or of the multirange type of the pair.
+  /// Returns the name of the range type, or of its multirange type.
   String name(boolean ofMultirange) {
     return over(subtype, ofMultirange).kind().catalogName();
   }

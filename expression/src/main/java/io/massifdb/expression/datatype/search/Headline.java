@@ -28,7 +28,7 @@ final class Headline {
     }
   }
 
-  /// Of pieces, both ends included.
+  /// A run of pieces, both ends included.
   private record Stretch(int first, int last) {}
 
   private final List<Piece> pieces = new ArrayList<>();
@@ -220,7 +220,7 @@ final class Headline {
     return new Stretch(first, last);
   }
 
-  /// With words on both sides, as far as there is room.
+  /// Shows the stretch with as many words of context on both sides as fit.
   private void show(Stretch core) {
     int room = (options.wordsMax() - words(core.first(), core.last())) / 2;
     int first = core.first();

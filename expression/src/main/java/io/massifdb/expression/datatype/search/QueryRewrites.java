@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// Makes queries of queries: `ts_rewrite` and `querytree`.
+/// The query transformations `ts_rewrite` and `querytree`.
 final class QueryRewrites {
   private static final Comparator<TsQuery> ORDER =
       Comparator.comparing(

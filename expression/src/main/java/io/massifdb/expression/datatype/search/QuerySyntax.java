@@ -40,7 +40,7 @@ final class QuerySyntax {
     return trimmed(query).query();
   }
 
-  /// Words, `"phrases"`, `or` and `-`; no text is an error.
+  /// Parses words, `"phrases"`, `or` and `-`. It accepts any text.
   static TsQuery parseWeb(String text, UnaryOperator<TsQuery> meaning) {
     return trimmed(new QuerySyntax(text, meaning).web()).query();
   }
@@ -136,7 +136,7 @@ final class QuerySyntax {
     return TsQuery.join(Operator.OR, any, all, 0);
   }
 
-  /// Whether nothing else is left.
+  /// Skips operators, and returns whether the input has ended.
   private boolean skipOperators() {
     while (!in.atEndAfterBlanks() && OPERATORS.indexOf(in.peek()) >= 0) {
       in.at++;
@@ -168,7 +168,7 @@ final class QuerySyntax {
     return query;
   }
 
-  /// A stop word that leaves a phrase adds to the distance of its neighbours.
+  /// Removes stop words. One removed from a phrase increases the distance between its neighbours.
   private static Trimmed trimmed(TsQuery query) {
     if (!(query instanceof Operation it)) {
       return new Trimmed(query, 0, 0);

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The functions and operators that make vectors of vectors and queries of queries.
+/// The functions and operators that combine or transform `tsvector` and `tsquery` values.
 final class VectorFunctions {
   private VectorFunctions() {}
 

@@ -44,7 +44,7 @@ final class XmlSyntax {
 
   private XmlSyntax() {}
 
-  /// What is wrong; null when nothing is.
+  /// Returns the error, or null if the text is well-formed.
   ///
   /// @param document whether it must have one root element; else any content will do
   static @Nullable String fault(String text, boolean document) {

@@ -19,7 +19,7 @@ public final class ArrayElements {
 
   private ArrayElements() {}
 
-  /// 54000 for an array that would not fit into memory well.
+  /// Raises 54000 if an array would have too many elements.
   public static void requireSize(long elements) {
     if (elements < 0 || elements > ELEMENTS_MAX) {
       throw new SqlException(

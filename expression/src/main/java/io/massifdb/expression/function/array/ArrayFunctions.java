@@ -269,7 +269,7 @@ public final class ArrayFunctions {
         (a, site) -> ArrayElements.fill(a, site.result().elementType()));
   }
 
-  /// The array to which one element is added.
+  /// Checks that the array is empty or one-dimensional, so that an element can be added.
   private static @Nullable Object flat(@Nullable Object array) {
     if (array instanceof ArrayValue value && value.dimensions().size() > 1) {
       throw new SqlException(

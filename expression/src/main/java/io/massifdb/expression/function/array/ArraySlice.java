@@ -96,7 +96,7 @@ record ArraySlice(ArrayValue whole, List<Integer> bounds) {
     return bounds.size() <= 2 * whole.dimensions().size();
   }
 
-  /// Of the slice's elements among all.
+  /// Returns the indexes of the slice's elements in the whole array.
   private IntStream places() {
     IntStream places = IntStream.of(0);
     for (int i = 0; i < whole.dimensions().size(); i++) {

@@ -96,7 +96,7 @@ public final class CryptoFunctions {
     return index < a.length ? text(a, index) : "";
   }
 
-  /// Registers one that draws random bytes.
+  /// Registers a function that uses random bytes.
   static void drawing(FunctionRegistry registry, String signature, Function.Scalar code) {
     registry.strict(signature, code).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
   }

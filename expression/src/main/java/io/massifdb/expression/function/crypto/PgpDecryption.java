@@ -87,7 +87,7 @@ final class PgpDecryption {
         .getDataStream(new BcPublicKeyDataDecryptorFactory(new PGPKeyPair(subkey, key)));
   }
 
-  /// A small message may unpack to any size.
+  /// Reads with a size limit, because a small message can decompress to any size.
   private static byte[] read(InputStream in) throws IOException {
     ByteArrayOutputStream plain = new ByteArrayOutputStream();
     for (byte[] chunk = in.readNBytes(CHUNK_BYTES);
@@ -104,7 +104,7 @@ final class PgpDecryption {
     return plain.toByteArray();
   }
 
-  /// Of a key, or of the key for which a message is.
+  /// Returns the id of a key, or of the key that a message was encrypted for.
   static String keyId(byte[] bytes) {
     try {
       Object first = new BcPGPObjectFactory(bytes).nextObject();

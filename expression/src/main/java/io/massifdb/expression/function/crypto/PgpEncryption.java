@@ -68,7 +68,7 @@ final class PgpEncryption {
     }
   }
 
-  /// So many of the session's random bytes, in the form that the library takes.
+  /// Wraps `count` random bytes from the session in the form that the library takes.
   private FixedSecureRandom random(int count) {
     return new FixedSecureRandom(CryptoFunctions.random(count, context));
   }

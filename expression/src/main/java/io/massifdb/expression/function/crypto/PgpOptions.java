@@ -60,7 +60,7 @@ record PgpOptions(Map<String, String> given) {
     };
   }
 
-  /// The smallest code that stands for so many bytes to hash.
+  /// Returns the smallest OpenPGP count code that covers `s2k-count` bytes.
   int countCode() {
     int wanted = number("s2k-count", 65_536);
     return IntStream.range(0, 255)

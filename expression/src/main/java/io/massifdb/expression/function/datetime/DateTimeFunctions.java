@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Operators and functions on dates, times and intervals.
 public final class DateTimeFunctions {
-  /** As AS OF SYSTEM TIME counts it: late enough for any replica. */
+  /// The follower read lag that AS OF SYSTEM TIME uses: far enough in the past for any replica to
+  /// serve.
   private static final long FOLLOWER_READ_LAG_MICROS = 4_800_000;
 
   private DateTimeFunctions() {}
@@ -486,7 +487,8 @@ public final class DateTimeFunctions {
   private static long truncateZoned(String field, long micros, Zone zone) {
     long local = DateTimes.toLocal(micros, zone);
     long cut = DateTimeParts.truncate(field, local, "timestamp with time zone");
-    // Below a day the offset stays, so each pass of a repeated hour keeps to itself.
+    // Units below a day keep the offset, so the two occurrences of a repeated DST hour stay
+    // distinct.
     return DateTimes.fromLocal(
         cut,
         DateTimeParts.isClockUnit(field) ? Zone.ofOffset(DateTimes.offset(micros, zone)) : zone);

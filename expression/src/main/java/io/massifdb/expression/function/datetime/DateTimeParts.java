@@ -116,7 +116,7 @@ final class DateTimeParts {
     return value;
   }
 
-  /// Fields that go round have no value there.
+  /// Extracts a field of an infinite value. Cyclic fields such as the month are NULL.
   private static @Nullable Object ofInfinity(
       String part, String type, boolean positive, boolean exact) {
     if (!isKnown(part)) {

@@ -47,7 +47,7 @@ public final class OverlapsFunctions {
     return otherEnd == null ? null : (Boolean) (start < otherEnd);
   }
 
-  /// In order; what is missing stands at the end.
+  /// Returns the two bounds in ascending order, with a NULL last.
   private static @Nullable Long[] period(
       @Nullable Object start, @Nullable Object end, Function.CallSite site) {
     Long from = (Long) start;

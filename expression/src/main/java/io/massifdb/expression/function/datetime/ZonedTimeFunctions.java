@@ -26,7 +26,7 @@ public final class ZonedTimeFunctions {
         .strict(
             "timezone(text,timetz) timetz",
             (a, site) ->
-                // The offset of a region is that of now: a time of day has no date.
+                // A time of day has no date, so a named zone uses its current offset.
                 ZonedTimes.atOffset(
                     integer(a, 1),
                     DateTimes.offset(site.context().transactionMicros(), Zones.parse(text(a, 0)))))

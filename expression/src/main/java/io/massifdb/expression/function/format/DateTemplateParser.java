@@ -178,7 +178,7 @@ final class DateTemplateParser {
     fields.set(field, value, written);
   }
 
-  /// The nearest to 2020.
+  /// Reads an abbreviated year and completes it to the year nearest 2020.
   private void shortYear(int width) {
     int start = at;
     int year = number(width);
@@ -230,7 +230,7 @@ final class DateTemplateParser {
     }
   }
 
-  /// The index of the longest word that stands here.
+  /// Returns the index of the longest word that matches at the current position.
   private int word(List<String> words, boolean abbreviated) {
     int found = -1;
     int longest = 0;

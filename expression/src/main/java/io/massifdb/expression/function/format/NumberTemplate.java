@@ -90,8 +90,8 @@ final class NumberTemplate {
     return notFinite(value.doubleValue(), pattern, pattern.decimals());
   }
 
-  /// As C prints it: the nearest to its exact value, a zero with its sign, and no more digits than
-  /// the type can hold, however many the template has.
+  /// Formats a float as C does: rounded from its exact value, keeping the sign of zero, and with no
+  /// more digits than the type holds.
   ///
   /// @param digitsMax 6 for real, 15 for double precision
   static String format(double value, int digitsMax, String template) {

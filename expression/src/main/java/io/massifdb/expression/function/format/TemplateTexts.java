@@ -3,13 +3,13 @@ package io.massifdb.expression.function.format;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 
-/// What the templates for dates and for numbers have in common.
+/// Helpers shared by date templates and number templates.
 final class TemplateTexts {
   private static final int LENGTH_MAX = 1 << 16;
 
   private TemplateTexts() {}
 
-  /// Each character of a template becomes an object, and may ask for another digit.
+  /// Limits the template's length, because each character allocates an object and may add a digit.
   static void requireLength(String template) {
     if (template.length() > LENGTH_MAX) {
       throw new SqlException(

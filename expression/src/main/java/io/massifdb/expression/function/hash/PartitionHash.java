@@ -60,7 +60,7 @@ public final class PartitionHash {
     };
   }
 
-  /// Without sign. NULLs add nothing.
+  /// Returns the hash, to be read as unsigned. NULLs do not affect it.
   public static long of(@Nullable Object[] key, List<SqlType> types) {
     long hash = 0;
     for (int i = 0; i < key.length; i++) {
@@ -105,7 +105,7 @@ public final class PartitionHash {
     return ofBytes(buffer(4).putInt((int) number ^ (number >= 0 ? high : ~high)).array());
   }
 
-  /// Of its digits to the base 10,000, and of the first one's weight.
+  /// Hashes the base-10,000 digits and the weight of the first digit.
   private static long ofDecimal(BigDecimal number) {
     if (number.signum() == 0) {
       return SEED - 1;

@@ -4,8 +4,8 @@ import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import java.nio.charset.StandardCharsets;
 
-/// PostgreSQL's hash of bytes (Bob Jenkins' lookup3), so that `hashtext` gives what applications
-/// know from there, for advisory locks say.
+/// PostgreSQL's hash of bytes (Bob Jenkins' lookup3). `hashtext` must match PostgreSQL, because
+/// applications derive keys such as advisory lock ids from it.
 public final class PostgresHash {
   private static final int START = 0x9e3779b9 + 3923095;
 

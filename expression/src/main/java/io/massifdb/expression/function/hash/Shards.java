@@ -16,14 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The shard of an entry of a hash-sharded index: the first column of its key, so that entries with
-/// neighbouring values, those of now say, lie in different ranges. Equal values have the same
-/// shard, in this version and in all later ones.
+/// Computes the shard of an entry in a hash-sharded index. The shard is the first key column, so
+/// neighbouring values such as recent timestamps go to different ranges. Equal values must have the
+/// same shard, in this version and all later ones.
 public final class Shards {
   /// `massif_shard(number of shards, value, …)`, from 0.
   public static final String FUNCTION = "massif_shard";
 
-  /// When nobody says a number.
+  /// The default number of shards.
   public static final int COUNT = 16;
 
   private static final char SEPARATOR = '\u0000';
@@ -43,7 +43,7 @@ public final class Shards {
         });
   }
 
-  /// Whether values of a type can be told apart by their shard.
+  /// Whether a column of this type can be sharded.
   public static boolean accepts(SqlType type) {
     if (DataTypes.keyOrder(type) != null && !KeyCodec.isExact(type)) {
       return KeyCodec.isSupported(type);
@@ -56,7 +56,7 @@ public final class Shards {
     };
   }
 
-  /// The same for all values that are equal.
+  /// Returns a text that is identical for equal values.
   private static String text(@Nullable Object value, SqlType type) {
     KeyOrder order = DataTypes.keyOrder(type);
     if (value != null && order != null && !order.isExact()) {

@@ -50,7 +50,7 @@ public final class JsonAccess {
         (a, _) -> path(text(a, 0), Arrays.asList(a).subList(1, a.length)));
   }
 
-  /// Each step comes twice: to JSON, and to text.
+  /// Registers an accessor in two forms: one returns JSON, the other text.
   private static void step(
       FunctionRegistry registry,
       String toJson,
@@ -104,7 +104,7 @@ public final class JsonAccess {
     return current;
   }
 
-  /// The last of that name.
+  /// If the name occurs more than once, the last field wins.
   private static @Nullable String field(String json, String name) {
     if (JsonParts.isObject(json)) {
       for (JsonParts.Part part : JsonParts.of(json).reversed()) {
@@ -122,7 +122,7 @@ public final class JsonAccess {
     return place >= 0 && place < parts.size() ? parts.get(place).json() : null;
   }
 
-  /// PostgreSQL keeps a jsonb that is a scalar as an array of one, and `->` lets it show.
+  /// PostgreSQL stores a scalar jsonb as a one-element array, which `->` exposes.
   private static String asStored(String json) {
     return JsonParts.isArray(json) || JsonParts.isObject(json) ? json : "[" + json + "]";
   }

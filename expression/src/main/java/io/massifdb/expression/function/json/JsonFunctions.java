@@ -151,7 +151,7 @@ public final class JsonFunctions {
     return texts.getFirst();
   }
 
-  /// A row as an object; a field without name is called after its place.
+  /// Writes a row as an object. An unnamed field is named after its position.
   static String fields(
       RecordValue row, @Nullable RowType type, String separator, EvaluationContext context) {
     StringBuilder out = new StringBuilder("{");
@@ -179,7 +179,6 @@ public final class JsonFunctions {
     return json.startsWith("\"") ? json : "\"" + json + "\"";
   }
 
-  /// A value of any type as JSON.
   public static String write(@Nullable Object value, SqlType type, EvaluationContext context) {
     if (value == null) {
       return "null";

@@ -24,7 +24,7 @@ public final class JsonParts {
     return json.stripLeading().startsWith("[");
   }
 
-  /// A scalar has none.
+  /// Returns an empty list for a scalar.
   public static List<Part> of(String json) {
     List<Part> parts = new ArrayList<>();
     String name = "";
@@ -54,7 +54,7 @@ public final class JsonParts {
     return parts;
   }
 
-  /// Strings are passed as a whole.
+  /// Advances by one character, or past a whole string.
   private static int next(String json, int from) {
     int at = from + 1;
     if (json.charAt(from) != '"') {

@@ -6,14 +6,14 @@ import io.massifdb.expression.json.JsonPath.Node;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a path asks of the [JsonTerms] of a document: its comparisons `keys == literal`.
+/// Derives an index query over [JsonTerms] from the `keys == literal` comparisons of a path.
 final class JsonPathTerms {
   private JsonPathTerms() {}
 
-  /// Where a part of a path leads.
+  /// The location that part of a path selects.
   ///
-  /// @param path hash of the keys so far; null when they are not known
-  /// @param needed for the part to give any item
+  /// @param path hash of the keys so far; null if they are unknown @param needed the terms that a
+  ///   document must have for the part to yield any item
   private record Place(@Nullable Long path, TermQuery needed) {
     static final Place UNKNOWN = new Place(null, TermQuery.ALL);
   }

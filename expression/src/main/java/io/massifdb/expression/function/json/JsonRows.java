@@ -26,7 +26,7 @@ public final class JsonRows {
     this.context = context;
   }
 
-  /// @param base has the values of the fields that the object has not
+  /// @param base supplies the fields that the object lacks
   public RecordValue row(String json, RowType type, @Nullable Object base) {
     if (!JsonParts.isObject(json)) {
       throw new SqlException(

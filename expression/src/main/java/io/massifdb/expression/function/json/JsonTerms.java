@@ -16,10 +16,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The terms of jsonb. Each scalar is one, behind a hash of the keys that lead to it. Arrays on the
-/// way leave no trace, so the terms serve containment and lax paths alike.
+/// The index terms of jsonb. Each scalar gives one term, prefixed by a hash of the keys that lead
+/// to it. Arrays do not affect the hash, so the terms serve both containment and lax paths.
 ///
-/// @param withKeys whether what `?` finds is a term too, as in `jsonb_ops`
+/// @param withKeys whether the strings that `?` finds are terms too, as in `jsonb_ops`
 public record JsonTerms(boolean withKeys) implements TermScheme {
   /// The offset and the prime of FNV-1a.
   static final long ROOT = 0xcbf29ce484222325L;
@@ -54,7 +54,7 @@ public record JsonTerms(boolean withKeys) implements TermScheme {
     }
   }
 
-  /// The hash of a path that goes on with a key.
+  /// Extends the hash of a path by one key.
   static long below(long path, String key) {
     long hash = path;
     for (int i = 0; i < key.length(); i++) {

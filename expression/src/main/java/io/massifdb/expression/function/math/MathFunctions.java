@@ -26,7 +26,7 @@ import java.util.function.DoubleUnaryOperator;
 
 /// Mathematical functions.
 public final class MathFunctions {
-  /// Beside its square, 1 does not count.
+  /// Above this magnitude, 1 is negligible next to x².
   private static final double HUGE = 0x1p28;
 
   private MathFunctions() {}
@@ -351,7 +351,7 @@ public final class MathFunctions {
     return x.signum() == 0 ? x : x.divide(greatestDivisor(x, y)).multiply(y).abs();
   }
 
-  /// Takes both for whole multiples of the last place of the finer one.
+  /// Applies the operation to both numbers as integers at the larger of their scales.
   private static Numeric onDigits(Numeric x, Numeric y, BinaryOperator<BigInteger> operation) {
     if (!x.isFinite() || !y.isFinite()) {
       return Numeric.NAN;
@@ -453,12 +453,12 @@ public final class MathFunctions {
         + 1;
   }
 
-  /// PostgreSQL's, for which NaN has none.
+  /// Returns 0 for NaN, as PostgreSQL does.
   private static double sign(double value) {
     return value > 0 ? 1 : value < 0 ? -1 : 0;
   }
 
-  /// Adding zero takes the sign from a zero.
+  /// Adding 0.0 turns -0.0 into 0.0.
   private static double exactAt45(double degrees, double ratio) {
     return degrees % 45 == 0 ? Math.rint(ratio) + 0.0 : ratio;
   }

@@ -64,7 +64,7 @@ public final class BinaryFunctions {
     }
   }
 
-  /// Those of PostgreSQL's extension pgcrypto.
+  /// Registers the digest functions of `pgcrypto`.
   private static void registerNamedDigests(FunctionRegistry registry) {
     registry.strict(
         "digest(bytea,text) bytea", (a, _) -> digest(algorithm(text(a, 1)), bytes(a, 0)));

@@ -13,7 +13,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.util.Locale;
 
-/// `convert` and its kin: text as bytes of an encoding that is called as in PostgreSQL.
+/// `convert` and related functions, which take PostgreSQL's encoding names.
 final class Encodings {
   private Encodings() {}
 

@@ -176,8 +176,7 @@ public final class PatternFunctions {
         (a, site) -> split(text(a, 0), text(a, 1), options(a, 2), site).iterator());
   }
 
-  /// Where the character of this number, the `start` of a search, stands in the text; -1 behind its
-  /// end.
+  /// Converts the 1-based `start` argument to an offset in the text; -1 if it is past the end.
   private static int start(@Nullable Object[] a, int index) {
     int start = number(a, index, "start", 1, 1);
     String text = text(a, 0);

@@ -165,7 +165,8 @@ public final class StringFunctions {
         + between(text, start - 1L + count, Long.MAX_VALUE);
   }
 
-  /// Before a text of so many characters is built, and then copied.
+  /// Checks the length limit and the free heap before a text of `length` characters is built and
+  /// copied.
   public static void requireLength(long length) {
     if (length > LENGTH_MAX) {
       throw new SqlException(SqlState.PROGRAM_LIMIT_EXCEEDED, "requested length too large");
@@ -352,8 +353,7 @@ public final class StringFunctions {
     registry.lax("format(text,variadic any) text", (a, site) -> format(a, site)).with(Flag.STABLE);
   }
 
-  /// The text of a value as an assignment to text gives it, but booleans as their output. As a cast
-  /// to text does it, where `concat` takes what the client would see.
+  /// Converts a value as a cast to text does. `concat` uses the output format instead.
   private static String asText(Object value, SqlType type, CallSite site) {
     return String.valueOf(Casts.cast(value, type, SqlType.TEXT, true, site.context()));
   }

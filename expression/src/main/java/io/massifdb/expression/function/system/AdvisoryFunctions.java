@@ -8,7 +8,7 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.function.FunctionRegistry;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_advisory_lock` and its kin.
+/// The advisory lock functions, such as `pg_advisory_lock`.
 public final class AdvisoryFunctions {
   private AdvisoryFunctions() {}
 

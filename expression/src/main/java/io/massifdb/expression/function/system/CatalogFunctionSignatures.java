@@ -183,7 +183,6 @@ public final class CatalogFunctionSignatures {
           "pg_options_to_table(text[]) record",
           "aclexplode(aclitem[]) record");
 
-  /// Types from here on are users'.
   private static final long FIRST_USER_OID = 16_384;
 
   private CatalogFunctionSignatures() {}

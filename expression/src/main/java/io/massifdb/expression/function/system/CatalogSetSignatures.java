@@ -22,8 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Functions that the statements of clients about the catalogue lean on and that need no catalogue
-/// themselves.
+/// Functions that clients use in catalog queries but that need no catalog access themselves.
 public final class CatalogSetSignatures {
   private static final List<String> UNITS = List.of("bytes", "kB", "MB", "GB", "TB", "PB");
 

@@ -8,7 +8,7 @@ import io.massifdb.expression.call.LargeObjects;
 import io.massifdb.expression.function.FunctionRegistry;
 import org.jspecify.annotations.Nullable;
 
-/// `lo_open` and its kin.
+/// The large object functions, such as `lo_open`.
 public final class LargeObjectFunctions {
   private LargeObjectFunctions() {}
 
@@ -63,7 +63,7 @@ public final class LargeObjectFunctions {
     registerWhole(registry);
   }
 
-  /// What needs no descriptor.
+  /// Registers the functions that need no descriptor.
   private static void registerWhole(FunctionRegistry registry) {
     add(
         registry,

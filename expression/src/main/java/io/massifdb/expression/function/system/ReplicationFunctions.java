@@ -150,7 +150,7 @@ public final class ReplicationFunctions {
     return index < a.length && Boolean.TRUE.equals(a[index]);
   }
 
-  /// A position beyond those of a signed long lies in the future all the same.
+  /// Clamps a position that overflows a signed long, which is in the future either way.
   private static long lsn(@Nullable Object[] a, int index) {
     long lsn = Lsns.number((byte[]) requireNonNull(a[index]));
     return lsn < 0 ? Long.MAX_VALUE : lsn;

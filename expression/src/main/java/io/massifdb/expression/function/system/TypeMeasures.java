@@ -46,8 +46,8 @@ public final class TypeMeasures {
     belowDomain(registry, "_pg_truetypmod(record,record) int4", "atttypmod", "typtypmod");
   }
 
-  /// Takes a row of `pg_attribute` and one of `pg_type`: the type of a column, of a domain the type
-  /// below it.
+  /// Registers a function over a `pg_attribute` row and a `pg_type` row. It reads the column's
+  /// field, or the base type's if the type is a domain.
   private static void belowDomain(
       FunctionRegistry registry, String signature, String ofColumn, String ofDomain) {
     registry.strict(

@@ -86,7 +86,8 @@ public final class TrigramTerms implements TermScheme {
     return TermQuery.and(parts);
   }
 
-  /// The trigrams of every text that has this piece, at whose ends words may go on.
+  /// Requires the trigrams of any text that contains this piece. Words may continue past either end
+  /// of it.
   private static TermQuery containing(String piece) {
     int[] points =
         Texts.lower(piece).codePoints().map(it -> Trigrams.isOfWord(it) ? it : ' ').toArray();

@@ -63,7 +63,7 @@ record Trigrams(int[] all, BitSet wordStarts) {
     return new byte[] {(byte) (trigram >> 16), (byte) (trigram >> 8), (byte) trigram};
   }
 
-  /// Ascending.
+  /// Returns the distinct trigrams in ascending order.
   int[] distinct() {
     int[] sorted = all.clone();
     Arrays.sort(sorted);
@@ -76,7 +76,7 @@ record Trigrams(int[] all, BitSet wordStarts) {
     return Arrays.copyOf(sorted, count);
   }
 
-  /// Shared trigrams by all trigrams.
+  /// Returns the number of shared trigrams divided by the size of their union.
   float similarity(Trigrams other) {
     int[] own = distinct();
     int[] theirs = other.distinct();

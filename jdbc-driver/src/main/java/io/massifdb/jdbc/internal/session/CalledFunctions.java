@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * catalog tells which those are, so the driver asks before it runs a query a second time.
  */
 public final class CalledFunctions {
-  /** Words before a parenthesis that are not worth a question. */
+  /// Words that can precede a parenthesis but need no catalog lookup.
   private static final Set<String> SYNTAX_AND_AGGREGATES =
       Set.of(
           "all",

@@ -19,7 +19,7 @@ public record SessionEffects(boolean changesSettings, Set<String> names, boolean
   private static final SessionEffects SOME_SETTINGS = new SessionEffects(true, Set.of(), false);
   private static final SessionEffects UNTRACKED = new SessionEffects(false, Set.of(), true);
 
-  /** Spares most texts the split into tokens. */
+  /// A quick test that lets most texts skip tokenizing.
   private static final Pattern CANDIDATE =
       Pattern.compile(
           "set_config|(?:\\A|;)\\s*+(?:--|/\\*|set|reset|discard|listen|prepare|load|call|do)",

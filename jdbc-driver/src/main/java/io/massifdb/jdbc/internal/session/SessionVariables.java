@@ -30,7 +30,7 @@ public final class SessionVariables {
   /** A statement was sent since the values were read that may have changed them. */
   private boolean stale;
 
-  /** That change may have been committed. */
+  /// Whether such a change may have been committed.
   private boolean unknown;
 
   public void sent(SessionEffects effects) {

@@ -10,12 +10,10 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The order in which hosts are tried: from a random one on, hosts that failed a moment ago last. So
- * many connections in a row begin at the same host, the next ones at the next: what a process works
- * on comes to the node where it is connected. What one connection learns about a host serves all
- * connections of the process. Thread safe.
- */
+/// Chooses the order in which hosts are tried: starting at a random one, with recently failed hosts
+/// last. A group of consecutive connections starts at the same host and the next group at the next,
+/// because the data that a process works on moves to the node it is connected to. Host failures are
+/// shared by all connections of the process. Thread safe.
 public final class HostSelector {
   private static final Map<HostAddress, Long> DOWN_UNTIL_NANOS = new ConcurrentHashMap<>();
   private static final Map<List<HostAddress>, AtomicInteger> NEXT_START = new ConcurrentHashMap<>();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What this process knows of one node. Guarded by its {@link Topology}. */
 public final class KnownNode {
-  /** Nodes learn of a change at different times; their reports must agree for so long. */
+  /// Nodes learn of a change at different times, so their reports must agree for this long.
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A login that follows a probe within this time needs no probe of its own. */
@@ -34,10 +34,10 @@ public final class KnownNode {
   Reach reach = Reach.UNKNOWN;
   boolean everReached;
 
-  /** A first connection has waited for the probe; no other will. */
+  /// Whether a first connection has already waited for the probe, so that no other will.
   boolean awaited;
 
-  /** Since when the reports have left it out. */
+  /// When the node first went missing from the reports.
   @Nullable Long missingNanos;
 
   @Nullable NodeProbe probe;
@@ -71,7 +71,8 @@ public final class KnownNode {
     return up && reach == Reach.REACHED && now - upNanos >= SETTLE_NANOS;
   }
 
-  /** When nothing else answers. An address that never led here would only delay the error. */
+  /// Whether to try this node when no other answers. An address that never reached it would only
+  /// delay the error.
   boolean isWorthTrying() {
     return everReached || (up && reach == Reach.UNKNOWN);
   }
@@ -96,7 +97,7 @@ public final class KnownNode {
     pauseNanos = PAUSE_MIN_NANOS;
   }
 
-  /** A session has died here: somebody else may have the address by now. */
+  /// Called when a session at this node dies, because another server may have its address by now.
   void distrust(long now) {
     reachedNanos = now - TRUST_NANOS;
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public record NodeName(String cluster, int id) {
   private static final Pattern FORM = Pattern.compile("([^/]+)/(\\d{1,9})");
 
-  /** Null for a server that does not say. */
+  /// Returns null if the server did not identify itself.
   public static @Nullable NodeName parse(@Nullable String text) {
     Matcher parts = FORM.matcher(text == null ? "" : text);
     return parts.matches() ? new NodeName(parts.group(1), Integer.parseInt(parts.group(2))) : null;

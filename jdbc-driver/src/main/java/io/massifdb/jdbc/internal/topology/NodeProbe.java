@@ -16,10 +16,9 @@ import org.postgresql.core.SocketFactoryFactory;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/**
- * Asks an advertised address who listens there, under the URL's TLS settings and without its user,
- * password or database. From here the address may lead nowhere, or to another cluster.
- */
+/// Checks which node listens at an advertised address. It uses the URL's TLS settings but not its
+/// user, password or database, because from this client the address may lead nowhere, or to another
+/// cluster.
 public final class NodeProbe {
   private static final String NOBODY = "massif-probe";
 
@@ -41,7 +40,7 @@ public final class NodeProbe {
     this.expected = expected;
   }
 
-  /** Whether a property decides how, or if, an address is reached. */
+  /// Whether a property affects how, or whether, an address is reached.
   static boolean shapesTheWay(String property) {
     return property.startsWith("ssl")
         || property.startsWith("socketFactory")
@@ -54,7 +53,7 @@ public final class NodeProbe {
     SQLException answer = null;
     try (Connection unexpected =
         new Driver().connect("jdbc:postgresql://" + address + "/" + NOBODY, properties())) {
-      // Whoever lets the probe in is none of ours.
+      // A server that accepts the probe's login is not a MassifDB node.
     } catch (SQLException e) {
       answer = e;
     } finally {

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
  * safe.
  */
 final class ReportedHome {
-  /** Nodes learn of a change at different times; their reports must agree for so long. */
+  /// Nodes learn of a change at different times, so their reports must agree for this long.
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private String settled = "";
@@ -23,7 +23,7 @@ final class ReportedHome {
     }
   }
 
-  /** Its id; empty for none. */
+  /// Returns the home node's id; empty for none.
   synchronized String node() {
     return settled;
   }

@@ -1,9 +1,6 @@
 package io.massifdb.jdbc.internal.topology;
 
-/**
- * How connections are shared out among nodes that stand in a row: the first node gets {@code
- * together} of them, then the second, and so on around.
- */
+/// Distributes connections over an ordered list of nodes, round robin in groups of a fixed size.
 final class Shares {
   private Shares() {}
 

@@ -35,7 +35,7 @@ public final class Topology {
     private @Nullable NodeName node;
     private boolean taken;
 
-    /** For good: {@code close} may overtake a connection that is just moving. */
+    /// Final, because closing can race with a connection that is moving.
     private boolean left;
   }
 
@@ -68,7 +68,7 @@ public final class Topology {
     }
     boolean first = !node.cluster().equals(cluster);
     if (first) {
-      // Also when the URL leads to another cluster now: its hosts have the last word.
+      // The URL may also lead to another cluster now. Its hosts are authoritative.
       cancelProbes();
       nodes.clear();
       cluster = node.cluster();
@@ -77,7 +77,7 @@ public final class Topology {
     heard(node, report, way);
     KnownNode known = nodes.get(node.id());
     if (first && known != null && preferences.hosts().size() > 1) {
-      known.rank = Long.MIN_VALUE; // It was drawn at random already.
+      known.rank = Long.MIN_VALUE; // The selector already chose this host at random.
     }
     probe(way);
   }
@@ -133,7 +133,7 @@ public final class Topology {
         .orElse(null);
   }
 
-  /** Before a password goes to a discovered address. */
+  /// Checks which node is at a discovered address, before a password is sent there.
   public void verify(KnownNode node, Properties way) throws SQLException {
     synchronized (this) {
       if (node.isTrusted(System.nanoTime())) {
@@ -381,7 +381,7 @@ public final class Topology {
     }
   }
 
-  /** The last connection takes the probes with it. */
+  /// Removes a connection. Removing the last one cancels the probes.
   public void leave(Seat seat) {
     List<NodeProbe> cancelled = List.of();
     synchronized (this) {

@@ -118,7 +118,7 @@ public enum DriverOption {
         return number;
       }
     } catch (NumberFormatException e) {
-      // falls through to the one message
+      // Falls through to the error below.
     }
     throw new SQLException(
         "property " + key + " must be a whole number, not " + value, SqlStates.INVALID_URL);

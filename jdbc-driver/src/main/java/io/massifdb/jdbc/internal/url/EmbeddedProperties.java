@@ -23,7 +23,7 @@ public final class EmbeddedProperties {
           DriverOption.KEEP_OPEN,
           DriverOption.INIT);
 
-  /** The connection that starts the server decides on these. */
+  /// These take effect only on the connection that starts the server.
   private static final Set<String> AT_START =
       Set.of(
           DriverOption.SQL_PORT.key,

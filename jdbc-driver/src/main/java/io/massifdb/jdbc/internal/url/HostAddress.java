@@ -25,7 +25,7 @@ public record HostAddress(String host, int port) {
         return port;
       }
     } catch (NumberFormatException e) {
-      // falls through to the one message
+      // Falls through to the error below.
     }
     throw new SQLException("invalid port in host list: " + text, SqlStates.INVALID_URL);
   }

@@ -35,7 +35,7 @@ public record MassifUrl(
   private static final String DEFAULT_NAME = "massif";
   private static final String CONNECT_TIMEOUT_SECONDS = "5";
 
-  /** Which server of this process is meant. */
+  /// Identifies an embedded server of this process.
   public record Embedded(String kind, String location) {}
 
   public static boolean accepts(String url) {
@@ -93,7 +93,8 @@ public record MassifUrl(
     return new MassifUrl(address, List.of(), orDefault("", properties), embedded, properties);
   }
 
-  /** Both would silently become part of a name. A folder that exists under such a name opens. */
+  /// Rejects H2's URL syntax, which would silently become part of the name. An existing folder with
+  /// such a name still opens.
   private static void requireNoH2Syntax(Embedded embedded) throws SQLException {
     String location = embedded.location();
     boolean file = embedded.kind().equals("file");

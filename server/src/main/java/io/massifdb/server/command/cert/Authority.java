@@ -38,7 +38,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A certificate authority. The keys that it makes are ECDSA on P-256, and are the JDK's. */
 record Authority(X509Certificate certificate, PrivateKey key) {
-  /** A new certificate is valid on a machine whose clock is behind by so much. */
+  /// Tolerates clocks that are behind by this much.
   private static final Duration BACKDATING = Duration.ofHours(1);
 
   private static final int COMMON_NAME_MAX = 64;

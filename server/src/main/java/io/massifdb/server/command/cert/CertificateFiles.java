@@ -24,7 +24,7 @@ final class CertificateFiles {
     this.overwrite = overwrite;
   }
 
-  /** Asked for all files before the first is written. */
+  /// Called for all files before the first is written.
   void requireFree(Path... files) {
     for (Path file : files) {
       if (!overwrite && Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
@@ -48,7 +48,6 @@ final class CertificateFiles {
     write(file, text.getBytes(US_ASCII), mode);
   }
 
-  /** Copies a file of certificates. */
   void copy(Path from, Path to) throws IOException {
     write(to, Files.readAllBytes(from), "rw-r--r--");
   }
@@ -64,7 +63,7 @@ final class CertificateFiles {
       } else {
         Files.createDirectories(directory);
       }
-      // A temporary file is its owner's alone from the start.
+      // A temporary file is created with owner-only permissions.
       Path temporary = Files.createTempFile(directory, ".new", "");
       try {
         Files.write(temporary, content);

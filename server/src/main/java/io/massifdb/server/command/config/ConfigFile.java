@@ -29,7 +29,7 @@ final class ConfigFile {
       Pattern.compile("(?s)(?:\"([^\"]*)\"|'([^']*)'|“([^”]*)”|‘([^’]*)’)\\h*(?:#.*)?");
   private static final Pattern COMMENT = Pattern.compile("(?s)(?:^|\\h)#.*");
 
-  /** With what editors and web pages leave behind: byte order marks, zero-width spaces, Ctrl-Z. */
+  /// Also matches stray byte order marks, zero-width spaces and Ctrl-Z.
   private static final Pattern MARGINS =
       Pattern.compile("^[\\h\\f\\x1A\\x{FEFF}\\x{200B}]+|[\\h\\f\\x1A\\x{FEFF}\\x{200B}]+$");
 

@@ -11,15 +11,12 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/**
- * Gives the options that the command line left out their values from {@link Settings}, and
- * remembers where each came from. As picocli's default values they would invert a flag, and an
- * error would name neither file nor line.
- */
+/// Fills the options that the command line omits from [Settings], and remembers each value's
+/// origin. Picocli's default values would invert a flag, and its errors would name neither file nor
+/// line.
 public final class OptionFiller {
   private final Map<String, String> origins = new LinkedHashMap<>();
 
-  /** The keys of a command's options. */
   public static List<String> keys(CommandSpec command) {
     return settable(command).stream().map(OptionFiller::key).toList();
   }

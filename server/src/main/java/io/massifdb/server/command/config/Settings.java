@@ -8,11 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The environment over the configuration file. Option {@code --gc-ttl} is the variable {@code
- * MASSIF_GC_TTL} and the key {@code gc-ttl}. The launcher asks before every start, so this class
- * loads no library.
- */
+/// Option values from the environment, or else from the configuration file. Option `--gc-ttl` is
+/// the variable `MASSIF_GC_TTL` and the key `gc-ttl`. The launcher uses this class before every
+/// start, so it loads no library.
 public final class Settings {
   private static final String PREFIX = "MASSIF_";
 

@@ -38,7 +38,6 @@ public record Overview(
   private static final double DISK_WARNING_PERCENT = 85;
   private static final double DISK_CRITICAL_PERCENT = 95;
 
-  /** Something that an operator should look into. */
   public record Problem(String severity, String kind, @Nullable Integer node, String text) {}
 
   /** Counts of ranges, and the size of one replica of each. */

@@ -35,11 +35,10 @@ public final class RangeAnswers {
   /** A range can hold thousands of tables, and have hundreds of events. */
   private final Map<KeySpan, String> eventNames = new HashMap<>();
 
-  /** The map at {@code time}; it can be had from {@code oldest} to {@code newest}. */
+  /// The map at `time`. History is available from `oldest` to `newest`.
   public record Ranges(
       long time, long oldest, long newest, List<Member> nodes, List<Range> ranges) {}
 
-  /** A node on the map. */
   public record Member(int id, String state) {}
 
   /**

@@ -115,7 +115,7 @@ public final class SqlAnswers {
     return answer("databases", session.query(DATABASES));
   }
 
-  /** Of the session's database. */
+  /// Lists the tables of the session's database.
   public Tables tables() {
     return new Tables(session.query(TABLES), session.notices());
   }

@@ -16,10 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes what a session sends to its client, and makes values for JSON of it. The session must write
- * times in ISO style and UTC.
- */
+/// Converts the messages that a session sends to its client into values for JSON. The session must
+/// write times in ISO style and UTC.
 final class SqlRows implements MessageWriter.Sink {
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private final Set<String> notices = new LinkedHashSet<>();
@@ -31,7 +29,6 @@ final class SqlRows implements MessageWriter.Sink {
     received.write(bytes, 0, length);
   }
 
-  /** The notices among all that was taken. */
   List<String> notices() {
     return List.copyOf(notices);
   }

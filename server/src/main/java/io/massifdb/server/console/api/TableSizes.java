@@ -31,7 +31,6 @@ public final class TableSizes {
   private final RelationSizes sizes;
   private final Map<Long, Place> places = new HashMap<>();
 
-  /** What the map says of a table. */
   private static final class Place {
     final TableDescriptor table;
     int ranges;

@@ -7,7 +7,7 @@ import io.massifdb.pgwire.auth.Authentication;
 import java.util.Comparator;
 import java.util.List;
 
-/** Who looks at the console, and why they were let in. */
+/// A console user, and how they authenticated.
 public record Viewer(String user, Authentication authentication) {
   /** Anybody, where the cluster asks for no passwords. */
   public static final Viewer TRUSTED = new Viewer("massif", new Authentication.Trust());

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * takes no place under the connection limits: the console is needed most when those are used up.
  */
 public final class ViewerSession implements AutoCloseable {
-  /** Nobody reads these. In the node's, an open console would look like load. */
+  /// Discarded metrics. Counted in the node's own, an open console would look like load.
   private static final Metrics UNSEEN = new Metrics();
 
   private final SqlRows rows = new SqlRows();
@@ -63,7 +63,7 @@ public final class ViewerSession implements AutoCloseable {
     return rows.take();
   }
 
-  /** Such as that a node did not answer. */
+  /// Returns notices, such as that a node did not answer.
   List<String> notices() {
     return rows.notices();
   }

@@ -106,7 +106,7 @@ public final class ChartHistory {
   }
 
   private record Pair(NodeFigures before, NodeFigures after) {
-    /** After a restart all that is counted is new. */
+    /// After a restart, the whole counter value is the increase.
     double increase(ToDoubleFunction<NodeFigures> counter) {
       double now = counter.applyAsDouble(after);
       double then = counter.applyAsDouble(before);

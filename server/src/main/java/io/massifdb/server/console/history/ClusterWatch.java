@@ -18,10 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks all members for their ranges and metrics, which needs no quorum: every ten seconds, and as
- * often as somebody looks, up to once a second. Thread-safe.
- */
+/// Polls all members for their ranges and metrics, which needs no quorum. It samples every ten
+/// seconds, and up to once a second while the console is in use. Thread-safe.
 public final class ClusterWatch implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
   private static final long WATCHED_NANOS = Duration.ofSeconds(1).toNanos();

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares each map with the one before. For one thread at a time. */
 final class EventFinder {
-  /** Outlasts the time in which a range has no leaseholder. */
+  /// Kept while a range has no leaseholder.
   private final Map<Long, NodeId> lastHolders = new HashMap<>();
 
   private record Change(Kind kind, @Nullable NodeId from, @Nullable NodeId to) {}

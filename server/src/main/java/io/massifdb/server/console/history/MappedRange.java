@@ -44,12 +44,12 @@ public record MappedRange(
     return now.equals(before) ? before : now;
   }
 
-  /** As last seen, now that none of its replicas answers. */
+  /// Returns the range as last seen, for when none of its replicas answers.
   MappedRange lost() {
     return new MappedRange(id, span, replicas, learners, null, bytes, null);
   }
 
-  /** For sums, to which an unknown size adds nothing. */
+  /// Counts an unknown size as 0.
   public long countedBytes() {
     return bytes == null ? 0 : bytes;
   }

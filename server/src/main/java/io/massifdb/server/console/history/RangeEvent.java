@@ -18,7 +18,6 @@ public record RangeEvent(
     int ranges,
     @Nullable NodeId from,
     @Nullable NodeId to) {
-  /** What happened. */
   public enum Kind {
     NODE_DOWN,
     NODE_UP,

@@ -28,7 +28,7 @@ public final class RangeHistory {
 
   private final Map<Long, MappedRange> oldest = new HashMap<>();
 
-  /** What the frames make of the oldest map. */
+  /// The oldest map with all frames applied.
   private final Map<Long, MappedRange> recorded = new HashMap<>();
 
   /** The first one is part of the oldest map, and lists no changes. */
@@ -124,7 +124,7 @@ public final class RangeHistory {
     }
   }
 
-  /** From when on there are maps; needs one sample. */
+  /// Requires at least one sample.
   public synchronized long oldestTime() {
     return frames.getFirst().time();
   }

@@ -50,7 +50,7 @@ public record RangeMap(
         time, nodes, RangeHealth.of(report, placements), List.copyOf(ranges.values()));
   }
 
-  /** Unless its first key is taken. */
+  /// Adds the range unless its first key is taken.
   private static void place(MappedRange range, NavigableMap<Key, MappedRange> ranges) {
     Key start = range.span().start();
     Map.Entry<Key, MappedRange> left = ranges.floorEntry(start);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * those that cross a partition, and holds back those from and to a paused node. Thread-safe.
  */
 public final class InProcessNetwork {
-  /** Beyond so many held messages, those that need no answer are dropped, as by a full socket. */
+  /// Beyond this many held messages, one-way messages are dropped, as by a full socket.
   private static final int HELD_MAX = 4096;
 
   private final Map<NodeId, InProcessTransport> attached = new HashMap<>();

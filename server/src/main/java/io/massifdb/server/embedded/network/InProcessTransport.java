@@ -88,7 +88,7 @@ final class InProcessTransport implements Transport {
         new InProcessNetwork.Message(this, peer, () -> peer.handle(self, channel, payload, call)),
         false);
     if (closed || peer.closed) {
-      // The pending calls were told, perhaps before this one was among them.
+      // The pending calls may have been failed before this one was registered.
       call.lose();
     }
     return call.answer;

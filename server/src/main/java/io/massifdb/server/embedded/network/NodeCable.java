@@ -35,7 +35,7 @@ public final class NodeCable {
     held.clear();
   }
 
-  /** What was held back goes first. */
+  /// Delivers held messages first.
   public void connect() {
     while (true) {
       Runnable next;

@@ -89,7 +89,7 @@ public final class BorrowedEngine implements Engine {
   public void dropFiles(byte[] lower, byte[] upper) {
     life.readLock().lock();
     try {
-      // It comes in the background, perhaps while the store closes.
+      // This is called in the background, possibly while the store closes.
       if (!closed) {
         engine.dropFiles(lower, upper);
       }

@@ -58,7 +58,7 @@ public final class FolderStorage implements NodeStorage {
     try {
       engine.close();
     } catch (EngineFailure e) {
-      // A full disk, say: what was not flushed is in the Raft log.
+      // For example a full disk. Unflushed writes are in the Raft log.
       LOG.warn("{}", e.getMessage());
     }
   }

@@ -12,10 +12,8 @@ public final class ScratchStorage implements NodeStorage {
   private final ScratchDisk disk = new ScratchDisk();
   private final SpillingEngine engine;
 
-  /**
-   * @param heapBytes the engine moves to a temporary directory before it takes more than this
-   * @param spilled asked for when it does
-   */
+  /// @param heapBytes the heap limit, beyond which the engine moves to a temporary directory
+  /// @param spilled supplies the RocksDB settings when it does
   public ScratchStorage(long heapBytes, Supplier<RocksSettings> spilled) {
     this.engine = new SpillingEngine(heapBytes, spilled);
   }

@@ -38,7 +38,8 @@ final class SpillingEngine implements Engine {
 
   private @Nullable TemporaryDirectory directory;
 
-  /** At least what the image takes: overwritten and deleted entries count until it is measured. */
+  /// An upper bound on the image's size: overwritten and deleted entries count until it is
+  /// measured.
   private long estimatedBytes;
 
   private boolean closed;
@@ -83,7 +84,7 @@ final class SpillingEngine implements Engine {
     estimatedBytes += batch.sizeBytes() + (long) batch.count() * ENTRY_OVERHEAD_BYTES;
     if (estimatedBytes > limitBytes) {
       estimatedBytes = measure(after);
-      // Half of it, so that measuring stays rare.
+      // Spill at half the limit, so that measuring stays rare.
       if (estimatedBytes > limitBytes / 2) {
         present = spill(after);
       }
@@ -125,7 +126,7 @@ final class SpillingEngine implements Engine {
     return engine;
   }
 
-  /** A batch in either state, since the node that ingests it may not have spilled as this one. */
+  /// Always encodes a write batch, because the ingesting node may differ in whether it has spilled.
   @Override
   public byte[] buildFile(FileContent content) {
     WriteBatch file = new WriteBatch();

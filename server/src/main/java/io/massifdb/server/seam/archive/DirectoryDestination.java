@@ -27,10 +27,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A collection in a directory, which the first write creates. Below that directory it follows no
- * symbolic link. It asks the rules at every call, because paths can come to lead elsewhere.
- */
+/// A backup collection in a directory, which the first write creates. It follows no symbolic link
+/// below that directory. It checks the rules on every call, because a path's target can change.
 final class DirectoryDestination implements Destination {
   private final String location;
   private final Path root;

@@ -8,14 +8,12 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The directories in which a node lets SQL read and write backups. The rules apply to where a path
- * leads, after its symbolic links.
- *
- * @param allowed whether there are any
- * @param within all lie in this one; null: anywhere
- * @param own none lies in one of these
- */
+/// The directories in which a node lets SQL read and write backups. The rules apply to a path after
+/// resolving its symbolic links.
+///
+/// @param allowed false forbids all directories
+/// @param within the required ancestor; null for anywhere
+/// @param own the node's own directories, which are forbidden
 public record DirectoryRules(boolean allowed, @Nullable Path within, List<Path> own) {
   public static final DirectoryRules ANYWHERE = new DirectoryRules(true, null, List.of());
   public static final DirectoryRules NOWHERE = new DirectoryRules(false, null, List.of());
@@ -57,7 +55,7 @@ public record DirectoryRules(boolean allowed, @Nullable Path within, List<Path> 
         throw forbidden(directory, "it is within the node's own directory " + each);
       }
     }
-    // Other nodes may run on this machine. Their directories show by what they hold.
+    // Other nodes may run on this machine. Recognise their directories by their contents.
     for (Path above = real; above != null; above = above.getParent()) {
       if (Files.isRegularFile(above.resolve("identity"))
           && Files.isDirectory(above.resolve("engine"))) {

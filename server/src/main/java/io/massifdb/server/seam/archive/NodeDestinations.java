@@ -29,7 +29,7 @@ public final class NodeDestinations implements Destinations {
   private final Map<String, String> environment;
   private final Duration silence;
 
-  /** Ends what {@link #mount} began. */
+  /// Unmounts the storage when closed.
   public interface Mount extends AutoCloseable {
     @Override
     void close();
@@ -119,7 +119,7 @@ public final class NodeDestinations implements Destinations {
         new DirectoryDestination(uri, path.normalize(), rules), CALL_LIMIT);
   }
 
-  /** A plus sign stays: keys hold it, and users paste them as they are. */
+  /// Keeps plus signs, because access keys contain them and users paste them unescaped.
   static String decode(String uri, String part) {
     try {
       return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);

@@ -46,7 +46,7 @@ final class S3Destination implements Destination {
    */
   private volatile @Nullable S3Client client;
 
-  /** What a read has found; without content if that is too large. */
+  /// The result of a read; `content` is null if it is too large.
   private record Body(long bytes, byte @Nullable [] content) {}
 
   S3Destination(S3Location location, Duration silence) {
@@ -65,7 +65,7 @@ final class S3Destination implements Destination {
     call("write", name, s3 -> s3.putObject(request, RequestBody.fromBytes(content)));
   }
 
-  /** Looks first, because some servers ignore the condition or refuse it. */
+  /// Reads first, because some servers ignore or reject conditional writes.
   @Override
   public boolean putIfAbsent(String name, byte[] content) {
     Optional<byte[]> found = get(name, FILE_BYTES_MAX);
@@ -95,7 +95,7 @@ final class S3Destination implements Destination {
     return true;
   }
 
-  /** With the MD5, by which the server refuses an upload that was damaged on its way. */
+  /// Includes the MD5, so that the server rejects an upload damaged in transit.
   private PutObjectRequest.Builder putRequest(String name, byte[] content) {
     try {
       byte[] md5 = MessageDigest.getInstance("MD5").digest(content);
@@ -204,8 +204,8 @@ final class S3Destination implements Destination {
         });
   }
 
-  /// The SDK repeats no request whose answer began with 200. It fails on a body that breaks off,
-  /// and takes a missing one for an empty listing, which would hide the newest backups.
+  /// Retries itself, because the SDK never retries after status 200. The SDK fails on a truncated
+  /// body and treats a missing one as an empty listing, which would hide the newest backups.
   private static ListObjectsV2Response page(S3Client s3, ListObjectsV2Request request) {
     for (int attempts = 0; ; ) {
       try {

@@ -110,7 +110,7 @@ record S3Location(
       String[] nameAndValue = parameter.split("=", 2);
       String name = nameAndValue[0];
       if (!PARAMETERS.contains(name)) {
-        // What looks like no parameter's name may be the rest of a secret with an ampersand.
+        // An unrecognised name may be the rest of a secret that contains an ampersand.
         String shown = name.matches("(?i)(AWS|S3|ASSUME)_\\w{1,40}") ? name : "a parameter";
         throw invalid(uri, shown + " is not one of " + String.join(", ", PARAMETERS));
       }
@@ -173,7 +173,7 @@ record S3Location(
     }
   }
 
-  /** For a text of the library or the server. */
+  /// Redacts credentials in a message from the library or the server.
   String withoutSecrets(String text) {
     String rest = token == null ? text : text.replace(token, "redacted");
     return rest.replace(secret, "redacted").replace(keyId, "redacted");

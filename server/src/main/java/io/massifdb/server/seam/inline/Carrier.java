@@ -9,10 +9,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs an event loop and the steps of its guests in turns, on one platform thread at a time.
- * Whoever waits, the loop included, leaves that thread to the others. Thread-safe.
- */
+/// Runs an event loop and the steps of its guests alternately, on one platform thread at a time.
+/// Any of them that waits, the loop included, frees that thread for the others. Thread-safe.
 final class Carrier {
   /** After this much work of guests, the loop writes their answers and reads again. */
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
@@ -28,7 +26,8 @@ final class Carrier {
   private final Queue<Guest.Step> ready = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Runnable> loopStep = new AtomicReference<>();
 
-  /** The number of the guest's step that runs. Who resets it drives the carrier from then on. */
+  /// The number of the running guest step. The thread that resets it drives the carrier from then
+  /// on.
   private final AtomicLong running = new AtomicLong(NO_STEP);
 
   private volatile long steps;
@@ -90,7 +89,7 @@ final class Carrier {
     return !ready.isEmpty();
   }
 
-  /** The loop has ended. Guests live on, elsewhere. */
+  /// Marks the loop as ended. Its guests continue on other threads.
   void end() {
     ended = true;
     sendAllElsewhere();
@@ -148,10 +147,8 @@ final class Carrier {
     parked = null;
   }
 
-  /**
-   * Frees the loop and the other guests from whatever has held the thread since the last check.
-   * Returns whether there is, or was since then, any work of guests.
-   */
+  /// Moves the loop and the other guests off a thread that has been stuck since the last check.
+  /// Returns whether guests have work, or had any since then.
   boolean check() {
     boolean waiting = !ready.isEmpty();
     long step = running.get();

@@ -36,7 +36,7 @@ final class Guest implements Executor {
     }
   }
 
-  /** What the thread does until it waits again. */
+  /// The thread's work until it next waits.
   final class Step implements Runnable {
     final long readyNanos = System.nanoTime();
     private final Runnable continuation;

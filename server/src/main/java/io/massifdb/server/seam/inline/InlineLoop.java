@@ -66,7 +66,7 @@ final class InlineLoop extends ManualIoEventLoop {
     var _ = run(UNTIL_WOKEN, TASKS_NANOS);
     if (carrier.hasReadySteps()) {
       Thread.yield();
-      // What the guests wrote leaves without another look at the sockets.
+      // Send the guests' writes without polling the sockets again.
       var _ = runNonBlockingTasks(TASKS_NANOS);
     }
   }

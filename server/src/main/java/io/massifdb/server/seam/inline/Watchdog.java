@@ -23,7 +23,6 @@ final class Watchdog {
     carriers.add(carrier);
   }
 
-  /** It runs until all carriers have ended. */
   void start() {
     thread.start();
   }
@@ -60,7 +59,7 @@ final class Watchdog {
 
   private void rest() {
     resting.set(true);
-    // Whoever came before that did not alert us.
+    // Work that arrived before the flag was set did not alert this thread.
     while (resting.get() && !allEnded() && carriers.stream().allMatch(Carrier::isIdle)) {
       LockSupport.park(this);
     }

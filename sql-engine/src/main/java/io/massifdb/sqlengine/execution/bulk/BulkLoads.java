@@ -67,12 +67,14 @@ public final class BulkLoads implements PrivateSpans {
     this.pending = new PendingLoads(catalogStore.entries(), transactions);
   }
 
-  /** Whether the INSERT fills a table that is private and empty, and never reads what it wrote. */
+  /// Whether the INSERT fills an empty table that is private to the transaction, and never reads
+  /// what it wrote.
   public boolean mayIngest(PhysicalPlan.Insert insert) {
     return transaction.savepoints().isPrivateAndUnused(insert.table()) && onlyWrites(insert);
   }
 
-  /** For a COPY that commits when it ends. Null if its rows can only be ordinary writes. */
+  /// Returns a load for a COPY that commits when it ends, or null if its rows must be ordinary
+  /// writes.
   public @Nullable EmptyTableLoad intoExisting(PhysicalPlan.Insert insert) {
     CatalogSnapshot catalog = transaction.catalog();
     TableDescriptor table = catalog.table(insert.table().tableId()).orElseThrow();
@@ -107,7 +109,7 @@ public final class BulkLoads implements PrivateSpans {
     return new BulkLoad(data, insert.table(), this, services(memory, evaluation));
   }
 
-  /** Whether the table holds enough for ingestion to pay. Reads no more than that much. */
+  /// Whether the table is large enough for ingestion to pay off. Stops reading at that threshold.
   public boolean isLarge(TableDescriptor table) {
     transaction.open().beginStatement();
     DataAccess data = new TransactionAccess(transaction.open(), false, true, null);
@@ -165,7 +167,7 @@ public final class BulkLoads implements PrivateSpans {
                 this,
                 services(memory, evaluation));
     if (rows > 0) {
-      // A later load of this transaction must not take the table for empty.
+      // A later load in this transaction must not treat the table as empty.
       transaction.schema().noteUse(Set.of(table.id()));
     }
     return rows;

@@ -25,10 +25,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A COPY into a committed table that may be empty (ADR 0103). Once it is large, its rows are
-/// ingested into spare indexes, which replace those of the table at the commit. A transaction with
-/// an older catalog could not follow that change, so the session must be alone in its database
-/// then.
+/// Loads a COPY into a committed table that may be empty (ADR 0103). Once the load is large, its
+/// rows are ingested into spare indexes, which replace the table's indexes at commit. A transaction
+/// with an older catalog would miss that swap, so the session must be the only one in its database
+/// at that point.
 public final class EmptyTableLoad implements AutoCloseable {
   private final TransactionCoordinator transactions;
   private final CatalogStore catalogStore;
@@ -63,7 +63,7 @@ public final class EmptyTableLoad implements AutoCloseable {
     this.load = new DivertedLoad(layout);
   }
 
-  /// Where the next batch is written.
+  /// Returns the context in which to write the next batch.
   public ExecutionContext forBatch(ExecutionContext context) {
     if (load != null && spare == null && load.writtenBytes() >= transactions.ingestBytesMin()) {
       if (isReplaceable() && isAlone()) {
@@ -99,8 +99,8 @@ public final class EmptyTableLoad implements AutoCloseable {
             context.data(), target, bulk, bulk.services(context.memory(), context.evaluation())));
   }
 
-  /// Whether nothing would be lost with the table's present indexes: a row, a split point, a
-  /// stream's messages or another's DDL.
+  /// Whether replacing the table's indexes would lose nothing: no row, split point, change stream
+  /// message or concurrent DDL.
   private boolean isReplaceable() {
     CatalogSnapshot newest = catalogStore.latest();
     return newest.table(table.id()).filter(table::equals).isPresent()
@@ -109,7 +109,7 @@ public final class EmptyTableLoad implements AutoCloseable {
         && !ranges.isSplit(layout.primary().span());
   }
 
-  /// It reads the present, which the snapshot of the session's transaction may not show.
+  /// Reads at the current time, since the session's snapshot may miss newer rows.
   private boolean isEmpty() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
@@ -129,7 +129,8 @@ public final class EmptyTableLoad implements AutoCloseable {
     rows.finish();
     if (!tryToReplace(filled)) {
       transaction.schema().presence().admitOthers();
-      // The ingestion has fixed a snapshot, which lies below those that others have taken since.
+      // The ingestion fixed a snapshot, which is older than those that other transactions have
+      // taken since.
       transaction.open().catchUp();
       ExecutionContext context = statement.get();
       Key taken = rows.writeBack(context.data());

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a nested statement is given.
- *
- * @param types of {@code $1}, {@code $2} and so on
- * @param names by which it may also call them
- * @param rows of the relations among the names
- */
+/// The inputs of a nested statement.
+///
+/// @param types the types of `$1`, `$2` and so on
+/// @param names the variable names by which the statement may also refer to them
+/// @param rows the contents of the relations among those names
 public record Bindings(
     List<SqlType> types,
     List<@Nullable Object> values,

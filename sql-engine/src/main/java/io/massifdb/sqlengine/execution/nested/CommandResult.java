@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a nested command would have told the client. */
+/// Captures the output that a nested command would have sent to the client.
 final class CommandResult implements DivertedResult {
   private final List<List<@Nullable String>> rows = new ArrayList<>();
   private @Nullable List<Column> columns;

@@ -9,14 +9,13 @@ import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Trees;
 
-/**
- * Operators work on batches of rows. A query of which only the first rows are read, as by {@code
- * SELECT INTO}, must not lock the others or call volatile functions for them.
- */
+/// Adds a LIMIT to a query of which only the first rows are read, as by `SELECT INTO`. Operators
+/// work on batches, so they would otherwise lock further rows or call volatile functions for them.
 final class FirstRows {
   private FirstRows() {}
 
-  /** With a LIMIT if further rows could have effects; else the statement itself. */
+  /// Returns the statement with a LIMIT if further rows could have side effects, and otherwise
+  /// unchanged.
   static ParsedStatement only(int rows, ParsedStatement parsed) {
     if (!(parsed.statement() instanceof Statement.Query statement)
         || statement.node().limit() != null
@@ -35,7 +34,7 @@ final class FirstRows {
             Expr.Literal.integer(rows, 0),
             false,
             query.locks());
-    // The text names its plan in the cache.
+    // The text is the plan cache key, so it must differ from the original.
     String head = "first " + rows + " of ";
     return new ParsedStatement(
         new Statement.Query(limited),

@@ -4,18 +4,16 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.txnlayer.EnclosingStatement;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One call of a routine, which decides what its statements see. Each statement of a volatile
- * routine sees all that was written before it. All statements of another routine see what the
- * statement sees that called it. A call that runs no statement does not touch the transaction.
- */
+/// One call of a routine, which determines what its statements see. Each statement of a volatile
+/// routine sees all earlier writes. The statements of any other routine see what the calling
+/// statement sees. A call that runs no statement does not touch the transaction.
 final class Invocation implements AutoCloseable {
   final @Nullable Invocation caller;
   final int depth;
   final boolean readOnly;
   final boolean mayCommit;
 
-  /** One of its statements is computing rows. */
+  /// Whether one of its statements is computing rows.
   boolean inStatement;
 
   private final SessionTransaction transaction;
@@ -45,14 +43,14 @@ final class Invocation implements AutoCloseable {
     }
   }
 
-  /** Keeps the view of the caller, before a statement takes its own. */
+  /// Saves the caller's view before a statement takes its own.
   void enclose() {
     if (enclosing == null) {
       enclosing = transaction.open().enclose();
     }
   }
 
-  /** An expression that was evaluated without a statement turns out to read tables. */
+  /// Called when an expression that is evaluated without a statement turns out to read tables.
   private void beginExpression() {
     beforeStatement();
     if (!readOnly) {
@@ -60,7 +58,7 @@ final class Invocation implements AutoCloseable {
     }
   }
 
-  /** Gives the caller its view back. */
+  /// Restores the caller's view.
   @Override
   public void close() {
     EnclosingStatement open = enclosing;

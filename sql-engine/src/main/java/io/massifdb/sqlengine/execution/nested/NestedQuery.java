@@ -47,7 +47,7 @@ final class NestedQuery {
     return executor.openNested(plan, evaluation, bindings.rows(), !invocation.readOnly);
   }
 
-  /** Hands the rows over as they come. */
+  /// Passes each row to the sink as it is produced.
   Outcome stream(RowSink sink) {
     boolean pauses = sink.pause() == RowSink.Pause.STATEMENTS && !invocation.readOnly;
     try (ResultCursor cursor = open();

@@ -16,11 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A statement of a routine with its plans: one for each role and combination of types that its
- * variables have had, as a trigger function's {@code NEW} has for each table. Confined to its
- * session.
- */
+/// A statement of a routine with its plans, one for each role and combination of variable types.
+/// For example, a trigger function's `NEW` has a different type for each table. Confined to its
+/// session.
 public final class NestedStatement {
   private static final int VARIANTS_MAX = 32;
 
@@ -30,7 +28,7 @@ public final class NestedStatement {
   private @Nullable NestedStatement forFirstRows;
   private int firstRows;
 
-  /** A plan, and the variables and relations that it uses as they were then. */
+  /// A plan, with the types that its variables and relations had when it was made.
   private static final class Variant {
     final List<Use> uses = new ArrayList<>();
     final Map<String, @Nullable StoredRows> relations = new HashMap<>();
@@ -52,7 +50,7 @@ public final class NestedStatement {
 
   private record Use(int parameter, SqlType type) {}
 
-  /** Notes in the variant what the binder asks for. */
+  /// Records in the variant each name that the binder looks up.
   private record Noting(Bindings bindings, Variant variant) implements Variables {
     @Override
     public @Nullable Found find(List<String> name) {
@@ -89,7 +87,6 @@ public final class NestedStatement {
     return parsed;
   }
 
-  /** See {@link ParsedStatement#forCursor}. */
   public NestedStatement forCursor() {
     if (forCursor == null) {
       forCursor = new NestedStatement(parsed.forCursor());
@@ -97,8 +94,7 @@ public final class NestedStatement {
     return forCursor;
   }
 
-  /** See {@link FirstRows}. */
-  @SuppressWarnings("ReferenceEquality") // trees may be large
+  @SuppressWarnings("ReferenceEquality") // comparing large trees by value would be slow
   NestedStatement forFirstRows(int rows) {
     if (forFirstRows == null || firstRows != rows) {
       ParsedStatement limited = FirstRows.only(rows, parsed);
@@ -118,7 +114,7 @@ public final class NestedStatement {
         : variants.getLast().uses.stream().map(Use::parameter).distinct().sorted().toList();
   }
 
-  /** The generic plan, which tells the statement's types. */
+  /// Returns the generic plan, which gives the statement's types.
   PlannedStatement plan(Bindings bindings, SessionPlans plans) {
     return kept(bindings, plans).plan();
   }

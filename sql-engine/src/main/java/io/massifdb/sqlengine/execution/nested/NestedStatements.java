@@ -43,7 +43,6 @@ public final class NestedStatements {
   private @Nullable Invocation current;
   private boolean nextMayCommit;
 
-  /** What a call may do. */
   public enum Mode {
     /** STABLE or IMMUTABLE. */
     READ_ONLY,
@@ -52,7 +51,7 @@ public final class NestedStatements {
     NON_ATOMIC
   }
 
-  /** The session's ways to run what is neither a query nor DML. */
+  /// Callbacks into the session for statements other than queries and DML.
   public interface Commands {
     /// Refuses a statement that no routine may run.
     void requireNestable(ParsedStatement parsed);
@@ -76,11 +75,9 @@ public final class NestedStatements {
     this.commands = commands;
   }
 
-  /**
-   * Runs one call of a routine.
-   *
-   * @param readOnly it is STABLE or IMMUTABLE
-   */
+  /// Runs one call of a routine.
+  ///
+  /// @param readOnly whether the routine is STABLE or IMMUTABLE
   public <T extends @Nullable Object> T within(boolean readOnly, Supplier<T> body) {
     return within(readOnly ? Mode.READ_ONLY : Mode.ATOMIC, body);
   }
@@ -107,14 +104,16 @@ public final class NestedStatements {
     }
   }
 
-  /** Runs a CALL or DO, whose routine may end transactions if the statement is alone in its own. */
+  /// Runs a CALL or DO. Its routine may end transactions if the statement is the only one in its
+  /// transaction.
   public <T extends @Nullable Object> T nonAtomic(Supplier<T> call) {
     transaction.ensure();
-    var _ = executor.evaluation(List.of()).transactionMicros(); // now() is when the call began
+    // fixes now() at the start of the call
+    var _ = executor.evaluation(List.of()).transactionMicros();
     return allowing(attempts.isAlone(), call);
   }
 
-  /** Runs a CALL or DO that is a command of the running routine: it may commit if that may. */
+  /// Runs a CALL or DO that is a command of the running routine. It may commit if that routine may.
   public <T extends @Nullable Object> T directly(Supplier<T> call) {
     if (Objects.requireNonNull(current).readOnly) {
       throw notVolatile("CALL");
@@ -161,17 +160,17 @@ public final class NestedStatements {
     return new NestedStatement(parsed);
   }
 
-  /** Of a query or of DML. */
+  /// Returns the generic plan of a query or DML statement.
   public PlannedStatement plan(NestedStatement statement, Bindings bindings) {
     return executor.plans().locked(() -> statement.plan(bindings, executor.plans()));
   }
 
-  /** The same for one run with the values of the bindings. */
+  /// Returns the plan for one run with the bindings' values.
   public PlannedStatement forRun(NestedStatement statement, Bindings bindings) {
     return executor.plans().locked(() -> statement.forRun(bindings, executor.plans()));
   }
 
-  /** Runs any statement, in a call of {@link #within}. */
+  /// Runs any statement. Must be called inside [#within].
   public Outcome run(NestedStatement statement, Bindings bindings, RowSink sink) {
     statement.parsed().ignored().forEach(results::ignored);
     if (!Objects.requireNonNull(current).readOnly) {
@@ -196,7 +195,7 @@ public final class NestedStatements {
     return query(plan, bindings).open();
   }
 
-  /** Reads rows of a cursor: routines that its query calls belong to that statement. */
+  /// Reads rows of a cursor. Routines that its query calls count as part of that statement.
   public <T> T reading(Supplier<T> reads) {
     Invocation invocation = Objects.requireNonNull(current);
     transaction.nesting().noteNestedEffect();
@@ -229,7 +228,8 @@ public final class NestedStatements {
     if (invocation.readOnly) {
       throw notVolatile(verb(parsed.sql()));
     }
-    if (!(statement instanceof Utility.Notify)) { // equal notifications are sent once
+    // NOTIFY is safe to repeat: equal notifications are sent once
+    if (!(statement instanceof Utility.Notify)) {
       transaction.nesting().noteNestedEffect();
     }
     if (!(statement instanceof Utility.SetTransaction

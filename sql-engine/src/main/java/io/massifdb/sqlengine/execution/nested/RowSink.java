@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
 public interface RowSink {
   RowSink NONE = (_, _) -> true;
 
-  /** What may happen between two rows. */
+  /// What the sink may run between two rows.
   enum Pause {
     NOTHING,
     STATEMENTS,
     COMMITS
   }
 
-  /** False when it has enough. A statement that writes does all its work even so. */
+  /// Returns false if the sink wants no more rows. A statement that writes still does all its work.
   boolean row(List<Column> columns, @Nullable Object[] row);
 
-  /** It takes no more rows than these. */
+  /// Returns the maximum number of rows that the sink takes.
   default long wanted() {
     return Long.MAX_VALUE;
   }

@@ -33,7 +33,7 @@ public final class SqlLanguage implements Language {
         var _ = body.plans();
       }
     } catch (SqlException e) {
-      // It counts from the body, not from the client's text.
+      // The position refers to the body, not to the client's text.
       throw e.withPosition(0);
     }
   }

@@ -38,7 +38,8 @@ final class SqlRoutine implements CompiledRoutine {
   /// Empty unless the body is a standard one that is kept as written.
   private final List<List<String>> tableNames;
 
-  /// A body depends on what it names, not on what the functions that it calls do.
+  /// Turns inlining off, so that a body depends only on what it names and not on the bodies of the
+  /// functions that it calls.
   private record AsWritten(Variables names) implements Variables {
     @Override
     public @Nullable Found find(List<String> name) {
@@ -76,7 +77,7 @@ final class SqlRoutine implements CompiledRoutine {
     }
   }
 
-  /// Plans all that can be planned, and checks the result's type.
+  /// Plans every statement that can be planned, and checks the result type.
   List<PlannedStatement> plans() {
     Bindings none =
         Bindings.of(inputs, Collections.nCopies(inputs.size(), null), new AsWritten(names));
@@ -157,7 +158,8 @@ final class SqlRoutine implements CompiledRoutine {
     }
   }
 
-  /// A position would count in the body, which the client has not sent with this statement.
+  /// Adds the function to the error's context. Drops the position, which would refer to the body
+  /// rather than the client's text.
   private SqlException within(SqlException error, String place) {
     String line = "SQL function \"" + routine.name() + "\"" + place;
     String inner = error.context();

@@ -19,8 +19,9 @@ import java.util.List;
 
 /// Locks partitions and referenced tables for one run of a plan, as its rows reach them.
 ///
-/// Until then another transaction may change a leaf. The statement cannot start again, as COPY
-/// shows, so it is planned once more and takes only that leaf's part from the new plan.
+/// Until then another transaction may alter a leaf partition. The statement cannot be restarted
+/// (COPY has already consumed input), so it is planned again and takes only that leaf's part from
+/// the new plan.
 final class LatePartitionLocks implements PartitionAccess {
   private final PlannedStatement plan;
   private final SessionPlans plans;

@@ -10,15 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A statement that was parsed by name.
- *
- * @param parsed null for an empty query
- * @param given types that the client stated, null where it left the choice to us
- * @param parameterTypes all types, as told to the client
- * @param columns of its result, which the client may have been told; null when it runs at once
- * @param message the text of the Parse message, with the comments around the statement
- */
+/// A named or unnamed prepared statement.
+///
+/// @param parsed null for an empty query
+/// @param given the types that the client stated, null where it left them to be inferred
+/// @param parameterTypes all types, as reported to the client
+/// @param columns the result columns, which the client may know; null if the statement runs at once
+/// @param message the text of the Parse message, with the comments around the statement
 public record PreparedStatement(
     String sql,
     @Nullable ParsedStatement parsed,
@@ -45,7 +43,8 @@ public record PreparedStatement(
     this(sql, parsed, given, parameterTypes, null);
   }
 
-  /** Parameters are read by the labels and fields that their types have now. */
+  /// Refreshes the parameter types, so that values are decoded with the current enum labels and
+  /// fields.
   public PreparedStatement withCurrentTypes(SessionPlans plans) {
     for (int i = 0; i < parameterTypes.size(); i++) {
       if (!plans.current(parameterTypes.get(i)).equals(parameterTypes.get(i))) {
@@ -62,10 +61,8 @@ public record PreparedStatement(
     return new PreparedStatement(sql, parsed, given, parameterTypes, columns, text);
   }
 
-  /**
-   * 0A000 when the statement would now give other columns than those that the client knows, say,
-   * {@code SELECT *} after ADD COLUMN. Drivers then prepare it anew.
-   */
+  /// Throws 0A000 if the result columns now differ from those that the client knows, as for `SELECT
+  /// *` after ADD COLUMN. Drivers then prepare the statement again.
   public void requireSameResult(List<Column> now) {
     if (columns != null && !columns.equals(now) && !shapes(columns).equals(shapes(now))) {
       throw new SqlException(

@@ -46,14 +46,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a text means in one session: the plan under its transaction's catalog, its search path and
- * its settings, from the node's {@link PlanCache} if that has it. It also takes the locks of the
- * plan, and plans again if the catalog changes meanwhile.
- *
- * <p>A method that is given the values of a run may return a plan that is right only for those. All
- * others return generic plans, which are right for any values.
- */
+/// Plans statements for one session, under its transaction's catalog, its search path and its
+/// settings, using the node's [PlanCache]. It also takes each plan's locks, and plans again if the
+/// catalog changed in the meantime.
+///
+/// A method that takes the values of a run may return a plan that is valid only for those values.
+/// All other methods return generic plans.
 public final class SessionPlans {
   private static final String FORCE_GENERIC = "force_generic_plan";
   private static final String FORCE_CUSTOM = "force_custom_plan";
@@ -71,7 +69,7 @@ public final class SessionPlans {
   private Variables variables = Variables.NONE;
   private boolean takesLocks = true;
 
-  /** What the planner has looked up, while it runs and after it has failed. */
+  /// The catalog objects that the planner has looked up. Set while it runs, and kept if it fails.
   private @Nullable CatalogDependencies unfinished;
 
   public SessionPlans(
@@ -93,9 +91,7 @@ public final class SessionPlans {
     this.transaction = transaction;
   }
 
-  /**
-   * @param given types of parameters; null where the statement is to say which it is
-   */
+  /// @param given the parameter types; null where the type is to be inferred
   public PlannedStatement of(ParsedStatement parsed, List<@Nullable SqlType> given) {
     return locked(() -> generic(parsed, key(parsed.sql(), given)));
   }
@@ -117,7 +113,7 @@ public final class SessionPlans {
     return locked(() -> pruned(forValues(parsed, given, values), values));
   }
 
-  /** The same for a cursor, which locks all partitions of its plan. */
+  /// Like `forRun`, for a cursor, which locks all partitions of its plan.
   public PlannedStatement forCursor(
       ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
     return locked(() -> forValues(parsed, given, values));
@@ -165,7 +161,7 @@ public final class SessionPlans {
     return chosen.readOnly() == generic.readOnly() ? chosen : generic;
   }
 
-  /** What the planner may know of a run with these parameters. */
+  /// Returns the parameter values that the planner may look at.
   public RunValues visibleValues(List<@Nullable Object> parameters) {
     return session.settings().get(SettingDefinition.PLAN_CACHE_MODE).equals(FORCE_GENERIC)
         ? RunValues.NONE
@@ -178,9 +174,8 @@ public final class SessionPlans {
         : plan;
   }
 
-  /**
-   * Tells the types of a statement. The plan must not run, since it has not locked its partitions.
-   */
+  /// Returns a plan that only gives the statement's types. It must not run, since its partitions
+  /// are not locked.
   public PlannedStatement toPrepare(ParsedStatement parsed, List<@Nullable SqlType> given) {
     return locked(() -> {
       PlannedStatement plan = generic(parsed, key(parsed.sql(), given));
@@ -188,7 +183,7 @@ public final class SessionPlans {
     });
   }
 
-  /** Of a statement that runs once: its errors have the positions of the whole text. */
+  /// Plans a statement that runs once. Error positions refer to the client's whole text.
   public PlannedStatement once(ParsedStatement parsed) {
     return locked(() -> {
       CatalogSnapshot catalog = transaction.catalog();
@@ -204,7 +199,7 @@ public final class SessionPlans {
     });
   }
 
-  /** From the statement's tree. Its text only names it in the cache, and need not be SQL. */
+  /// Plans from the statement's tree. The text is only the cache key and need not be SQL.
   public PlannedStatement ofTree(ParsedStatement parsed, List<@Nullable SqlType> given) {
     return locked(() -> {
       CatalogSnapshot catalog = transaction.catalog();
@@ -232,7 +227,8 @@ public final class SessionPlans {
     }
   }
 
-  /** A running migration may be adding the column that is missing, so the error waits for it. */
+  /// Locks the tables that a failed planning looked up, and returns whether to plan again. A
+  /// running migration may be adding the missing column.
   private boolean isOutdated(SqlException error) {
     CatalogDependencies lookedUp = unfinished;
     return takesLocks
@@ -247,7 +243,7 @@ public final class SessionPlans {
                 true);
   }
 
-  /** For plans that are only looked at, or whose turn has not come. */
+  /// Runs work without taking locks, for plans that are only inspected or that run later.
   public <T extends @Nullable Object> T withoutLocks(Supplier<T> work) {
     boolean before = takesLocks;
     takesLocks = false;
@@ -274,14 +270,14 @@ public final class SessionPlans {
     return plan;
   }
 
-  /** Of a statement of our own with parameters of these types. */
+  /// Plans an internal statement with parameters of these types.
   public PlannedStatement of(String sql, List<@Nullable SqlType> types) {
     return of(
         new ParsedStatement(SqlParser.parseOne(sql).statement(), sql, 0, types.size(), List.of()),
         types);
   }
 
-  /** Of a statement of our own that reads the rows; such plans are not kept. */
+  /// Plans an internal statement that reads the given rows. The plan is not cached.
   public PlannedStatement over(StoredRows rows, String sql) {
     return locked(() ->
         planTree(
@@ -292,7 +288,7 @@ public final class SessionPlans {
             RunValues.NONE));
   }
 
-  /** Under a catalog that need not be the transaction's; such plans are not kept. */
+  /// Plans under a catalog that need not be the transaction's. The plan is not cached.
   public PlannedStatement under(CatalogSnapshot catalog, String sql) {
     return under(catalog, sql, List.of());
   }
@@ -302,20 +298,22 @@ public final class SessionPlans {
     return plan(key(sql, types, Viewer.SERVER), catalog);
   }
 
-  /** The same for a statement that holds a user's query, to which his policies apply. */
+  /// Plans, without caching, a statement that contains a user's query, to which that user's
+  /// policies apply.
   public PlannedStatement under(
       CatalogSnapshot catalog, String sql, List<@Nullable SqlType> types, Rights user) {
     return plan(key(sql, types, Viewer.of(user, false)), catalog);
   }
 
-  /** Of a statement of our own that keeps a constraint, and so must see all rows. */
+  /// Plans an internal statement that enforces a constraint, and so must see all rows.
   public PlannedStatement withoutPolicies(String sql, List<@Nullable SqlType> types) {
-    // As in a stored definition, no operator on the session's search path can take over.
+    // As in a stored definition, no operator on the session's search path may replace a built-in
+    // one.
     PlanCache.Key key = key(StoredText.resolved(sql), types, Viewer.SERVER);
     return locked(() -> cached(key, transaction.catalog(), () -> plan(key, transaction.catalog())));
   }
 
-  /** What is planned meanwhile may use these names. Such plans are not shared. */
+  /// Runs work whose statements may refer to these variables. Such plans are not shared.
   public <T extends @Nullable Object> T naming(Variables names, Supplier<T> work) {
     Variables before = variables;
     variables = names;
@@ -326,7 +324,7 @@ public final class SessionPlans {
     }
   }
 
-  /** Of a statement in a routine, which keeps it for as long as it {@link #isCurrent}. */
+  /// Plans a statement of a routine, which keeps the plan while [#isCurrent] holds.
   public KeptPlan keep(ParsedStatement parsed, List<@Nullable SqlType> types, Variables names) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(parsed.sql(), types);
@@ -341,7 +339,7 @@ public final class SessionPlans {
         session.settings().version());
   }
 
-  /** The plan for one run of a statement in a routine, whose kept plan {@link #isCurrent}. */
+  /// Returns the plan for one run of a routine's statement. The kept plan must be current.
   public PlannedStatement forRun(
       KeptPlan kept, ParsedStatement parsed, Variables names, List<@Nullable Object> values) {
     PlannedStatement generic = kept.plan();
@@ -395,10 +393,7 @@ public final class SessionPlans {
     return true;
   }
 
-  /**
-   * Null when no text of the shape was planned yet. The plan has no locks until it is {@link
-   * #admitted}.
-   */
+  /// Returns the shape's cached plan, or null. The plan holds no locks until it passes [#admitted].
   public @Nullable PlannedStatement ofShape(Fingerprint shape) {
     return planCache.ofShape(key(shape), transaction.catalog());
   }
@@ -415,9 +410,7 @@ public final class SessionPlans {
     return transaction.locks().admit(plan) ? plan : null;
   }
 
-  /**
-   * @param plan of the text from which the shape was taken
-   */
+  /// @param plan the plan of the text from which the shape was taken
   public void learn(Fingerprint shape, PlannedStatement plan) {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(shape);
@@ -451,7 +444,7 @@ public final class SessionPlans {
         sql, session.databaseId(), session.searchPath().all(), given, limits(), viewer);
   }
 
-  /** A type as the next statement will know it. */
+  /// Returns the type as the next statement will see it.
   public SqlType current(SqlType type) {
     return type.user() == null && !type.isArray()
         ? type
@@ -546,7 +539,7 @@ public final class SessionPlans {
     long spent = clock.monotonicNanos() - started;
     session.statement().planned(spent);
     session.usage().planned(key.sql(), spent);
-    // DDL plans under catalogs that are half changed, and cannot do that again.
+    // DDL plans under intermediate catalogs, under which it cannot plan again later.
     return plan.locks().hasPartitions()
             && !transaction.schema().isInDdl()
             && catalog == transaction.catalog()

@@ -10,7 +10,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Which statements of a session may take speculative locks, and how long they wait for them. */
+/// Decides which statements of a session may take speculative locks, and how long they wait for
+/// them.
 public final class Speculations {
   private static final long WAIT_MILLIS_MAX = 2_000;
 
@@ -27,7 +28,7 @@ public final class Speculations {
     this.transaction = transaction;
   }
 
-  /** Null where no write can follow the statement's reads, or none would fail. */
+  /// Returns null if no write can follow the statement's reads, or none would fail.
   public @Nullable Speculation of(PlannedStatement plan, BooleanSupplier mayRestart) {
     if (plan.plainReads().indexes().isEmpty()
         || !transaction.mayConflictLater()

@@ -7,15 +7,13 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What was bound to a command: parameters for the query in EXPLAIN, DECLARE and CREATE TABLE AS,
- * formats for the rows of FETCH and EXECUTE.
- */
+/// The values bound to a command: parameters for the query in EXPLAIN, DECLARE and CREATE TABLE AS,
+/// and result formats for FETCH and EXECUTE.
 public record Arguments(
     List<@Nullable SqlType> types, List<@Nullable Object> values, short[] formats) {
   public static final Arguments NONE = new Arguments(List.of(), List.of(), new short[0]);
 
-  /** 42P02 unless the statement has a value for each of its parameters. */
+  /// Throws 42P02 unless each of the statement's parameters has a value.
   public void requireFor(ParsedStatement statement) {
     if (statement.parameterCount() > values.size()) {
       throw new SqlException(

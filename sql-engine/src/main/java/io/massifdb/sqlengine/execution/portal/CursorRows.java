@@ -20,17 +20,16 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows of a declared cursor and where it stands: 0 before the first row, n on the n-th, one
- * more behind the last. Rows that were read are kept, so that it can go back, unless NO SCROLL was
- * said.
- */
+/// The rows and the position of a declared cursor. The position is 0 before the first row, n on the
+/// n-th row, and the row count plus one after the last. Unless the cursor is NO SCROLL, rows
+/// already read are kept so that it can move backward.
 public final class CursorRows {
-  /// An estimate for the portal and for operators that have not yet read anything.
+  /// The estimated memory of the portal and of operators that have not yet read anything.
   private static final long CURSOR_BYTES = 4 << 10;
 
-  /// The batch that a query has under way counts up to this part of the limit, so that many cursors
-  /// meet the limit and one over wide rows works as the query alone does.
+  /// A query's current batch is charged at most 1/BATCH_SHARE of the memory limit. Many cursors
+  /// then still reach the limit, while one cursor over wide rows works whenever the plain query
+  /// does.
   private static final int BATCH_SHARE = 8;
 
   private final List<SqlType> types;
@@ -67,7 +66,8 @@ public final class CursorRows {
     this.rows = new PagedRows(types, memory, spill);
   }
 
-  /// Takes the rows of a statement that runs to its end at once, through [#append].
+  /// Creates a cursor that is filled through [#append], for a statement that runs to completion at
+  /// once.
   public CursorRows(List<Column> columns, SessionMemory memory, SpillSpace spill) {
     this.view = null;
     this.types = Each.map(columns, Column::type);
@@ -85,7 +85,8 @@ public final class CursorRows {
         || Each.any(plan.children(), CursorRows::joins);
   }
 
-  /// Counts the cursor and the values that its query keeps alive. If they do not fit, it is closed.
+  /// Charges the cursor and its parameter values to the session's memory. Closes the cursor if they
+  /// do not fit.
   public CursorRows counted(List<@Nullable Object> values) {
     try {
       reserveFor(null);
@@ -115,14 +116,14 @@ public final class CursorRows {
     return shape;
   }
 
-  /** Returns the present key of the fetched row, or null when the cursor stands on no row. */
+  /// Returns the current key of the fetched row, or null if the cursor is not on a row.
   @Nullable List<@Nullable Object> currentKey(long tableId) {
     return isOnRow() && keys != null
         ? keys.current(tableId, shape.key(rows.get(position - 1), tableId), position, mayRepeatRows)
         : null;
   }
 
-  /// Moves the cursor, hands over the rows that FETCH gives, and returns their number.
+  /// Moves the cursor, passes the fetched rows to the sink, and returns their number.
   ///
   /// @param sink null for MOVE
   public long fetch(String direction, long count, @Nullable Consumer<@Nullable Object[]> sink) {
@@ -190,7 +191,7 @@ public final class CursorRows {
     return rows.size() >= number;
   }
 
-  /** Reads all that is left: the cursor does not need its transaction any more. */
+  /// Reads all remaining rows, after which the cursor no longer needs its transaction.
   public void hold() {
     closeKeys();
     boolean scrolls = keeps;

@@ -29,7 +29,7 @@ final class FetchedKeys implements AutoCloseable {
   private final CatalogSnapshot opened;
   private final RowMoves.Watch watch;
 
-  /// The key of the last row that was asked for, by table id.
+  /// The key of the row last looked up, by table id.
   private final Map<Long, Asked> lastAsked = new HashMap<>();
 
   private long forgottenUpTo;
@@ -57,9 +57,9 @@ final class FetchedKeys implements AutoCloseable {
     return PartitionTree.leaves(opened, opened.table(tableId).orElseThrow());
   }
 
-  /// Returns NULLs if the row is gone.
+  /// Returns the current key of a fetched row, or NULLs if the row is gone.
   ///
-  /// @param mayRepeatRows whether the cursor can give one row at several positions
+  /// @param mayRepeatRows whether the cursor can return one row at several positions
   List<@Nullable Object> current(
       long tableId, List<@Nullable Object> fetched, long position, boolean mayRepeatRows) {
     requireFollowed(tableId, position);
@@ -67,13 +67,15 @@ final class FetchedKeys implements AutoCloseable {
     return moved(tableId, fetched);
   }
 
-  /// Whether the transaction has updated or deleted the row that a locking cursor is about to give.
+  /// Whether the transaction has updated or deleted the row that a locking cursor is about to
+  /// return.
   boolean wasChanged(long tableId, List<@Nullable Object> key, StatementView view) {
     return Each.any(
         storedKeys(tableId, key), it -> view.wasOverwritten(it.key(), transaction.open()));
   }
 
-  /// A locking cursor gives only unchanged rows, so earlier moves cannot concern its new one.
+  /// Forgets earlier key changes. A locking cursor returns only unchanged rows, so they cannot
+  /// affect its new row.
   void reachedUnchanged(long position) {
     if (watch.restart()) {
       forgottenUpTo = position - 1;
@@ -83,7 +85,8 @@ final class FetchedKeys implements AutoCloseable {
   private void pass(
       long tableId, List<@Nullable Object> fetched, long position, boolean mayRepeatRows) {
     Asked before = lastAsked.put(tableId, new Asked(position, fetched));
-    // A loop that moves each row in turn must not run out of room.
+    // Forget the moves of passed rows, so that a loop that updates every row's key stays within the
+    // limit.
     if (watch.size() > KEPT_MOVES
         && !mayRepeatRows
         && before != null
@@ -150,7 +153,7 @@ final class FetchedKeys implements AutoCloseable {
         .orElse(null);
   }
 
-  /// The keys that the row may have in those leaves in which rows were changed.
+  /// Returns the keys that the row may have in each leaf partition in which rows were changed.
   private List<StoredKey> storedKeys(long tableId, List<@Nullable Object> key) {
     if (watch.primaries().isEmpty()) {
       return List.of();
@@ -171,7 +174,7 @@ final class FetchedKeys implements AutoCloseable {
     return stored;
   }
 
-  /// Where the columns of the leaf's primary key stand in a fetched key.
+  /// Returns the positions of the leaf's primary key columns within a fetched key.
   private List<Integer> places(long tableId, TableDescriptor leaf) {
     List<String> names = keyNames(tableId);
     return Each.map(leaf.id() == tableId ? names : PartitionTree.keyNames(leaf), names::indexOf);

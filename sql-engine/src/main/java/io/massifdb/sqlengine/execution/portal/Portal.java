@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A bound statement, perhaps in the middle of its rows. Confined to the session's thread. */
+/// A bound statement, which may have returned part of its rows. Confined to the session's thread.
 public final class Portal {
   private final PreparedStatement statement;
   private final List<@Nullable Object> parameters;
@@ -37,7 +37,6 @@ public final class Portal {
     this.resultFormats = resultFormats;
   }
 
-  /** As DECLARE said. */
   public Portal declared(boolean toScroll, boolean toHold) {
     scrolls = toScroll;
     holds = toHold;
@@ -69,17 +68,18 @@ public final class Portal {
     rows = opened;
   }
 
-  /** The description of a cursor that outlives its transaction. */
+  /// Returns the columns of a cursor that outlives its transaction; null for any other.
   public @Nullable List<Column> heldColumns() {
     return heldColumns;
   }
 
-  /** Null where the statement has to be planned to tell them. */
+  /// Returns null if the statement must be planned to find its columns.
   public @Nullable List<Column> knownColumns() {
     return heldColumns != null ? heldColumns : knownColumns;
   }
 
-  /** Of a routine's cursor, whose text means nothing without the routine's variables. */
+  /// Stores the columns of a routine's cursor, whose text cannot be planned without the routine's
+  /// variables.
   public void knowColumns(List<Column> columns) {
     knownColumns = columns;
   }
@@ -112,7 +112,7 @@ public final class Portal {
     cursor = opened;
   }
 
-  /** Other statements may run before the next rows are fetched. */
+  /// Keeps the statement's view of the data, since other statements may run before the next fetch.
   public void suspend(Transaction transaction, PlannedStatement plan) {
     if (view == null) {
       view = viewOf(transaction, plan);
@@ -159,7 +159,7 @@ public final class Portal {
     return true;
   }
 
-  /** As if it had never run: its statement was undone and is run again. */
+  /// Resets the portal to its initial state, because its statement was undone and will run again.
   void rewind() {
     close();
     finished = false;

@@ -11,14 +11,11 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The portals of a session by name; cursors are portals too. They live as long as their
- * transaction, those WITH HOLD that it committed longer. Confined to the session's thread.
- */
+/// A session's portals, including cursors, by name. They close with their transaction, except
+/// cursors WITH HOLD whose transaction committed. Confined to the session's thread.
 public final class Portals implements CursorPositions {
   private final Map<String, Portal> open = new LinkedHashMap<>();
 
-  /** A view for whoever shows them. */
   public Map<String, Portal> all() {
     return Collections.unmodifiableMap(open);
   }
@@ -51,7 +48,7 @@ public final class Portals implements CursorPositions {
     return new SqlException(new SqlState("24000"), "cursor \"" + cursor + "\" " + why);
   }
 
-  /** In place of one of the same name, if there is one. */
+  /// Adds a portal, closing any that has the same name.
   public void put(String name, Portal portal) {
     close(name);
     open.put(name, portal);
@@ -64,7 +61,7 @@ public final class Portals implements CursorPositions {
     }
   }
 
-  /** At the end of the transaction. */
+  /// Closes all portals but held cursors, at the end of a transaction.
   public void closeUnheld() {
     for (Iterator<Portal> all = open.values().iterator(); all.hasNext(); ) {
       Portal portal = all.next();
@@ -75,7 +72,8 @@ public final class Portals implements CursorPositions {
     }
   }
 
-  /** When a routine ends the transaction: the portal of the CALL itself goes on. */
+  /// Closes the cursors when a routine ends the transaction. The portal of the CALL itself stays
+  /// open.
   public void closeCursors() {
     for (String name : List.copyOf(open.keySet())) {
       Portal portal = open.get(name);
@@ -90,13 +88,13 @@ public final class Portals implements CursorPositions {
     open.clear();
   }
 
-  /** As if none had run: their statement was undone and is run again. */
+  /// Resets the portals, because their statement was undone and will run again.
   public void rewind() {
     closeCursors();
     open.values().stream().filter(portal -> portal.heldColumns() == null).forEach(Portal::rewind);
   }
 
-  /** Those WITH HOLD whose rows were not read yet, before their transaction commits. */
+  /// Visits the WITH HOLD cursors whose rows must still be read before their transaction commits.
   public void forEachToHold(Consumer<Portal> reader) {
     for (Portal portal : open.values()) {
       if (portal.holds() && portal.heldColumns() == null) {

@@ -110,7 +110,7 @@ public final class ResultEncoder {
     }
   }
 
-  /** Both forms of these types are their characters. */
+  /// The text and binary forms of these types are the same bytes.
   private static boolean isPlainText(SqlType type) {
     TypeKind kind = type.kind();
     return kind == TypeKind.TEXT || kind == TypeKind.VARCHAR || kind == TypeKind.CHAR;

@@ -23,12 +23,11 @@ import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/**
- * Runs a statement, again and again while that can be hidden from the client. As long as nothing of
- * a transaction's results reached it, a conflict is not its business: the messages are taken back,
- * the transaction begins anew and the statement runs again. That covers every statement outside of
- * a block (its output is held until the commit) and the first one of a block.
- */
+/// Runs a statement, and retries it for as long as the client cannot notice. If none of a
+/// transaction's results have reached the client, a conflict is handled here: the buffered messages
+/// are discarded, the transaction restarts and the statement runs again. That covers every
+/// statement outside a block (its output is held until the commit) and the first statement of a
+/// block.
 public final class Attempts {
   static final int ATTEMPTS_MAX = 100;
 
@@ -47,17 +46,16 @@ public final class Attempts {
   private final RetryUndo round;
   private final SessionUser user;
 
-  /** Of the attempt. A failed commit undoes SET LOCAL ROLE before its error is described. */
+  /// The role of the current attempt, saved because a failed commit undoes SET LOCAL ROLE before
+  /// its error is described.
   private String role = "";
 
   private boolean alone;
   private boolean conflict;
   private boolean exhausted;
 
-  /**
-   * @param commit ends what is open outside of a block
-   * @param visible removes from an error what the user may not read
-   */
+  /// @param commit commits the implicit transaction
+  /// @param visible removes from an error what the user may not read
   public Attempts(
       CatalogStore catalog,
       ClusterBackends backends,
@@ -91,11 +89,9 @@ public final class Attempts {
     transaction.waits().watchTables(contention::waitsFor);
   }
 
-  /** What runs. */
   public interface Body {
-    /**
-     * @param again it ran before and was undone: trees that it used are used up
-     */
+    /// @param again whether this is a retry, in which case the syntax trees of the earlier attempt
+    ///   must not be reused
     void run(boolean again);
   }
 
@@ -104,21 +100,20 @@ public final class Attempts {
     retries = listener;
   }
 
-  /** The running statement met a conflict, and runs again without its client's knowledge. */
+  /// Records that the running statement met a conflict and is retried without the client's
+  /// knowledge.
   public void retried(RuntimeException conflict) {
     retries.accept(conflict);
     contention.retried(conflict);
   }
 
-  /** The running statement is the whole of its transaction. */
+  /// Whether the running statement is the whole of its transaction.
   public boolean isAlone() {
     return alone && !transaction.nesting().isNested();
   }
 
-  /**
-   * @param single the implicit transaction, if there is no block, consists of this statement: it is
-   *     committed here
-   */
+  /// @param single whether this statement is the whole implicit transaction, if there is no block;
+  ///   it is then committed here
   public void run(boolean single, Body body) {
     ScopedValue.where(NewerLabels.CURRENT, transaction.schema().newerLabels())
         .run(() -> repeat(single, body));
@@ -137,7 +132,7 @@ public final class Attempts {
     }
   }
 
-  /** False when it met a conflict, was undone and is to be run again. */
+  /// Returns false if the attempt met a conflict, was undone and must be retried.
   private boolean tryOnce(boolean again, boolean single, boolean mayRepeat, Body body) {
     long mark = results.mark();
     long lasting = transaction.nesting().lastingEffects();
@@ -164,7 +159,7 @@ public final class Attempts {
         return false;
       }
       if (alone) {
-        // A commit that failed takes the statement's success back, if the client has not seen it.
+        // If the commit failed, withdraw the statement's results unless the client has seen them.
         results.rewindResults(mark);
       }
       throw translated(e);
@@ -182,7 +177,7 @@ public final class Attempts {
     }
   }
 
-  /** Commits what is open outside of a block, and translates the error for the client. */
+  /// Commits the implicit transaction, and translates an error for the client.
   public void commitImplicit() {
     role = user.current();
     try {
@@ -192,7 +187,7 @@ public final class Attempts {
     }
   }
 
-  /** The error that the client is told. */
+  /// Returns the error for the client.
   public RuntimeException translated(RuntimeException failure) {
     SqlException reason = interruption.reason();
     conflict = reason == null && !exhausted && StatementErrors.isRetryable(failure);
@@ -206,7 +201,7 @@ public final class Attempts {
       return error;
     }
     if (StatementErrors.isRetryable(failure)) {
-      transaction.releaseRows(); // before other nodes are asked who was in the way
+      transaction.releaseRows(); // before asking other nodes for the conflicting statement
     }
     return contention.failed(failure, error, this::rights);
   }
@@ -215,7 +210,7 @@ public final class Attempts {
     return Rights.of(catalog.latest(), role, user.isTrusted(role));
   }
 
-  /** Whether the last error was a conflict that another attempt may get over; told once. */
+  /// Returns whether the last error was a conflict that a retry may overcome, and clears that flag.
   public boolean takeConflict() {
     boolean met = conflict;
     conflict = false;

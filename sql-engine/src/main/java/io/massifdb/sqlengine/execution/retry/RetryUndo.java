@@ -9,15 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What it takes to return a session to where it was when the client began to speak, so that all
- * that it has said can be run again. Possible when no transaction was open then, none has ended
- * since, and nothing was done that a rollback leaves.
- */
+/// Returns a session to its state at the start of a round (a query text, or a batch up to its
+/// Sync), so that all the round's messages can be run again. That is possible if no transaction was
+/// open at the start, none has ended since, and nothing was done that survives a rollback.
 public final class RetryUndo {
   private final Map<String, PreparedStatement> statements;
 
-  /** What the names that were given or taken meant before; null: nothing. */
+  /// The previous statement of each name that the round prepared or closed; null if there was none.
   private final Map<String, @Nullable PreparedStatement> replaced = new LinkedHashMap<>();
 
   private boolean possible;
@@ -37,7 +35,7 @@ public final class RetryUndo {
     return possible && undone < Attempts.ATTEMPTS_MAX;
   }
 
-  /** Something happens that stays. */
+  /// Prevents a retry, because something happened that cannot be undone.
   public void giveUp() {
     possible = false;
   }
@@ -58,7 +56,7 @@ public final class RetryUndo {
     }
   }
 
-  /** Returns how often it was done in this round. */
+  /// Restores the prepared statements, and returns how often this round has been undone.
   public int undo() {
     replaced.forEach((name, before) -> {
       if (before == null) {

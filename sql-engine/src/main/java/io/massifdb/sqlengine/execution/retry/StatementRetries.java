@@ -11,16 +11,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs a statement again on a new snapshot, with its locks in hand: as the first of its
- * transaction, and at READ COMMITTED if the fate of a row is not known. The actions and AFTER
- * triggers that follow it are statements of their own, and must run outside.
- */
+/// Retries a statement on a new snapshot while keeping its locks. This happens for the first
+/// statement of a transaction, and at READ COMMITTED if it is not known what became of a row. The
+/// foreign key actions and AFTER triggers that follow are separate statements and must run outside
+/// the retry.
 public final class StatementRetries {
-  /**
-   * Then the whole transaction starts again. READ COMMITTED cannot, and needs no limit, since each
-   * try holds more of its locks.
-   */
+  /// After this many retries the whole transaction restarts. READ COMMITTED cannot restart and
+  /// needs no limit, since each try holds more of its locks.
   private static final int RETRIES_MAX = 100;
 
   private final SessionTransaction transaction;
@@ -31,9 +28,7 @@ public final class StatementRetries {
     this.attempts = attempts;
   }
 
-  /**
-   * @param canUndo whether {@code undo} can still take back what the caller has made of the rows
-   */
+  /// @param canUndo whether `undo` can still take back what the caller has done with the rows
   public <T extends @Nullable Object> T run(
       Supplier<T> statement, BooleanSupplier canUndo, Runnable undo) {
     long effects = transaction.nesting().nestedEffects();

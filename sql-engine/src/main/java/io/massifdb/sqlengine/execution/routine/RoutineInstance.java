@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A routine with the types that a call gives to its polymorphic parameters.
 ///
-/// @param parameterTypes of all its parameters, outputs included
-/// @param result of one row; a record has its fields if outputs or the call name them
+/// @param parameterTypes the types of all parameters, including outputs
+/// @param result the type of one row; a record has fields if the outputs or the call name them
 public record RoutineInstance(
     RoutineDescriptor routine, List<SqlType> parameterTypes, SqlType result) {
   public RoutineInstance {
     parameterTypes = List.copyOf(parameterTypes);
   }
 
-  /// With the types as they are declared.
+  /// Returns the instance with the declared types.
   public static RoutineInstance of(RoutineDescriptor routine) {
     return new RoutineInstance(
         routine, Each.map(routine.parameters(), RoutineParameter::type), routine.result());

@@ -38,8 +38,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The way into every routine of a session: privileges, STRICT, SECURITY DEFINER, SET clauses, the
-/// limit on recursion, and the compiled bodies. Confined to the session's thread.
+/// The entry point for all routine calls of a session. It handles privileges, STRICT, SECURITY
+/// DEFINER, SET clauses and the recursion limit, and caches the compiled bodies. Confined to the
+/// session's thread.
 public final class SessionRoutines implements RoutinePort {
   private static final int DEPTH_MAX = 200;
   private static final int COMPILED_MAX = 1_000;
@@ -55,8 +56,8 @@ public final class SessionRoutines implements RoutinePort {
   /// A trigger's function has no call site, and so no types.
   private record Key(long id, List<SqlType> arguments, @Nullable SqlType result) {}
 
-  /// @param catalog under which it was last found to be current
-  /// @param rights by which it was last found that the user may call it
+  /// @param catalog the catalog under which the routine was last found current
+  /// @param rights the rights with which EXECUTE was last checked
   private record Compiled(
       RoutineInstance instance, CompiledRoutine body, CatalogSnapshot catalog, Rights rights) {
     RoutineDescriptor routine() {
@@ -74,12 +75,12 @@ public final class SessionRoutines implements RoutinePort {
     this.transaction = transaction;
   }
 
-  /// Where large sets go. The executor that has it is made after this object.
+  /// Sets the factory of spools for large sets. Its executor is created after this object.
   public void spoolBy(java.util.function.Function<List<SqlType>, RowSpool> maker) {
     spools = maker;
   }
 
-  /// What runs the queries of built-in functions. It is made after this object.
+  /// Sets the runner for the queries of built-in functions, which is created after this object.
   public void queryBy(Queries runner) {
     queries = runner;
   }
@@ -132,7 +133,7 @@ public final class SessionRoutines implements RoutinePort {
     return within(found.routine(), () -> work.apply(found.body()));
   }
 
-  /// With its types as they are now.
+  /// Returns the routine with the current versions of its types.
   RoutineDescriptor routine(long id) {
     CatalogSnapshot catalog = transaction.catalog();
     return CatalogRoutines.current(
@@ -144,7 +145,7 @@ public final class SessionRoutines implements RoutinePort {
         catalog);
   }
 
-  @SuppressWarnings("ReferenceEquality") // the same snapshot and rights, not equal ones
+  @SuppressWarnings("ReferenceEquality") // compares snapshot and rights by identity
   private Compiled find(Key key) {
     CatalogSnapshot catalog = transaction.catalog();
     Rights rights = session.user().rights();
@@ -185,7 +186,7 @@ public final class SessionRoutines implements RoutinePort {
                   collation,
                   Polymorphism.instantiated(parameter.type(), routine.inputTypes(), arguments)));
     }
-    // A stored call knows the result's type as it was then.
+    // A stored call has the result type as it was when stored, so prefer the declared one.
     boolean declared =
         routine.result().user() != null
             && routine.outputs().size() < 2
@@ -238,8 +239,8 @@ public final class SessionRoutines implements RoutinePort {
         : settings;
   }
 
-  /// A standard body that is kept as written cannot follow a rename, and must not act on the table
-  /// that has the name now.
+  /// Refuses the call if a table name in the body now means another table. A standard body that is
+  /// stored as written does not follow renames.
   public void requireOwnTables(RoutineDescriptor routine, List<List<String>> names) {
     Relation other =
         SqlBodies.replacedTable(routine, names, transaction.catalog(), session.searchPath().all());
@@ -267,8 +268,8 @@ public final class SessionRoutines implements RoutinePort {
     return session.settings().checked(name, values);
   }
 
-  /// Checks the bodies of the routines that a statement has just defined. Gives the catalog in
-  /// which standard bodies know what they depend on.
+  /// Checks the bodies of the routines that a statement has just defined. Returns the catalog with
+  /// the dependencies of standard bodies added.
   public CatalogSnapshot validated(CatalogSnapshot before, CatalogSnapshot after) {
     CatalogSnapshot result = after;
     for (DescriptorChange change : after.changesSince(before)) {

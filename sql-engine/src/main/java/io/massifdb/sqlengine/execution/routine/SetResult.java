@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of one call of a set-returning routine: all are added, then they are read once. A large
-/// set goes to disk, and whoever stops reading early must close it.
+/// The rows of one call of a set-returning routine. All rows are added first, and then read once. A
+/// large set spills to disk, so a caller that stops reading early must close it.
 final class SetResult implements Iterator<@Nullable Object>, ClosableRows {
   private final Supplier<RowSpool> spools;
   private final BatchBuilder pending;
@@ -36,7 +36,7 @@ final class SetResult implements Iterator<@Nullable Object>, ClosableRows {
     }
   }
 
-  /// Ends the adding.
+  /// Switches from adding to reading.
   SetResult finished() {
     Batch last = pending.takeIfAny();
     if (spool == null) {

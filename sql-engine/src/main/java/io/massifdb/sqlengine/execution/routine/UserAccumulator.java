@@ -22,11 +22,11 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Computes a user's aggregate by calls of its transition function and its final function.
+/// Computes a user-defined aggregate by calling its transition function and its final function.
 final class UserAccumulator implements Accumulator {
   private static final long GROUP_BYTES = 32;
 
-  /// The state of a group whose first value will be its state.
+  /// Marks a group whose first value will become its state.
   private static final Object UNSET = new Object();
 
   private final SqlType state;
@@ -38,7 +38,7 @@ final class UserAccumulator implements Accumulator {
 
   /// One of the aggregate's functions.
   ///
-  /// @param given the types of the values that it is handed, which may not be those that it takes
+  /// @param given the types of the values passed to it, which may differ from its parameter types
   private record Step(Function.Scalar code, boolean strict, List<SqlType> given, CallSite site) {
     @Nullable Object call(@Nullable Object[] values) {
       for (int i = 0; i < values.length; i++) {

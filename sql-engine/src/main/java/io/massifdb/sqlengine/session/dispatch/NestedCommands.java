@@ -17,7 +17,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the commands and the DDL of routines as those of the client are run. */
+/// Runs the commands and DDL of routines in the same way as the client's.
 public record NestedCommands(
     CommandRunner commands,
     SessionTransaction transaction,
@@ -55,12 +55,12 @@ public record NestedCommands(
     }
     if (statement instanceof Utility.Prepare || statement instanceof Utility.Deallocate) {
       round.giveUp();
-      transaction.nesting().neverRepeat(); // a rollback would not take it back
+      transaction.nesting().neverRepeat(); // a rollback would not undo it
     }
     commands.run(parsed, arguments, true);
   }
 
-  /// How the statement changes the session beyond its own end; null if it does not.
+  /// Describes how the statement changes the session beyond its own end; null if it does not.
   private static @Nullable String lastingEffect(Statement statement) {
     return switch (statement) {
       case Utility.SessionChange it -> "execute " + it.tag().split(" ", 2)[0];
@@ -77,7 +77,7 @@ public record NestedCommands(
         cursors.holdAll();
         portals.closeCursors();
         sessionCommit.commit();
-        results.release(); // no retry can take its notices back any more
+        results.release(); // no retry can discard its notices any more
       } else {
         portals.closeCursors();
         transaction.rollback();

@@ -55,7 +55,7 @@ public final class StatementRunner {
     this.plans = executor.plans();
   }
 
-  /** A statement of a simple query: describes its rows itself, always in text. */
+  /// Runs a statement of a simple query. It describes its own rows, always in text format.
   public void runSimple(ParsedStatement parsed) {
     if (!(parsed.statement() instanceof Statement.Planned)) {
       commands.run(parsed, Arguments.NONE, true);
@@ -65,10 +65,8 @@ public final class StatementRunner {
     portalRunner.runAtOnce(prepared(parsed), plans.once(parsed), List.of());
   }
 
-  /**
-   * One statement over rows of a simple query: by the plan of its shape, neither parsed nor
-   * planned, or else the ordinary way, from which the shape is learnt.
-   */
+  /// Runs a simple query that is one query or DML statement. If its shape has a cached plan, it is
+  /// neither parsed nor planned. Otherwise it is planned normally and the shape is learned.
   public void runShape(String sql, Fingerprint shape) {
     transaction.ensure();
     if (transaction.schema().hasOwnSchemaChanges()) {
@@ -96,7 +94,8 @@ public final class StatementRunner {
     return new PreparedStatement(parsed.sql(), parsed, List.of(), List.of());
   }
 
-  /** Null when one is not of its type: the error, with its position, is the parser's to find. */
+  /// Returns null if a constant is not valid for its type. Ordinary planning then reports the error
+  /// with its position.
   private @Nullable List<@Nullable Object> values(Fingerprint shape, List<SqlType> types) {
     EvaluationContext evaluation = executor.evaluation(List.of());
     List<@Nullable Object> values = new ArrayList<>(types.size());
@@ -105,7 +104,7 @@ public final class StatementRunner {
         String text = shape.literals().get(i).text();
         if (types.get(i).kind() == TypeKind.INTERVAL
             && IntervalParser.dependsOnFields(text, evaluation.textStyle().intervals())) {
-          // A literal is read with the fields of its column, which a parameter's type lacks.
+          // A literal is parsed with its column's interval fields, which a parameter's type lacks.
           return null;
         }
         values.add(TextParser.parse(text, types.get(i), evaluation));
@@ -116,7 +115,7 @@ public final class StatementRunner {
     }
   }
 
-  /** A portal, from its beginning or from where it stopped. */
+  /// Runs a portal, from its beginning or from where it stopped.
   public void runPortal(Portal portal, ParsedStatement parsed, int maxRows) {
     if (portal.isFinished()) {
       // As PostgreSQL: a finished portal gives no more rows.

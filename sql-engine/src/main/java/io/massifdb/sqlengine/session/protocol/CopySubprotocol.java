@@ -30,7 +30,7 @@ public final class CopySubprotocol {
   private @Nullable CopyIn copy;
   private Clock.Timer copyTimeout = () -> {};
 
-  /** The copy is part of an extended query, whose Sync commits. */
+  /// Whether the copy is part of an extended query, whose Sync commits.
   private boolean copyOfPortal;
 
   public CopySubprotocol(

@@ -46,7 +46,8 @@ public final class ExtendedQueries {
   private final LookAhead lookAhead;
   private final Pipeline pipeline;
 
-  /** Where the answers of a statement begin that may have left its unique keys to the commit. */
+  /// The writer mark before the replies of a statement that may have deferred its unique checks to
+  /// the commit.
   private long uncheckedFrom = NOWHERE;
 
   public ExtendedQueries(
@@ -251,23 +252,20 @@ public final class ExtendedQueries {
     }
   }
 
-  /** An error has ended the pipeline. */
   public void failed() {
     uncheckedFrom = NOWHERE;
     inserts.discard();
     lookAhead.end();
   }
 
-  /** The answers of the round were taken back. */
+  /// Resets the pipeline after the round's replies were discarded.
   public void undoRound() {
     inserts.forget();
     lookAhead.end();
   }
 
-  /**
-   * A change without RETURNING runs to its end whatever the limit of rows, as in PostgreSQL; PgJDBC
-   * sends a limit of one with every executeUpdate.
-   */
+  /// As in PostgreSQL, DML without RETURNING runs to completion whatever the row limit is. PgJDBC
+  /// sends a limit of one with every executeUpdate.
   private static boolean givesRows(Statement statement) {
     return !(statement instanceof Statement.Change change && change.returning().isEmpty());
   }

@@ -55,14 +55,12 @@ final class InsertRuns {
     return previous;
   }
 
-  /** Hands over what the opened run has recorded. */
   void moveWritesTo(PostponedWrites writes) {
     recorder.moveTo(writes);
   }
 
-  /**
-   * Returns the writes of all the runs, or null if one of them fails. They count in no statistics.
-   */
+  /// Returns the writes of all the runs, or null if one of them fails. They are not counted in
+  /// table statistics.
   @Nullable PostponedWrites together(List<List<@Nullable Object>> parameters) {
     PostponedWrites writes = new PostponedWrites(TableUsage.NONE, executor.journal());
     try {
@@ -76,7 +74,7 @@ final class InsertRuns {
     }
   }
 
-  /** The runs must not wait once more, one by one. */
+  /// Whether the error ended a wait. Retrying the runs one by one would only wait again.
   private static boolean endsAWait(SqlException error) {
     String code = error.state().code();
     return code.startsWith("40")

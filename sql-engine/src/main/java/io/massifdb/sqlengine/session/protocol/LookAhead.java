@@ -23,13 +23,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the statements by key that wait in the input behind the running one, and has the
- * transaction read all their keys in one round. Each then runs as it would alone.
- *
- * <p>At READ COMMITTED they share a snapshot. It is drawn after the client sent them, so it holds
- * every commit that the client can know of.
- */
+/// Finds the key-based statements that are queued in the input after the running one, and has the
+/// transaction read all their keys in one round trip. Each statement then runs as it would alone.
+///
+/// At READ COMMITTED they share a snapshot. It is taken after the client sent them, so it includes
+/// every commit that the client can know of.
 final class LookAhead {
   private static final int KEYS_MAX = 256;
 
@@ -39,16 +37,15 @@ final class LookAhead {
   private final Map<String, PreparedStatement> statements;
   private final Function<FrontendMessage.Parse, @Nullable PreparedStatement> preparer;
 
-  /** Halved when a lock was in the way, so that a busy row is not asked for again and again. */
+  /// Halved when a lock blocked the read, so that a contended row is not requested again and again.
   private int keysMax = KEYS_MAX;
 
   private @Nullable Transaction reader;
   private int covered;
   private long catalogVersion;
 
-  /**
-   * @param preparer prepares without any effect; gives null if the statement is no query or DML
-   */
+  /// @param preparer prepares without side effects; returns null if the statement is not a query or
+  ///   DML
   LookAhead(
       ResultSink results,
       SessionTransaction transaction,
@@ -102,7 +99,7 @@ final class LookAhead {
     }
   }
 
-  /** Gives back what was locked for statements that have not run. */
+  /// Releases the locks taken for statements that have not run.
   void end() {
     if (reader != null) {
       reader.endReadAhead();
@@ -111,7 +108,7 @@ final class LookAhead {
     covered = 0;
   }
 
-  /** Returns the number of statements. */
+  /// Adds the reads of the following statements, and returns how many statements that covers.
   private int addFollowing(
       PlannedStatement first, Supplier<@Nullable FrontendMessage> messages, List<KeyRead> reads) {
     int count = 0;
@@ -143,7 +140,7 @@ final class LookAhead {
         }
       }
     } catch (SqlException | StackOverflowError _) {
-      // Raised again when it is that statement's turn.
+      // The error is raised again when that statement runs.
     }
     return count;
   }
@@ -162,7 +159,7 @@ final class LookAhead {
       return false;
     }
     PlannedStatement plan = executor.plans().of(statement, parsed);
-    // Another table may be locked, and no row lock taken ahead may be held while waiting for that.
+    // Locking another table may wait, and row locks taken ahead must not be held during that wait.
     boolean locks = !first.readOnly() || !plan.readOnly();
     if ((locks && !Each.all(plan.locks().tables(), it -> isCovered(it, first)))
         || (execute.maxRows() != 0 && plan.givesRows())) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a Bind or a FunctionCall, each in text or binary form. */
+/// Decodes the values of a Bind or a FunctionCall, each in text or binary form.
 public final class ParameterDecoder {
   private ParameterDecoder() {}
 

@@ -11,17 +11,15 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Lets the statements that a client sends in one go share round trips: plain INSERTs through {@link
- * PostponedInserts}, statements by key through {@link LookAhead}.
- */
+/// Lets pipelined statements share round trips: plain INSERTs through [PostponedInserts], and
+/// key-based statements through [LookAhead].
 final class Pipeline {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
   private final PostponedInserts inserts;
   private final LookAhead lookAhead;
 
-  /** A batch repeats one plan, which is examined once. */
+  /// The last plan found postponable. A batch repeats one plan, so it is examined only once.
   private @Nullable PhysicalPlan postponable;
 
   Pipeline(
@@ -35,7 +33,7 @@ final class Pipeline {
     this.lookAhead = lookAhead;
   }
 
-  /** Whether the portal is a query or DML in the present that runs from its start to its end. */
+  /// Whether the portal is a query or DML, without AS OF, that runs from start to end in one call.
   static boolean mayTakePart(Portal portal, ParsedStatement parsed, int maxRows) {
     return maxRows == 0
         && portal.cursor() == null
@@ -44,7 +42,7 @@ final class Pipeline {
         && parsed.statement() instanceof Statement.Planned;
   }
 
-  /** For a portal that {@link #mayTakePart}; {@code alone} runs it as any other. */
+  /// Runs a portal for which [#mayTakePart] holds. `alone` runs it in the ordinary way.
   void run(Portal portal, ParsedStatement parsed, Upcoming upcoming, Runnable alone) {
     boolean followed = upcoming.isStatementNext();
     if (!lookAhead.coversNext() && (followed || !inserts.isEmpty())) {

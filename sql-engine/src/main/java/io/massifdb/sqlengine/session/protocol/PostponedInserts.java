@@ -27,16 +27,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Consecutive INSERTs of a batch or pipeline whose rows are computed, but neither checked nor
- * written yet. Their answers stay in the writer. Before anything else runs or any answer leaves
- * they are <em>settled</em>: all their keys are read in one round, then each is applied in its
- * turn. If one fails, its answers and all later ones are taken back, so the client gets the error
- * at that statement.
- *
- * <p>Repeats of the last INSERT only keep their parameters, and are computed and applied as one
- * vector. If that would fail or wait, they are taken one by one after all.
- */
+/// Consecutive INSERTs of a batch or pipeline whose rows are computed, but not yet checked or
+/// written. Their replies stay in the writer. Before anything else runs or any reply is sent, they
+/// are *settled*: all their keys are read in one round trip, and then they are applied in order. If
+/// one fails, its replies and all later ones are discarded, so the client gets the error at that
+/// statement.
+///
+/// Repeats of the last INSERT keep only their parameters, and are computed and applied as one
+/// vector. If that would fail or wait, they are run one by one instead.
 final class PostponedInserts {
   private static final int KEYS_MAX = 4_096;
   private static final long BYTES_MAX = 1 << 20;
@@ -60,13 +58,11 @@ final class PostponedInserts {
   /** The runs of {@code last} that follow all of {@code inserts}, and are not computed yet. */
   private final List<Repeat> repeats = new ArrayList<>();
 
-  /** The statement that an error belongs to; past the last one if it belongs to none. */
+  /// The index of the statement that an error belongs to; past the last one if it belongs to none.
   private int current;
 
-  /**
-   * @param mark where its answers begin
-   * @param unnamed the unnamed prepared statement at its time
-   */
+  /// @param mark where the statement's replies begin in the writer
+  /// @param unnamed the unnamed prepared statement when the statement arrived
   private record Place(String sql, long mark, @Nullable PreparedStatement unnamed) {}
 
   private record Postponed(Place place, PostponedWrites writes, ReferenceEvents references) {}
@@ -100,11 +96,9 @@ final class PostponedInserts {
             || bytes + writer.mark() - inserts.getFirst().place().mark() >= BYTES_MAX);
   }
 
-  /**
-   * Runs the statement, but for its writes and their checks.
-   *
-   * @param begins the statement opened an implicit transaction
-   */
+  /// Runs the statement, except for its writes and their checks.
+  ///
+  /// @param begins whether the statement opened an implicit transaction
   void add(Portal portal, PlannedStatement plan, boolean begins) {
     executor.admitPostponed(plan);
     if (isEmpty()) {
@@ -138,7 +132,8 @@ final class PostponedInserts {
     ResultCursor cursor = runs.open(evaluation);
     portal.open(cursor);
     writer.retain(true);
-    // First: should it fail, a duplicate among the rows before is still the error to report.
+    // Enlist first: if the statement fails, a duplicate among its earlier rows is still the error
+    // to report.
     PostponedWrites writes = enlist(place, cursor);
     try {
       var _ =
@@ -161,9 +156,7 @@ final class PostponedInserts {
     return writes;
   }
 
-  /**
-   * Computes the repeats one by one. The error of one is raised when its turn to be applied comes.
-   */
+  /// Computes the repeats one by one. A repeat's error is raised when that repeat is applied.
   private void computeRepeats() {
     for (Repeat repeat : repeats) {
       InsertRuns runs = requireNonNull(last);
@@ -222,7 +215,8 @@ final class PostponedInserts {
     });
   }
 
-  /** An earlier statement may have a duplicate too. Returns if no violation is found any more. */
+  /// Applies the statements again with checks, since an earlier one may also have a duplicate.
+  /// Returns normally if no violation is found any more.
   private void failAtFirstViolation() {
     int failed = current;
     transaction.rollback();
@@ -277,7 +271,7 @@ final class PostponedInserts {
     }
     open.beginStatement();
     transaction.applyLockTimeout();
-    boolean free = open.readAhead(reads); // if not, each statement asks, and waits, for itself
+    boolean free = open.readAhead(reads); // if not, each statement reads and waits on its own
     for (; current < inserts.size(); current++) {
       var _ = open.keepReadAhead();
       open.beginStatement();
@@ -334,7 +328,7 @@ final class PostponedInserts {
     executor.consequences(insert.references());
   }
 
-  /** Forgets all statements, and takes back the answers of those that are not applied. */
+  /// Forgets all statements, and discards the replies of those that were not applied.
   void discard() {
     if (current < size()) {
       Place failed =
@@ -347,7 +341,7 @@ final class PostponedInserts {
     forget();
   }
 
-  /** For a round whose answers are all taken back. */
+  /// Forgets all statements without touching the writer's replies.
   void forget() {
     inserts.forEach(insert -> insert.references().close());
     inserts.clear();

@@ -6,7 +6,7 @@ import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Counts how often the running statement follows itself in the input, as in a JDBC batch. */
+/// Counts the consecutive repeats of the running statement in the input, as in a JDBC batch.
 final class Repetitions {
   private static final int COUNT_MAX = 1_024;
 

@@ -106,7 +106,8 @@ public final class SimpleQueries {
     lifecycle.commitImplicit();
   }
 
-  /** The text without its constants; null when it is not one statement over rows, or has none. */
+  /// Returns the text without its constants; null if it is not a single query or DML statement, or
+  /// has no constants.
   private @Nullable Fingerprint shape(String sql) {
     boolean wanted =
         transaction.status() != SessionTransaction.Status.FAILED
@@ -114,7 +115,7 @@ public final class SimpleQueries {
     return wanted ? FingerprintLexer.of(sql) : null;
   }
 
-  /** A function by its number: as a query, with the value by itself for an answer. */
+  /// Calls a function by its oid. The call runs as a query, and the reply is the bare value.
   public void functionCall(FrontendMessage.FunctionCall call) {
     CalledFunction function = CalledFunction.of(call.function());
     String sql = function.query();

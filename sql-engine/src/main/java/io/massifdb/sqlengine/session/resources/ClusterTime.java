@@ -8,18 +8,16 @@ import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 
-/**
- * {@code massif_cluster_time()}: names the present for AS OF SYSTEM TIME, whatever the clocks say.
- */
+/// Implements `massif_cluster_time()`, which gives the current time for AS OF SYSTEM TIME
+/// independently of wall clocks.
 public final class ClusterTime {
   private static final Backoff POLL = Backoff.constant("cluster-time", Duration.ofMillis(1));
 
   private ClusterTime() {}
 
-  /**
-   * The oracle's millisecond, once it is over. So all that was acknowledged before the call lies at
-   * or before it, and all that begins after the call lies after it.
-   */
+  /// Returns the oracle's current millisecond, after waiting for it to end. So every commit
+  /// acknowledged before the call is at or before it, and every transaction begun after the call is
+  /// after it.
   public static long micros(TransactionCoordinator transactions, Clock clock) {
     long millis = transactions.now().millis();
     do {

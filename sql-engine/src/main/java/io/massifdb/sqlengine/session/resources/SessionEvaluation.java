@@ -30,7 +30,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one execution of a statement may see: its parameters, its time, its session. */
+/// The evaluation context of one execution of a statement: its parameters, its time and its
+/// session.
 public final class SessionEvaluation implements EvaluationContext {
   private static final long SLEEP_PIECE_NANOS = 50_000_000;
 
@@ -79,7 +80,7 @@ public final class SessionEvaluation implements EvaluationContext {
     return session.settings().textStyle();
   }
 
-  /** Asked for with each value: the zone is looked up again only when the setting has changed. */
+  /// Called for each value, so the zone is looked up again only when the setting has changed.
   @Override
   public Zone timeZone() {
     String name = session.settings().get("TimeZone");
@@ -162,7 +163,7 @@ public final class SessionEvaluation implements EvaluationContext {
     return session.statement().triggerDepth();
   }
 
-  /** In short pieces, so that a cancelled statement ends soon. */
+  /// Sleeps in short intervals, so that a cancelled statement ends soon.
   @Override
   public void sleep(double seconds) {
 
@@ -259,7 +260,7 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public CatalogFunctionPort catalog() {
-    // Kept, because a query calls such a function for each of its rows.
+    // Cached, because a query calls such a function for each of its rows.
     SystemContext context = resources.systemContext();
     CatalogFunctionImplementations functions = catalogFunctions;
     if (functions == null || !functions.isFor(context)) {

@@ -31,10 +31,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What SQL functions and commands use of a session besides its tables: sequence values, advisory
- * locks, large objects, notifications, signals, and the state that system tables show.
- */
+/// The session state, other than tables, that SQL functions and commands use: sequence values,
+/// advisory locks, large objects, notifications, signals, and what system tables show.
 public final class SessionResources implements SessionView {
   private final SessionContext session;
   private final SqlServices services;
@@ -131,7 +129,7 @@ public final class SessionResources implements SessionView {
             writer::ignored);
   }
 
-  /** They run statements, so they are built after all that does. */
+  /// Sets the components that run nested statements, which can only be built after this object.
   public void connect(NestedStatements statements, PlPgSql language) {
     nested = statements;
     plPgSql = language;
@@ -180,7 +178,8 @@ public final class SessionResources implements SessionView {
     return replication;
   }
 
-  /// The statement does what no rollback undoes, so the server retries neither it nor its round.
+  /// Notes an effect that no rollback undoes, so that the server retries neither the statement nor
+  /// its round.
   private void neverRepeat() {
     round.giveUp();
     transaction.nesting().neverRepeat();
@@ -209,7 +208,7 @@ public final class SessionResources implements SessionView {
     return state;
   }
 
-  /** A rollback does not release advisory locks, so whoever uses them makes the round final. */
+  /// A rollback does not release advisory locks, so using them prevents a retry of the round.
   public SessionLocks advisoryLocks() {
     round.giveUp();
     return locks;

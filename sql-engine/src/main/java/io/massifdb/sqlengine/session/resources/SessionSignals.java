@@ -13,10 +13,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * {@code pg_cancel_backend} and {@code pg_terminate_backend}: for sessions of one's own and of
- * roles that one is a member of, on any node; those of superusers are for superusers.
- */
+/// Implements `pg_cancel_backend` and `pg_terminate_backend`. A user may signal sessions on any
+/// node that belong to that user or to a role that the user is a member of. Only a superuser may
+/// signal a superuser's session.
 public final class SessionSignals implements Backends {
   private final SessionUser user;
   private final ClusterBackends backends;

@@ -33,10 +33,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What system tables show: the node's state, and of the asking session its named statements and
- * cursors. Confined to the session's thread.
- */
+/// The state that system tables show: that of the node, and this session's named statements and
+/// cursors. Confined to the session's thread.
 public final class SessionState implements SystemState {
   private final SystemState node;
   private final SessionMonitor monitor;
@@ -49,7 +47,7 @@ public final class SessionState implements SystemState {
   private final Map<String, Portal> portals;
   private final Supplier<List<LargeObject>> largeObjects;
 
-  /** When and how the named statements came. */
+  /// When and how each named statement was prepared.
   private final Map<String, Origin> origins = new LinkedHashMap<>();
 
   private record Origin(String text, long micros, boolean fromSql) {}
@@ -97,7 +95,9 @@ public final class SessionState implements SystemState {
     };
   }
 
-  /** A statement was prepared; {@code fromSql}: by PREPARE. */
+  /// Records a prepared statement.
+  ///
+  /// @param fromSql whether PREPARE created it
   public void prepared(String name, String text, boolean fromSql) {
     if (!name.isEmpty()) {
       origins.put(name, new Origin(text, nowMicros.getAsLong(), fromSql));

@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.session.resources;
 
-/** The version that this program calls itself. */
+/// The product's version number.
 public final class Version {
   public static final String NUMBER = "0.1.0";
 

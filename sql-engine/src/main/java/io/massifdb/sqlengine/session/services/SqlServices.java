@@ -28,7 +28,7 @@ import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
-/** What all sessions of a node share. Immutable. */
+/// The services that all sessions of a node share. Immutable.
 public record SqlServices(
     TransactionCoordinator transactions,
     CatalogStore catalog,
@@ -58,7 +58,7 @@ public record SqlServices(
     StoredSettings storedSettings,
     Clock clock,
     RandomSource random) {
-  /** For sessions whose statements shall not count in the node's metrics. */
+  /// Returns a copy for sessions whose statements must not count in the node's metrics.
   public SqlServices countingIn(Metrics other) {
     return new SqlServices(
         transactions,

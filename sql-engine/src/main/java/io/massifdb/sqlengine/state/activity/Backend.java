@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.state.activity;
 
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 
-/** A session as others see it. Every method may be called from any thread. */
+/// The interface through which other sessions observe and signal a session. Thread-safe.
 public interface Backend {
   int processId();
 
@@ -10,14 +10,14 @@ public interface Backend {
 
   SessionActivity activity();
 
-  /** With what it holds and waits for. */
+  /// Returns the activity together with the locks that the session holds and waits for.
   default SessionReport report() {
     return SessionReport.of(activity());
   }
 
-  /** Ends the running statement; nothing happens when none runs. */
+  /// Cancels the running statement, if there is one.
   void cancel();
 
-  /** Ends the session, and what it runs. */
+  /// Terminates the session and its running statement.
   void terminate();
 }

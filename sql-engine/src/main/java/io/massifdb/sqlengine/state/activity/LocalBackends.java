@@ -10,10 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The open sessions of a node by process id. Such an id says which node it is of, so that it means
- * one session in the whole cluster. Thread-safe.
- */
+/// The open sessions of a node, by process id. A process id encodes its node, so it is unique in
+/// the cluster. Thread-safe.
 public final class LocalBackends {
   private static final int COUNTER_BITS = 20;
   private static final int COUNTER_MASK = (1 << COUNTER_BITS) - 1;
@@ -30,12 +28,10 @@ public final class LocalBackends {
     this.prefix = (self.value() & NODE_MASK) << COUNTER_BITS;
   }
 
-  /** Whether the session of this id would be one of that node's. */
   public static boolean isOf(NodeId node, int processId) {
     return processId >= 0 && processId >> COUNTER_BITS == (node.value() & NODE_MASK);
   }
 
-  /** The commits of these sessions that a test wants to fail. */
   public ForcedConflicts forcedConflicts() {
     return forcedConflicts;
   }
@@ -74,12 +70,10 @@ public final class LocalBackends {
         .toList();
   }
 
-  /**
-   * Ends the running statement of a session.
-   *
-   * @param secretKey what the client must know; null if that was checked otherwise
-   * @return whether there is such a session
-   */
+  /// Cancels the running statement of a session.
+  ///
+  /// @param secretKey the key that the client presented; null if the permission is already checked
+  /// @return whether there is such a session
   public boolean cancel(int processId, @Nullable Integer secretKey) {
     Entry entry = entries.get(processId);
     if (entry == null || (secretKey != null && entry.backend.secretKey() != secretKey)) {
@@ -89,7 +83,8 @@ public final class LocalBackends {
     return true;
   }
 
-  /** Ends a session; what is done once it has ended, null when there is no such session. */
+  /// Terminates a session. Returns a future that completes once it has ended, or null if there is
+  /// no such session.
   public @Nullable CompletableFuture<Void> terminate(int processId) {
     Entry entry = entries.get(processId);
     if (entry == null) {

@@ -80,15 +80,16 @@ public final class RunningStatement {
     }
   }
 
-  /** The listeners have heard of it; a plan can be too large to keep while the session rests. */
+  /// Drops the plan and the failure once the listeners have run. A plan can be too large to keep
+  /// while the session is idle.
   public void release() {
     plan = null;
     failure = null;
   }
 
-  // ---- what those who run it report
+  // ---- reported during execution
 
-  /** It runs the prepared statement of this text. */
+  /// Notes that it runs the prepared statement with this text.
   public void executes(String prepared) {
     executed = prepared;
     shape = prepared;
@@ -104,7 +105,7 @@ public final class RunningStatement {
     planningNanos += spentNanos;
   }
 
-  /** How many triggers are running within it, one inside the other. */
+  /// Returns the nesting depth of the triggers that are running.
   public int triggerDepth() {
     return triggerDepth;
   }
@@ -117,7 +118,7 @@ public final class RunningStatement {
     plan = chosen;
   }
 
-  /** An attempt met a conflict, and another follows. */
+  /// Notes that an attempt met a conflict and will be retried.
   public void retried(RuntimeException conflict) {
     retries++;
     if (conflict instanceof DeadlockException) {
@@ -125,33 +126,31 @@ public final class RunningStatement {
     }
   }
 
-  // ---- from its beginning on
+  // ---- available from the start
 
   public String sql() {
     return sql;
   }
 
-  /**
-   * Whether this is no statement of its own, but work that is left of the one with this text: more
-   * rows of a portal, postponed writes of a batch, or the commit of an implicit transaction.
-   */
+  /// Whether this is leftover work of the statement with this text rather than a new statement:
+  /// more rows of a portal, postponed writes of a batch, or the commit of an implicit transaction.
   public boolean isRemainder() {
     return remainder;
   }
 
-  /** By the monotonic clock. */
+  /// Returns the start time by the monotonic clock.
   public long startedNanos() {
     return startedNanos;
   }
 
-  // ---- at its end
+  // ---- available at the end
 
   /** The text; for EXECUTE, that of the prepared statement. */
   public String executed() {
     return executed;
   }
 
-  /** That text, or one that it shares with the statements that differ only in constants. */
+  /// Returns the executed text, or a text shared by the statements that differ only in constants.
   public String shape() {
     return shape;
   }
@@ -177,7 +176,7 @@ public final class RunningStatement {
     return oracleNanos;
   }
 
-  /** The part of its time; 0 when the plan cache had all that it needed. */
+  /// Returns the time spent planning; 0 if the plan cache had everything.
   public long planningNanos() {
     return planningNanos;
   }
@@ -187,12 +186,12 @@ public final class RunningStatement {
     return plan;
   }
 
-  /** Delivered or changed. */
+  /// Returns the number of rows returned or changed.
   public long rows() {
     return rows;
   }
 
-  /** Attempts of which the client knows nothing. */
+  /// Returns the number of automatic retries, which the client does not see.
   public int retries() {
     return retries;
   }
@@ -202,7 +201,7 @@ public final class RunningStatement {
     return deadlocks;
   }
 
-  /** As the client is told; null when it succeeded. */
+  /// Returns the error as the client sees it; null on success.
   public @Nullable Throwable failure() {
     return failure;
   }

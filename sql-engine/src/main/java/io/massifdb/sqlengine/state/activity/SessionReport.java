@@ -11,26 +11,22 @@ import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A session as its gateway knows it. Its locks on rows are known only to the leaseholders, under
- * the ids of its transactions.
- *
- * @param details null if the node does not tell
- */
+/// The state of a session as its gateway knows it. Row locks are not included: only the
+/// leaseholders know them, by transaction id.
+///
+/// @param details null if the node does not report them
 public record SessionReport(
     SessionActivity activity,
     @Nullable Details details,
     Holding holding,
     Waiting waiting,
     Queued queued) {
-  /** So many advisory locks of a session are listed. */
+  /// The maximum number of advisory locks listed per session.
   public static final int ADVISORY_MAX = 10_000;
 
-  /**
-   * What nodes before format version 9 do not tell.
-   *
-   * @param advisoryStatement the last that took an advisory lock
-   */
+  /// Lock queue state, which nodes before format version 9 do not report.
+  ///
+  /// @param advisoryStatement the last statement that took an advisory lock
   public record Queued(LockReport locks, String advisoryStatement, boolean mayMeetFences) {
     static final Queued NONE = new Queued(LockReport.NONE, "", true);
   }
@@ -43,32 +39,27 @@ public record SessionReport(
   public record Details(
       long changedMicros, long transactions, Activity.Encryption encryption, long queryId) {}
 
-  /**
-   * @param rows the transaction has locked or written something
-   * @param advisory the transactions that hold, or wait for, the session's advisory locks
-   */
+  /// @param rows whether the transaction has locked or written any row
+  /// @param advisory the transactions that hold, or wait for, the session's advisory locks
   public record Holding(
       @Nullable TransactionId transaction,
       boolean rows,
       List<TransactionId> advisory,
       List<TableLock> tables) {}
 
-  /**
-   * @param catalogVersion under which the transaction began to use the table; only older nodes tell
-   * @param statement the first that used it in this mode
-   */
+  /// @param catalogVersion the version under which the transaction first used the table; only older
+  ///   nodes report it
+  /// @param statement the first statement that used the table in this mode
   public record TableLock(long table, LockMode mode, long catalogVersion, String statement) {}
 
-  /**
-   * @param tableMode in which it wants the tables
-   */
+  /// @param tableMode the mode in which the session wants to lock the tables
   public record Waiting(
       @Nullable WaitEvent event,
       @Nullable TableWait tables,
       LockMode tableMode,
       WaitAccount.@Nullable LongWait row) {}
 
-  /** Of a session of which no more is known. */
+  /// Returns a report for a session of which only the activity is known.
   public static SessionReport of(SessionActivity activity) {
     return new SessionReport(
         activity,

@@ -16,7 +16,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.TreeSet;
 
-/** A {@link SessionReport} between nodes. */
+/// Encodes a [SessionReport] for transfer between nodes.
 public final class SessionReportCodec {
   private SessionReportCodec() {}
 
@@ -52,7 +52,7 @@ public final class SessionReportCodec {
         SessionReport.Queued.NONE);
   }
 
-  /** This part follows all that older nodes read. */
+  /// This part is written after everything that older nodes read.
   public static void writeQueued(SessionReport report, DataOutputStream out) throws IOException {
     Wire.writeList(report.queued().locks().held(), out, SessionReportCodec::writeRequest);
     Wire.writeNullable(
@@ -117,7 +117,7 @@ public final class SessionReportCodec {
   private static void writeTableLock(SessionReport.TableLock lock, DataOutputStream out)
       throws IOException {
     out.writeLong(lock.table());
-    // Older nodes know one strong mode; the true one is in the queued part.
+    // Older nodes know only one strong mode; `writeQueued` sends the real one.
     out.writeUTF((lock.mode().isStrong() ? LockMode.ACCESS_EXCLUSIVE : lock.mode()).name());
     out.writeLong(lock.catalogVersion());
     out.writeUTF(lock.statement());

@@ -6,11 +6,9 @@ import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What {@code pg_stat_activity} shows of a session. Written by the session's thread, read by any.
- */
+/// A session's row in `pg_stat_activity`. Written by the session's thread, read by any thread.
 public final class ShownActivity {
-  /** As {@code track_activity_query_size} has it. */
+  /// Matches `track_activity_query_size`.
   private static final int QUERY_CHARACTERS_MAX = 1024;
 
   private static final long UNIX_TO_2000_MICROS = 946_684_800_000_000L;
@@ -25,15 +23,13 @@ public final class ShownActivity {
   private volatile long transactions;
   private Runnable atRest = () -> {};
 
-  /**
-   * Times are µs since 1970; 0 for none.
-   *
-   * @param executed the whole text; for EXECUTE, that of the prepared statement
-   */
+  /// Times are µs since 1970; 0 for none.
+  ///
+  /// @param executed the untruncated text; for EXECUTE, the text of the prepared statement
   private record Moment(
       String query, String executed, long queryStarted, long transactionStarted, String state) {}
 
-  /** Kept because a text may be long, and monitors ask again and again. */
+  /// A cached query id. The text may be long, and monitoring tools ask repeatedly.
   private record Identified(String text, long id) {}
 
   public ShownActivity(LongSupplier nowMicros, String application) {
@@ -51,7 +47,7 @@ public final class ShownActivity {
     return progress;
   }
 
-  /** Adds what the session's thread does whenever a statement has ended. */
+  /// Adds an action that the session's thread runs after each statement.
   public void atRest(Runnable action) {
     Runnable before = atRest;
     atRest =
@@ -61,12 +57,12 @@ public final class ShownActivity {
         };
   }
 
-  /** The start of the running statement, or else of the last one. */
+  /// Returns the truncated text of the running statement, or else of the last one.
   String query() {
     return moment.query;
   }
 
-  /** Since 1970, as the next one. */
+  /// Returns when the state last changed, in µs since 1970.
   long changedMicros() {
     return changedMicros;
   }
@@ -75,7 +71,7 @@ public final class ShownActivity {
     return moment.transactionStarted;
   }
 
-  /** How many the session has begun. */
+  /// Returns how many transactions the session has begun.
   long transactions() {
     return transactions;
   }
@@ -101,7 +97,7 @@ public final class ShownActivity {
             "active");
   }
 
-  /** The running statement runs the prepared one of this text. */
+  /// Notes that the running statement executes the prepared statement with this text.
   public void executes(String prepared) {
     Moment now = moment;
     if (!prepared.equals(now.executed)) {
@@ -109,7 +105,7 @@ public final class ShownActivity {
     }
   }
 
-  /** As in {@code pg_stat_statements}, of a query that {@link #show} gave; 0 for none. */
+  /// Returns the `pg_stat_statements` id of a query text that [#show] returned; 0 for none.
   long queryId(String shown) {
     Moment now = moment;
     String text = now.query.equals(shown) ? now.executed : shown;
@@ -121,7 +117,7 @@ public final class ShownActivity {
     return known.id;
   }
 
-  /** The last statement is active again, for the commit of its implicit transaction. */
+  /// Shows the last statement as active again while its implicit transaction commits.
   public void resumes() {
     Moment before = moment;
     moment =
@@ -129,9 +125,7 @@ public final class ShownActivity {
             before.query, before.executed, before.queryStarted, before.queryStarted, "active");
   }
 
-  /**
-   * @param status of the transaction, as the protocol has it
-   */
+  /// @param status the transaction status byte of the wire protocol
   public void rests(char status) {
     progress.end();
     atRest.run();

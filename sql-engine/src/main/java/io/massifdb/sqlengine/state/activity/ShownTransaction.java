@@ -28,10 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What others can learn of a session's transaction: the tables that it uses, and the transactions
- * below it whose locks are the session's. Written by the session's thread, read by any.
- */
+/// Exposes a session's transaction to other sessions: the tables that it uses, and the KV
+/// transactions whose locks belong to the session. Written by the session's thread, read by any
+/// thread.
 public final class ShownTransaction {
   private final RecentTransactions recent;
   private final int pid;
@@ -43,7 +42,7 @@ public final class ShownTransaction {
   /** One for each advisory lock of the session. */
   private final Set<TransactionTracker> advisory = ConcurrentHashMap.newKeySet();
 
-  /** The statement that changed each object of the catalog, until the commit. */
+  /// The statement that changed each catalog object, kept until the commit.
   private final Map<Long, String> changed = new TreeMap<>();
 
   private final UsedTables tables = new UsedTables();
@@ -85,12 +84,12 @@ public final class ShownTransaction {
     return activity;
   }
 
-  /** For the session's own transaction. */
+  /// Returns the watcher of the session's main transaction.
   public TransactionWatcher watcher() {
     return tracker;
   }
 
-  /** The transaction is there for an advisory lock of the session; run the result to end it. */
+  /// Tracks a transaction that exists to hold an advisory lock. Run the result to end it.
   public Runnable lendTo(Transaction transaction) {
     TransactionTracker own = newTracker();
     transaction.watch(own);
@@ -103,7 +102,7 @@ public final class ShownTransaction {
 
   // ---- tables
 
-  /** A wait for a lock, until the scope is closed. */
+  /// Records a lock wait until the scope is closed.
   public Work.Scope waitsFor(LockRequest request, Clock clock) {
     LockName name = request.name();
     wanted = request;
@@ -133,7 +132,8 @@ public final class ShownTransaction {
     }
   }
 
-  /** Before it waits for the other users of the tables, whose transactions may fail for it. */
+  /// Records that the statement fences these tables. Call it before waiting for their other users,
+  /// whose transactions may fail because of the fence.
   public void fences(Set<Long> ids) {
     ids.forEach(id -> recent.changes(id, party()));
   }
@@ -152,14 +152,15 @@ public final class ShownTransaction {
     changed.clear();
   }
 
-  // ---- for the account of a conflict, which may have ended the transaction
+  // ---- conflict reports, made when the transaction may already have ended
 
-  /** With the running statement. */
+  /// Identifies this session and its running statement.
   public Party party() {
     return new Party(pid, user, activity.query());
   }
 
-  /** With the last statement that used the table: a conflict at COMMIT is not that of COMMIT. */
+  /// Identifies this session and the last statement that used the table, so that a conflict found
+  /// at COMMIT is not blamed on COMMIT.
   public Party lastUserOf(long tableId) {
     String statement = tables.lastStatement(tableId);
     return statement == null ? party() : new Party(pid, user, statement);
@@ -173,7 +174,7 @@ public final class ShownTransaction {
     return activity.transactionStartedMicros() / 1000;
   }
 
-  // ---- for others
+  // ---- reports for other sessions
 
   public SessionReport report(SessionActivity shown, Activity.Encryption encryption) {
     TableWait tableWait = waits.tableWait();

@@ -8,11 +8,9 @@ import io.massifdb.systemcatalog.state.Progress.IndexPhase;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the running statement of a session reports to the {@code pg_stat_progress_} views. The
- * session ends it with the statement. Updates that do not apply to what was begun do nothing, so
- * shared code may report without knowing its caller. Thread-safe.
- */
+/// The progress of a session's running statement, for the `pg_stat_progress_` views. The session
+/// clears it when the statement ends. Updates that do not apply to the current operation are
+/// ignored, so shared code can report without knowing its caller. Thread-safe.
 public final class StatementProgress {
   private final AtomicReference<@Nullable Progress> current = new AtomicReference<>();
 
@@ -27,11 +25,9 @@ public final class StatementProgress {
     current.set(new IndexBuild(tableId, indexOid, command, IndexPhase.INITIALIZING, null, 0));
   }
 
-  /**
-   * An index build enters a phase, and counts its tuples from zero.
-   *
-   * @param tuplesTotal of this phase; null if unknown
-   */
+  /// Starts a phase of an index build and resets its tuple count.
+  ///
+  /// @param tuplesTotal the number of tuples in this phase; null if unknown
   public void phase(IndexPhase phase, @Nullable Long tuplesTotal) {
     current.updateAndGet(now ->
         now instanceof IndexBuild it

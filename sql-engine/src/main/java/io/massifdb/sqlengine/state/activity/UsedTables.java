@@ -11,13 +11,11 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The tables of a session's transaction. They are remembered beyond its end until the next one uses
- * a table, and the entries are used again, so that a repeated statement costs nothing here.
- * Thread-safe.
- */
+/// The tables that a session's transaction has used. They are kept after it ends, until the next
+/// transaction uses a table. Entries are reused, so a repeated statement allocates nothing.
+/// Thread-safe.
 final class UsedTables {
-  /** A transaction with more tables has them looked up in a map. */
+  /// Entries beyond this number are looked up in a map instead of by linear search.
   private static final int SEARCHED_MAX = 16;
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -26,21 +24,21 @@ final class UsedTables {
   private int count;
   private volatile boolean ended;
 
-  /** What made the entries, while nothing else has added to them. Of the session's thread. */
+  /// The arguments of the [#add] call that made the entries, if there was only one. Confined to the
+  /// session's thread.
   private @Nullable Addition only;
 
   private static final class Use {
-    /** With the first statement of each. */
+    /// The first statement that used each lock mode.
     final Map<LockMode, String> modes = new EnumMap<>(LockMode.class);
 
     long table;
     String statement = "";
   }
 
-  /** The arguments of {@link #add}. */
   private record Addition(List<LockRequest> locks, String statement) {}
 
-  @SuppressWarnings("ReferenceEquality") // a prepared statement brings the same objects again
+  @SuppressWarnings("ReferenceEquality") // a prepared statement passes the same objects each time
   void add(List<LockRequest> locks, String statement) {
     Addition same = only;
     if (same != null && same.locks == locks && same.statement == statement) {

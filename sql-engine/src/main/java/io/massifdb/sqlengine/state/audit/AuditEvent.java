@@ -52,7 +52,7 @@ public final class AuditEvent {
     return "{\"time\":\"" + TIME.format(Instant.ofEpochMilli(wallMillis)) + "\"" + fields + "}\n";
   }
 
-  /** A JSON string in which nothing breaks the line or controls a terminal. */
+  /// Quotes text as a JSON string, escaping line breaks and terminal control characters.
   public static String quote(String text) {
     StringBuilder json = new StringBuilder("\"");
     text.codePoints().forEach(point -> append(point, json));
@@ -69,7 +69,7 @@ public final class AuditEvent {
           json.append("\\u%04x".formatted((int) unit));
         }
       }
-      // Half of a pair, left by a cut: strict JSON parsers refuse it.
+      // Truncation can leave half a surrogate pair, which strict JSON parsers refuse.
       case Character.SURROGATE -> json.append('?');
       default -> json.append(point == '"' || point == '\\' ? "\\" : "").appendCodePoint(point);
     }

@@ -2,7 +2,6 @@ package io.massifdb.sqlengine.state.audit;
 
 /** Where a node records security events. Thread-safe. */
 public interface AuditLog extends AutoCloseable {
-  /** Records nothing. */
   AuditLog OFF = _ -> {};
 
   /** Appends the event with the current time. May wait for the disk; never throws. */

@@ -3,12 +3,10 @@ package io.massifdb.sqlengine.state.audit;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the audit log is kept, and how much of it.
- *
- * @param directory null for {@code audit} in the data directory
- * @param bytesMax of all its files together; 0 turns the log off
- */
+/// The location and size limit of the audit log.
+///
+/// @param directory null for `audit` in the data directory
+/// @param bytesMax the limit for all its files together; 0 turns the log off
 public record AuditSettings(@Nullable Path directory, long bytesMax) {
   public static final AuditSettings DEFAULT = new AuditSettings(null, 256L << 20);
   private static final long BYTES_MIN = 1 << 20;

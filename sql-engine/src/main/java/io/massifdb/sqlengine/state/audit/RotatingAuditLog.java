@@ -31,10 +31,8 @@ public final class RotatingAuditLog implements AuditLog {
   private boolean failing;
   private final AtomicLong lost = new AtomicLong();
 
-  /**
-   * @param bytesMax of all files together
-   * @throws IOException when the log cannot be opened for writing
-   */
+  /// @param bytesMax the size limit for all files together
+  /// @throws IOException if the log cannot be opened for writing
   public RotatingAuditLog(Disk disk, Clock clock, long bytesMax) throws IOException {
     this.disk = disk;
     this.clock = clock;
@@ -67,7 +65,6 @@ public final class RotatingAuditLog implements AuditLog {
     }
   }
 
-  /** How many events could not be written. */
   public long lostEvents() {
     return lost.get();
   }

@@ -27,9 +27,7 @@ public final class SessionAudit {
   /** How many recorded statements the open transaction would commit. */
   private int uncommitted;
 
-  /**
-   * @param identify adds who the session is at that moment
-   */
+  /// @param identify adds the session's current identity to an event
   public void start(AuditLog log, UnaryOperator<AuditEvent> identify) {
     this.log = log;
     this.identify = identify;
@@ -65,18 +63,18 @@ public final class SessionAudit {
     }
   }
 
-  /** Records that the running statement did something which no rollback undoes. */
+  /// Records that the running statement took an administrative action that no rollback undoes.
   public void administered() {
     log.record(event(Kind.ADMIN, sql).with("outcome", "executed"));
   }
 
-  /** The client is about to get this error. */
+  /// Records an error that is about to be sent to the client.
   public void statementFailed(SqlException error) {
     String state = error.state().code();
     if (error.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
       log.record(event(Kind.DENIED, sql).with("sqlstate", state).with("message", error.message()));
     } else if (running != null) {
-      // Without the message, which may quote a constant or a row.
+      // The message is left out because it may quote a constant or a row.
       log.record(running.with("outcome", "failed").with("sqlstate", state));
     }
     sql = null;
@@ -89,7 +87,6 @@ public final class SessionAudit {
         .with("statement", text == null ? null : Redaction.redact(text).orElse(null));
   }
 
-  /** For {@link #rolledBackTo}. */
   public int mark() {
     return uncommitted;
   }

@@ -15,19 +15,15 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import java.util.List;
 
-/**
- * Whether a user may do what a plan does. Plans are shared by all users, so each use of one is
- * checked, under the catalog of the transaction.
- */
+/// Checks that a user has the privileges that a plan needs. All users share plans, so every use of
+/// a plan is checked, against the transaction's catalog.
 public final class AccessCheck {
   private AccessCheck() {}
 
-  /**
-   * 42501 for the first thing that he may not.
-   *
-   * @param catalog what the statement sees
-   * @param now the catalog of today, if that is in the past
-   */
+  /// Throws 42501 for the first access that the user lacks the privilege for.
+  ///
+  /// @param catalog the catalog that the statement sees
+  /// @param now the current catalog, which differs if the statement reads the past
   public static void require(
       List<Access> accesses, CatalogSnapshot catalog, CatalogSnapshot now, Rights user) {
     for (Access access : accesses) {
@@ -36,7 +32,7 @@ public final class AccessCheck {
             now.schema(schemaId)
                 .or(() -> catalog.schema(schemaId))
                 .ifPresent(schema -> requireUsage(schema, user));
-        case Access.OnPolicies _ -> {} // the plan holds them
+        case Access.OnPolicies _ -> {} // the plan itself applies the policies
         case Access.LargeObjectWrite _ -> {}
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
       }

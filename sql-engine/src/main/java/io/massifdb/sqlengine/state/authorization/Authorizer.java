@@ -36,12 +36,12 @@ public final class Authorizer {
     }
   }
 
-  /** What GRANT and REVOKE may change on each object. */
+  /// Returns the authority that limits what the user's GRANT and REVOKE may change.
   public static GrantAuthority grantAuthority(Rights user) {
     return new GrantOptions(user);
   }
 
-  /** A table's owner and its database's owner may. */
+  /// The owner of a table and the owner of its database may analyze it.
   public static boolean mayAnalyze(Rights user, TableDescriptor table) {
     return user.ownsRelation(table)
         || user.catalog()
@@ -50,7 +50,7 @@ public final class Authorizer {
             .isPresent();
   }
 
-  /** The statement and the error of a job can hold values of its table. */
+  /// A job's statement and error can contain values from its table, so they are restricted.
   public static boolean maySeeJob(Rights user, long tableId) {
     return user.isUnrestricted()
         || user.catalog().table(tableId).filter(it -> user.owns(it.owner())).isPresent();
@@ -74,7 +74,8 @@ public final class Authorizer {
     }
   }
 
-  /** Whoever has the attribute REPLICATION can read the changes of every published table. */
+  /// Requires the REPLICATION attribute, which lets a role read the changes of every published
+  /// table.
   public static void checkReplication(Rights user, String name, String action) {
     if (!user.isUnrestricted()
         && user.catalog().role(name).filter(RoleDescriptor::showsReplication).isEmpty()) {
@@ -82,14 +83,14 @@ public final class Authorizer {
     }
   }
 
-  /** The session user decides, not the current one. */
+  /// SET ROLE is checked against the session user, not the current user.
   public static void checkSetRole(Rights sessionUser, RoleDescriptor role) {
     if (!sessionUser.isMember(role)) {
       throw refusal("permission denied to set role \"" + role.name() + "\"");
     }
   }
 
-  /** Whoever logged in decides, not the session user. */
+  /// This is checked against the user who logged in, not the session user.
   public static void checkSetSessionAuthorization(Rights login) {
     if (!login.isUnrestricted()) {
       throw refusal("permission denied to set session authorization");

@@ -15,7 +15,7 @@ record GrantOptions(Rights rights) implements GrantAuthority {
     if (rights.owns(target.owner())) {
       return Permit.ofOwner(wanted);
     }
-    // As in PostgreSQL, who holds any privilege gets a warning instead.
+    // As in PostgreSQL, a role that holds any privilege gets a warning instead.
     if (target.held().stream().noneMatch(it -> rights.has(it.roleId()) && concerns(it, wanted))
         && !isCoveredByAllData(target)) {
       throw Rights.denied(target.kind(), target.name());

@@ -9,7 +9,7 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.sqlfrontend.tree.PublicationChange;
 import java.util.Optional;
 
-/** The checks of statements about publications, for a role that is no superuser. */
+/// The privilege checks of publication statements, for roles other than superusers.
 public final class PublicationRequirements {
   private final DdlContext context;
 
@@ -45,7 +45,7 @@ public final class PublicationRequirements {
     return found;
   }
 
-  /** A schema would publish the tables that others create in it. */
+  /// Only superusers may publish a schema, since that covers tables that others create in it.
   private void publish(PublicationChange.Members members) {
     if (!members.schemas().isEmpty()) {
       throw refusal("must be superuser to publish the tables of a schema");

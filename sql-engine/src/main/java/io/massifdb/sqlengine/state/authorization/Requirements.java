@@ -23,11 +23,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * The checks that {@link Authorizer} applies to a role that is no superuser, after PostgreSQL 15.
- * They cover the objects that a statement names as its target. A name that means nothing passes, so
- * that the statement can report it or honor IF EXISTS.
- */
+/// The checks that [Authorizer] applies to roles other than superusers, following PostgreSQL 15.
+/// They cover the objects that a statement names as its target. A name that resolves to nothing
+/// passes, so that the statement can report it or honor IF EXISTS.
 public final class Requirements {
   private final DdlContext context;
   private final CatalogSnapshot catalog;
@@ -158,7 +156,7 @@ public final class Requirements {
     return !CatalogNames.isTemporary(schema.name()) && rights.owns(rights.owner(schema));
   }
 
-  /** DROP TRIGGER IF EXISTS of a trigger that is not there takes no right. */
+  /// DROP TRIGGER IF EXISTS needs no privilege if the trigger does not exist.
   public void defineTrigger(TriggerChange change) {
     if (!(context.findRelation(change.table()).orElse(null) instanceof TableDescriptor table)) {
       return;
@@ -286,7 +284,6 @@ public final class Requirements {
             case SCHEMA -> () -> ownSchema(name);
             case DATABASE -> () -> ownDatabase(name);
             case ROLE -> () -> roles().manage("drop role", name);
-              // Users cannot create these, and DROP finds none.
           };
       check.run();
     }
@@ -374,7 +371,7 @@ public final class Requirements {
       case "role" -> roles().manage("comment on role", name);
       // Dumps comment on the extensions that they create, and restores run as any role.
       case "extension" -> {}
-      // Their owners are checked where they are found.
+      // Ownership of these is checked by the code that looks them up.
       case "text search configuration", "text search dictionary" -> {}
       default -> superuser("comment on " + comment.objectKind() + " " + last(name));
     }
@@ -382,7 +379,7 @@ public final class Requirements {
 
   // ---- privileges and settings
 
-  /** {@link GrantOptions} decides the rest. A temporary schema is nobody's to share. */
+  /// Refuses grants on a temporary schema, which cannot be shared. [GrantOptions] decides the rest.
   public void grant(Ddl.Grant grant) {
     if (grant.objectKind().equals("schema")) {
       for (SqlIdentifier name : grant.objects()) {

@@ -11,10 +11,8 @@ import io.massifdb.sqlfrontend.tree.Ddl.RoleOptions;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * The checks of statements about roles, for a role that is no superuser. Even with CREATEROLE it
- * may not make, change or join a superuser.
- */
+/// The privilege checks of role statements, for roles other than superusers. Even with CREATEROLE,
+/// such a role may not create, alter or become a member of a superuser.
 public final class RoleRequirements {
   private final DdlContext context;
   private final Rights rights;
@@ -45,7 +43,8 @@ public final class RoleRequirements {
     }
   }
 
-  /** A role gets the objects of a trusted user of its name, who was as good as a superuser. */
+  /// Refuses a name that already owns objects. A new role would inherit the objects of the trusted
+  /// user of that name, who had a superuser's rights.
   private void takeName(SqlIdentifier written) {
     String name = written.names.getLast();
     if (context.catalog().role(name).isEmpty()
@@ -55,7 +54,7 @@ public final class RoleRequirements {
     }
   }
 
-  /** RENAME, DROP or COMMENT. */
+  /// Checks RENAME, DROP or COMMENT on a role.
   void manage(String action, SqlIdentifier name) {
     manage(action);
     context.catalog().role(name.names.getLast()).ifPresent(RoleRequirements::noSuperuser);
@@ -84,7 +83,7 @@ public final class RoleRequirements {
   void alterSettings(SqlIdentifier name) {
     RoleDescriptor role = context.role(context.roleName(name));
     noSuperuser(role);
-    // Whoever sets the password of such a role can read every published table.
+    // Setting a replication role's password would give access to every published table.
     if (role.replication() && !role.name().equals(context.user())) {
       throw refusal("must be superuser to alter replication roles or change replication attribute");
     }
@@ -143,7 +142,7 @@ public final class RoleRequirements {
 
   private void privilegesOf(SqlIdentifier role, String verb) {
     long id = context.role(context.roleName(role)).id();
-    // These statements also reach databases, and pg_database_owner is another role in each.
+    // These statements also affect databases, and pg_database_owner means a different role in each.
     if (!rights.has(id) || id == RoleDescriptor.DATABASE_OWNER_ID) {
       throw refusal("permission denied to " + verb + " objects");
     }

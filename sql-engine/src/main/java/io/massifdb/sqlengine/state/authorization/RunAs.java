@@ -7,21 +7,20 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
 
-/// Whose rights apply to the expressions that the server evaluates in a statement of its own.
+/// The role whose rights apply to expressions that the server evaluates in an internal statement.
 /// Defaults, checks, generated columns and index expressions are code that an object's owner wrote,
 /// so they must not get the rights of a role that only maintains the object.
 public sealed interface RunAs {
   /// For expressions that the current role has written in its statement, or has chosen to run.
   RunAs CALLER = new Caller();
 
-  /// See [#CALLER].
   record Caller() implements RunAs {}
 
   /// @param restricted whether the code must leave nothing behind in the session
   record OwningRole(Owner role, boolean restricted) implements RunAs {}
 
-  /// Restricted work that also computes what another role has written in its statement. It fails
-  /// where a policy would hide rows from the owner, since the other role may count on them.
+  /// Restricted work that also evaluates expressions from the caller's statement. It fails where a
+  /// policy would hide rows from the owner, since the caller may rely on seeing them.
   record InPlaceOfCaller(Owner role) implements RunAs {}
 
   /// For the checks and actions of a key. As in PostgreSQL they are not restricted, because an
@@ -30,8 +29,9 @@ public sealed interface RunAs {
     return new OwningRole(table.owner(), false);
   }
 
-  /// For maintenance that evaluates the object's definitions. A partition also carries those of its
-  /// ancestors, so an ancestor's owner replaces an owner who has that role's rights and more.
+  /// For maintenance that evaluates the object's definitions. A partition also carries its
+  /// ancestors' definitions, so if its owner has the rights of an ancestor's owner, that less
+  /// privileged role is used.
   static OwningRole ownerOf(Relation object, CatalogSnapshot catalog) {
     Owner role = object.owner();
     if (object instanceof TableDescriptor table) {

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// USAGE on types. As in PostgreSQL it guards what would keep the type's owner from changing it:
-/// columns, fields, domains, signatures and casts. Values of the type are open to everybody.
+/// Checks the USAGE privilege on types. As in PostgreSQL it guards the uses that would keep the
+/// owner from changing the type: columns, fields, domains, signatures and casts. Any role may use
+/// values of the type.
 public final class TypeUsage {
   private TypeUsage() {}
 

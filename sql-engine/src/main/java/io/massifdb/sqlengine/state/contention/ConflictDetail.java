@@ -13,11 +13,9 @@ import java.util.function.Supplier;
 public final class ConflictDetail {
   private ConflictDetail() {}
 
-  /**
-   * The key and the statement are left out for a role that may not see them.
-   *
-   * @param changed the other has changed the row, and not only locked it
-   */
+  /// Adds the detail. The key and the statement are left out for a role that may not see them.
+  ///
+  /// @param changed whether the other transaction changed the row rather than only locking it
   public static SqlException addTo(
       SqlException error, Incident incident, boolean changed, Rights rights) {
     LockTarget target = incident.target();
@@ -48,7 +46,7 @@ public final class ConflictDetail {
         .withSubject(new SqlException.Subject(name.schema(), name.table(), null, null));
   }
 
-  /** The range that refuses a NOWAIT knows only the key. */
+  /// Adds the table name to a NOWAIT error, since the range that raised it knows only the key.
   public static SqlException namingRelation(
       SqlException error, Incident incident, Supplier<Rights> rights) {
     if (!error.message().equals("could not obtain lock on row")) {

@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Clues, the statements that they lead to, and incidents, between nodes. */
+/// Encodes blocker hints, the statements that they resolve to, and incidents, for transfer between
+/// nodes.
 final class ContentionCodec {
   private ContentionCodec() {}
 

@@ -20,11 +20,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The recent incidents of this node's sessions. Waits, retries and failures are bounded apart, so
- * that a flood of one kind leaves the others. The other statements are searched for in the
- * background, for many incidents at once, before their gateways forget them. Thread-safe.
- */
+/// The recent incidents of this node's sessions. Waits, retries and failures have separate limits,
+/// so that a flood of one kind does not evict the others. The blocking statements are looked up in
+/// the background, in batches, before their gateways forget them. Thread-safe.
 public final class ContentionLog {
   private static final String TOPIC = "contention";
   private static final int KEPT = 256;
@@ -93,7 +91,7 @@ public final class ContentionLog {
       clock.sleep(SEARCH_DELAY);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return; // the node stops
+      return; // the node is stopping
     }
     List<Entry> all;
     lock.lock();
@@ -127,11 +125,9 @@ public final class ContentionLog {
     }
   }
 
-  /**
-   * Of all nodes, oldest first.
-   *
-   * @param gaps is told which nodes are missing, if any is
-   */
+  /// Collects the incidents of all nodes, oldest first.
+  ///
+  /// @param gaps receives a description of the nodes that are missing, or null
   public List<Activity.ContentionEvent> gather(Consumer<@Nullable String> gaps) {
     NodeQuestions.Answers answers = questions.ask(TOPIC, new byte[0]);
     gaps.accept(answers.gaps());

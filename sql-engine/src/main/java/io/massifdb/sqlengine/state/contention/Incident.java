@@ -9,13 +9,11 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A wait or a conflict of one statement.
- *
- * @param key null if it is unknown, or no row was the cause
- * @param objectId of the catalog, if one was the cause; else 0
- * @param clue to the other statement; null once it was followed, or if there is none
- */
+/// A wait or a conflict of one statement.
+///
+/// @param key null if it is unknown, or no row was the cause
+/// @param objectId the catalog object that was the cause, or 0
+/// @param clue identifies the other statement; null once it is resolved, or if there is none
 public record Incident(
     long atMillis,
     Kind kind,
@@ -41,7 +39,7 @@ public record Incident(
     return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, clue, other);
   }
 
-  /** After the search that had this result. */
+  /// Returns this incident with its hint resolved from a search result.
   public Incident with(Map<Clue, Clue.Found> result) {
     if (clue == null) {
       return this;

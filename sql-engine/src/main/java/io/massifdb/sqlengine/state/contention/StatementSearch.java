@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Follows clues to statements, on this node first and then on all others. Thread-safe. */
+/// Resolves blocker hints to statements, on this node first and then on all others. Thread-safe.
 public final class StatementSearch {
   private static final String TOPIC = "statements-in-the-way";
 
-  /** A client waits for its error meanwhile. */
+  /// Short, because a client is waiting for its error.
   private static final Duration TIMEOUT = Duration.ofMillis(250);
 
   private final NodeQuestions questions;
@@ -27,7 +27,7 @@ public final class StatementSearch {
         question -> ContentionCodec.encodeFound(here(ContentionCodec.decodeClues(question))));
   }
 
-  /** By the place of the clue; what no node remembers is left out. */
+  /// Resolves hints on this node. The result is keyed by index and omits unknown hints.
   private Map<Integer, Clue.Found> here(List<Clue> clues) {
     Map<Integer, Clue.Found> found = new TreeMap<>();
     for (int i = 0; i < clues.size(); i++) {
@@ -39,7 +39,7 @@ public final class StatementSearch {
     return found;
   }
 
-  /** What no node remembers, or none that answers in time, is left out. */
+  /// Omits the hints that no node resolves in time.
   public Map<Clue, Clue.Found> find(List<Clue> clues) {
     Map<Clue, Clue.Found> found = new HashMap<>();
     here(clues).forEach((at, one) -> found.put(clues.get(at), one));

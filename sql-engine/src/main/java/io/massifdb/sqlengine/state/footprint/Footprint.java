@@ -18,7 +18,7 @@ final class Footprint {
   private static final int KEYS_MAX = 256;
   private static final int SPANS_MAX = 32;
 
-  // The low bits of a hash.
+  // Flags in the low bits of a hash.
   private static final int WRITTEN = 1;
   private static final int SPECULATIVE = 2;
 
@@ -106,7 +106,6 @@ final class Footprint {
     return hash << 2;
   }
 
-  /** About how much memory it keeps. */
   int bytes() {
     lock.lock();
     try {
@@ -116,10 +115,8 @@ final class Footprint {
     }
   }
 
-  /**
-   * Who did that to the key; null if it is not known. A change is that of the last write. A lock is
-   * that of the first statement to take it, whatever the transaction has done since.
-   */
+  /// Returns the statement that did `act` to the key, or null if it is unknown. A write is
+  /// attributed to the last statement that wrote the key, and a lock to the first that locked it.
   @Nullable Party at(Key key, Act act) {
     lock.lock();
     try {

@@ -13,10 +13,8 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The statements of this node's transactions that lock or write: of all that run, and of the last
- * that have ended. Thread-safe.
- */
+/// Remembers the locking and writing statements of this node's running and recently ended
+/// transactions. Thread-safe.
 public final class RecentTransactions {
   private static final long ENDED_BYTES_MAX = 4 << 20;
   private static final int DDL_MAX = 256;
@@ -55,7 +53,7 @@ public final class RecentTransactions {
     }
   }
 
-  /** A statement fences the object, or its change of it is about to commit. */
+  /// Records that a statement fences the object, or is about to commit a change to it.
   public void changes(long objectId, Party party) {
     lock.lock();
     try {

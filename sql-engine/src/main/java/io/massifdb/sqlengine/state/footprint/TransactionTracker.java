@@ -7,10 +7,8 @@ import io.massifdb.txnlayer.TransactionWatcher;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Follows one transaction of a session after another, and enters those that lock or write into the
- * node's {@link RecentTransactions}. Called by the session's thread; any may read.
- */
+/// Follows a session's successive transactions, and registers those that lock or write in the
+/// node's [RecentTransactions]. Called by the session's thread; any thread may read.
 public final class TransactionTracker implements TransactionWatcher {
   private final RecentTransactions recent;
   private final int pid;
@@ -20,9 +18,7 @@ public final class TransactionTracker implements TransactionWatcher {
   private volatile @Nullable Footprint footprint;
   private volatile boolean holdsRows;
 
-  /**
-   * @param statement the one that runs
-   */
+  /// @param statement supplies the text of the running statement
   public TransactionTracker(
       RecentTransactions recent, int pid, String user, Supplier<String> statement) {
     this.recent = recent;
@@ -36,7 +32,7 @@ public final class TransactionTracker implements TransactionWatcher {
     return id;
   }
 
-  /** Whether it has written anything, or locked it in earnest. */
+  /// Whether the transaction has written a row or taken a non-speculative lock.
   public boolean holdsRows() {
     return holdsRows;
   }

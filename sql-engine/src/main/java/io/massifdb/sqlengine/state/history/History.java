@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node offers to those who read the past. Thread-safe. */
+/// A node's entry point for reading past data. Thread-safe.
 public final class History {
   /** Every DDL commit writes it. */
   public static final KeySpan CATALOG_VERSION = KeySpan.of(CatalogKeys.VERSION);
@@ -55,12 +55,10 @@ public final class History {
     return holds;
   }
 
-  /**
-   * Reads at exactly this timestamp. It is neither committed nor rolled back, and keeps nothing
-   * from garbage collection: take a hold for that.
-   *
-   * @throws IllegalArgumentException if the timestamp lies in the future
-   */
+  /// Returns a transaction that reads at exactly this timestamp. It needs no commit or rollback,
+  /// and does not prevent garbage collection: take a hold for that.
+  ///
+  /// @throws IllegalArgumentException if the timestamp is in the future
   public Transaction readAt(Timestamp at) {
     Timestamp now = transactions.now();
     if (at.isAfter(now)) {

@@ -6,14 +6,12 @@ import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a session waits for.
- *
- * @param target the row, table or advisory lock
- * @param blockers those sessions that are known to be in the way: holders, then waiters ahead
- * @param queue its place in the queue of a key; null when it waits for a table
- * @param shownAs the lock that {@code pg_locks} shows it waiting for
- */
+/// The lock that a session waits for.
+///
+/// @param target the row, table or advisory lock
+/// @param blockers the known blocking sessions: holders first, then earlier waiters
+/// @param queue the session's entry in a key's lock queue; null if it waits for a table
+/// @param shownAs the lock that `pg_locks` shows it waiting for
 record Blocked(
     LockTarget target,
     String mode,

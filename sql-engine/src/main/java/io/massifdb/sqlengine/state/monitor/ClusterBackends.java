@@ -25,10 +25,8 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The sessions of all nodes. A node that cannot be reached has none. Who may do what to whom is the
- * caller's business. Thread-safe.
- */
+/// Lists and signals the sessions of all nodes. An unreachable node is treated as having no
+/// sessions. The caller checks permissions. Thread-safe.
 public final class ClusterBackends {
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
@@ -42,9 +40,8 @@ public final class ClusterBackends {
   private final ContentionLog contention;
   private final TableWaitWatch tableWaits;
 
-  /**
-   * @param storeLocks those who wait at this node, and at most so many locks that are held
-   */
+  /// @param storeLocks returns the lock waiters at this node, and up to the given number of held
+  ///   locks
   public ClusterBackends(
       Transport transport,
       Clock clock,
@@ -89,7 +86,6 @@ public final class ClusterBackends {
     return contention;
   }
 
-  /** Those of this node. */
   public LocalBackends local() {
     return local;
   }
@@ -140,10 +136,7 @@ public final class ClusterBackends {
         .orElse(null);
   }
 
-  /**
-   * A client's request to cancel, which may have come to any node; nobody is told what became of
-   * it.
-   */
+  /// Handles a client's cancel request, which may arrive at any node. The result is not reported.
   public void cancel(int processId, int secretKey) {
     NodeId node = nodeOf(processId);
     if (transport.self().equals(node)) {
@@ -162,12 +155,10 @@ public final class ClusterBackends {
         : isDone(node, new BackendRequest.Cancel(processId, null), TIMEOUT);
   }
 
-  /**
-   * Ends a session.
-   *
-   * @param wait for its end; zero: not at all
-   * @return false when there is no such session, or it has not ended in time
-   */
+  /// Terminates a session.
+  ///
+  /// @param wait how long to wait for it to end; zero for no wait
+  /// @return false if there is no such session, or it did not end in time
   public boolean terminate(int processId, Duration wait) {
     NodeId node = nodeOf(processId);
     return transport.self().equals(node)

@@ -23,23 +23,20 @@ import org.jspecify.annotations.Nullable;
 public final class LockCensus {
   private static final String TOPIC = "locks";
 
-  /** Of the locks that are held at one node. All waiters are listed. */
+  /// The maximum number of held locks listed per node. All waiters are listed.
   static final int HELD_MAX = 10_000;
 
   private final NodeQuestions questions;
   private final Function<NodeId, List<SessionActivity>> sessionsOfOlder;
 
-  /**
-   * What the nodes have said.
-   *
-   * @param gaps what is missing, in words; null if nothing is
-   */
+  /// The combined replies of the nodes.
+  ///
+  /// @param gaps describes what is missing; null if nothing is
   record Result(List<SessionReport> sessions, List<KeyLock> locks, @Nullable String gaps) {}
 
-  /**
-   * @param storeLocks those who wait at this node, and at most so many locks that are held
-   * @param sessionsOfOlder asks a node that knows no questions
-   */
+  /// @param storeLocks returns the lock waiters at this node, and up to the given number of held
+  ///   locks
+  /// @param sessionsOfOlder lists the sessions of a node that is too old for questions
   public LockCensus(
       NodeQuestions questions,
       Supplier<List<SessionReport>> ownSessions,
@@ -61,9 +58,7 @@ public final class LockCensus {
             }));
   }
 
-  /**
-   * @param held also the locks on keys that are held, not only who waits
-   */
+  /// @param held whether to list held key locks as well as waiters
   Result take(boolean held) {
     NodeQuestions.Answers answers = questions.ask(TOPIC, new byte[] {(byte) (held ? 1 : 0)});
     List<SessionReport> sessions = new ArrayList<>();

@@ -26,12 +26,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Joins what gateways and leaseholders have said into PostgreSQL's picture of locks.
- *
- * <p>As there, a session that waits for a row is shown waiting for a transaction id: that of the
- * holder, or of the waiter before it in the queue. A transaction that only reads has no id there.
- */
+/// Joins the reports of gateways and leaseholders into PostgreSQL's model of locks.
+///
+/// As in PostgreSQL, a session that waits for a row is shown as waiting for a transaction id: the
+/// holder's, or that of the waiter ahead of it in the queue. A transaction that only reads has no
+/// id.
 final class LockGraph {
   static final String SHARE = "ShareLock";
   private static final String KEY_SHARE = "AccessShareLock";
@@ -86,7 +85,7 @@ final class LockGraph {
   }
 
   private void findBlocked() {
-    // The nodes do not answer at one moment: a session that rests by now waits for nothing.
+    // The nodes reply at different times, so ignore the waits of a session that is idle by now.
     Map<Integer, KeyLock> queued = new HashMap<>();
     for (KeyLock lock : locks) {
       SessionReport owner = owners.get(lock.transaction());
@@ -107,7 +106,8 @@ final class LockGraph {
     return session.activity().state().equals("active") || session.waiting().event() != null;
   }
 
-  /** A range keeps a request for a few seconds only; the gateway knows of a longer wait. */
+  /// Merges in the gateway's record of a longer wait, since a range keeps a request queued for only
+  /// a few seconds.
   private static @Nullable KeyLock withEarlierTries(
       @Nullable KeyLock queue, SessionReport session) {
     WaitAccount.LongWait earlier = session.waiting().row();
@@ -219,7 +219,7 @@ final class LockGraph {
                 new LockTarget.OnVirtualTransaction(virtualId(session)), EXCLUSIVE, session, null));
       }
       List<LockRequest> held = session.queued().locks().held();
-      // An older node tells only of its tables.
+      // An older node reports only table locks.
       for (LockRequest each :
           held.isEmpty()
               ? Each.map(
@@ -237,7 +237,7 @@ final class LockGraph {
     xids.forEach((id, xid) ->
         all.add(lock(new LockTarget.OnTransaction(xid), EXCLUSIVE, owners.get(id), null)));
     for (KeyLock lock : locks) {
-      // A lock without an owner is that of a job, or of a transaction that has just ended.
+      // A lock without an owner belongs to a job, or to a transaction that has just ended.
       SessionReport owner = owners.get(lock.transaction());
       LockTarget target = AdvisoryKeys.target(lock.key());
       boolean isShown =

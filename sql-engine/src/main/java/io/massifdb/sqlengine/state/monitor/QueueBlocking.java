@@ -11,7 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Finds who is in the way of a session that waits in the queue of a lock.
+/// Finds the sessions that block a session waiting in a lock queue.
 final class QueueBlocking {
   private QueueBlocking() {}
 
@@ -54,7 +54,8 @@ final class QueueBlocking {
         : new LockTarget.OnRelation(name.kind() == LockName.Kind.NAME ? name.scope() : name.id());
   }
 
-  /// The blocker's statement that took the lock in the way, or that waits for it ahead.
+  /// Returns the blocker's statement that took the conflicting lock, or that is ahead in the queue
+  /// for it.
   static String lockingStatement(SessionReport blocker, LockReport.Wait wait) {
     LockRequest request = wait.request();
     if (request.name().isAdvisory()) {

@@ -28,10 +28,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Enters a session's waits and conflicts into the node's log, and tells the client of a conflict
- * who caused it. Confined to the session's thread.
- */
+/// Records a session's waits and conflicts in the node's log, and adds the cause to conflict
+/// errors. Confined to the session's thread.
 public final class SessionContention {
   /** Shorter waits for a lock are not logged. */
   private static final long LOGGED_NANOS = 10_000_000;
@@ -42,10 +40,10 @@ public final class SessionContention {
   /** A write that has waited so long may have outlived the lease with which it was sent. */
   private static final long OUTLIVING_NANOS = 1_000_000_000;
 
-  /** How far the wall clocks of nodes are taken to differ. */
+  /// The assumed maximum skew between the nodes' wall clocks.
   private static final long SKEW_MILLIS = 500;
 
-  /** A longer key is not kept; the log would hold on to too much. */
+  /// Longer keys are not logged, to bound the log's memory.
   private static final int KEY_BYTES_MAX = 2048;
 
   private final ContentionLog log;
@@ -53,7 +51,8 @@ public final class SessionContention {
   private final Clock clock;
   private final ShownTransaction shown;
 
-  /** The statement's last wait for tables, until it is known whether it has failed by it. */
+  /// The statement's last table wait, kept until it is known whether the statement failed because
+  /// of it.
   private @Nullable EndedWait lastTableWait;
 
   private record EndedWait(Incident incident, boolean isLogged) {}
@@ -66,7 +65,7 @@ public final class SessionContention {
     this.shown = shown;
   }
 
-  /** The result is to be closed when the wait ends. */
+  /// Starts timing a table wait. Close the result when the wait ends.
   public Work.Scope waitsFor(TableWait tables) {
     logTableWait();
     Party party = shown.party();
@@ -78,7 +77,7 @@ public final class SessionContention {
     return () -> {
       long nanos = clock.monotonicNanos() - since;
       TableWaitWatch.Cause cause = watched.end();
-      // Who changes a table also waits for the nodes to take note, which is no lock.
+      // A schema change also waits for the nodes to see it, which is not a lock wait.
       boolean wasBlocked = cause.blocker() != null || tables.kind() == TableWait.Kind.USE;
       lastTableWait =
           new EndedWait(
@@ -111,7 +110,7 @@ public final class SessionContention {
     logWaits(shown.waits().takeMet(), null);
   }
 
-  /** The server hides the failure from the client, and tries again. */
+  /// Logs a failure that the server retries without telling the client.
   public void retried(RuntimeException failure) {
     Incident incident = incident(failure, true);
     if (incident != null) {
@@ -119,11 +118,9 @@ public final class SessionContention {
     }
   }
 
-  /**
-   * The client is told of the failure.
-   *
-   * @param error what it would be told without the cause
-   */
+  /// Logs a failure and returns the error for the client, with the cause added.
+  ///
+  /// @param error the error without the cause
   public SqlException failed(
       RuntimeException failure, SqlException error, Supplier<Rights> rights) {
     Incident incident = incident(failure, false);
@@ -131,7 +128,7 @@ public final class SessionContention {
       return error;
     }
     if (incident.kind() == Incident.Kind.LOCK_NOT_AVAILABLE) {
-      log.add(incident); // NOWAIT wants its answer at once
+      log.add(incident); // NOWAIT must fail at once, so skip the search
       return ConflictDetail.namingRelation(error, incident, rights);
     }
     Clue clue = incident.clue();
@@ -143,7 +140,7 @@ public final class SessionContention {
     return ConflictDetail.addTo(error, known, changed, rights.get());
   }
 
-  /** Null when the failure is no conflict. */
+  /// Returns null if the failure is not a conflict.
   private @Nullable Incident incident(RuntimeException failure, boolean retried) {
     EndedWait ended = lastTableWait;
     if (ended != null
@@ -178,7 +175,7 @@ public final class SessionContention {
               refused);
       case LEASE -> {
         Contention longest = met == null ? null : met.longest();
-        // The time is that of the wait's own entry.
+        // The wait's own log entry already has the duration.
         yield answer instanceof TransactionAbortedException
                 && longest != null
                 && longest.nanos() >= OUTLIVING_NANOS

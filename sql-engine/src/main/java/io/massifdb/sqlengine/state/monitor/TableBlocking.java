@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds who is in the way of a session that waits for tables, by a lock or by a fence. */
+/// Finds the sessions that block a session waiting for tables, through a lock or a fence.
 final class TableBlocking {
   private TableBlocking() {}
 
-  /** Null when it waits for none, or only for the nodes to take note of a change. */
+  /// Returns null if the session waits for no table, or only for the nodes to see a catalog change.
   static @Nullable Blocked of(SessionReport waiter, List<SessionReport> all) {
     LockReport.Wait queued = waiter.queued().locks().waiting();
     if (queued != null) {
@@ -45,7 +45,7 @@ final class TableBlocking {
     if (wait.kind() != TableWait.Kind.PUBLISH) {
       return new Blocked(table, mode, wait.sinceMillis(), blockers, null, table, mode);
     }
-    // It keeps nobody out and waits for older transactions, as CREATE INDEX CONCURRENTLY does.
+    // Publishing blocks no one and waits for older transactions, as CREATE INDEX CONCURRENTLY does.
     return blockers.isEmpty()
         ? null
         : new Blocked(
@@ -58,7 +58,8 @@ final class TableBlocking {
             LockGraph.SHARE);
   }
 
-  /** The blocker's statement that took the lock in the way, or that waits for it ahead. */
+  /// Returns the blocker's statement that took the conflicting lock, or that is ahead in the queue
+  /// for it.
   static String lockingStatement(SessionReport blocker, SessionReport waiter, LockTarget target) {
     LockReport.Wait queued = waiter.queued().locks().waiting();
     if (queued != null) {
@@ -90,7 +91,7 @@ final class TableBlocking {
             });
   }
 
-  /** A fence keeps others out while it still waits for the table's users. */
+  /// A fence already blocks other sessions while it waits for the table's current users.
   private static boolean isAhead(SessionReport session, long table, TableWait wait) {
     TableWait other = session.waiting().tables();
     return other != null

@@ -13,14 +13,14 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out who keeps this node's sessions from tables. Using a table leaves no trace, so the nodes
- * are asked while the wait lasts, in the background and for all waits together. Thread-safe.
- */
+/// Finds the sessions that block this node's table waits. Using a table leaves no record, so the
+/// nodes are polled while the wait lasts, in the background and for all waits together.
+/// Thread-safe.
 public final class TableWaitWatch {
   private static final Duration DELAY = Duration.ofMillis(20);
 
-  /** A wait for the nodes to take note of a change has no blocker, however often one looks. */
+  /// Limits the polls per wait, since a wait for the nodes to see a catalog change never has a
+  /// blocker.
   private static final int LOOKS_MAX = 3;
 
   private final LockCensus census;
@@ -29,12 +29,10 @@ public final class TableWaitWatch {
   private final Map<Integer, Watched> unexplained = new ConcurrentSkipListMap<>();
   private final AtomicBoolean lookIsDue = new AtomicBoolean();
 
-  /**
-   * @param blocker with the statement that took the lock; null if none was seen
-   */
+  /// @param blocker the blocking session and the statement that took the lock; null if none was
+  ///   seen
   public record Cause(long table, @Nullable Party blocker) {}
 
-  /** One wait of a session. */
   public final class Watched {
     private final int pid;
     private final TableWait wait;
@@ -89,7 +87,7 @@ public final class TableWaitWatch {
       explain(List.copyOf(unexplained.values()));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      return; // the node stops
+      return; // the node is stopping
     } finally {
       lookIsDue.set(false);
     }

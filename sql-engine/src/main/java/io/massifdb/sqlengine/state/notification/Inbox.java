@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The notifications that wait until a session's client may be told. A client that stays in a
-/// transaction is not told, so the oldest give way before they fill the heap. Thread-safe.
+/// Queues a session's notifications until they can be sent to its client. A client that stays in a
+/// transaction receives none, so the oldest are dropped before they fill the heap. Thread-safe.
 public final class Inbox {
   private static final long BYTES_MAX = 64L << 20;
   private static final int OVERHEAD_BYTES = 100;
@@ -35,7 +35,7 @@ public final class Inbox {
     return Math.min(1, (double) bytes.get() / BYTES_MAX);
   }
 
-  /// How many notifications gave way since the last call.
+  /// Returns how many notifications were dropped since the last call.
   public long takeDropped() {
     return dropped.getAndSet(0);
   }

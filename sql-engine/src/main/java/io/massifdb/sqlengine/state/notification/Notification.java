@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.state.notification;
 
-/**
- * @param processId of the session that sent it
- */
+/// One NOTIFY message.
+///
+/// @param processId the process id of the session that sent it
 public record Notification(int processId, String channel, String payload) {}

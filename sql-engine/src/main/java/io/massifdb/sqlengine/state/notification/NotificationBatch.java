@@ -11,10 +11,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What one transaction sent, in its order. Bytes: database (8), process id (4), number (4), then
- * channel and payload of each with their lengths (4) before them.
- */
+/// The notifications of one transaction, in order. The encoding is database (8 bytes), process id
+/// (4), count (4), then each channel and payload preceded by its length (4).
 record NotificationBatch(long databaseId, List<Notification> notifications) {
   NotificationBatch {
     notifications = List.copyOf(notifications);

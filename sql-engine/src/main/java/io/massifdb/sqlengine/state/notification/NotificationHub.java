@@ -13,12 +13,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Brings notifications to the sessions of this node that listen. They come from the {@link
- * NotificationLog}; a word from the node where something was sent only says that it is worth
- * looking, and a look every second makes up for words that were lost. Without listeners nothing is
- * read and no thread runs. Thread-safe.
- */
+/// Delivers notifications from the [NotificationLog] to this node's listening sessions. The sending
+/// node only signals that the log is worth reading, and a poll every second makes up for lost
+/// signals. Without listeners nothing is read and no thread runs. Thread-safe.
 public final class NotificationHub {
   private static final Logger LOG = LoggerFactory.getLogger(NotificationHub.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -35,7 +32,6 @@ public final class NotificationHub {
   /// Runs only while there are listeners, so that an idle node reads nothing.
   private volatile PeriodicTask reader;
 
-  /** A session that listens on something. */
   public interface Listener {
     long databaseId();
 
@@ -46,9 +42,7 @@ public final class NotificationHub {
     void receive(List<Notification> notifications);
   }
 
-  /**
-   * @param tellOthers makes the other nodes call {@link #look}; may fail silently
-   */
+  /// @param tellOthers makes the other nodes call [#wakeUp]; may fail silently
   public NotificationHub(
       TransactionCoordinator transactions, Clock clock, Scheduler scheduler, Runnable tellOthers) {
     this.log = new NotificationLog(transactions);
@@ -58,23 +52,23 @@ public final class NotificationHub {
     this.reader = newReader();
   }
 
-  /** Sends with the commit of the transaction, which must follow at once. */
+  /// Writes the notifications in the transaction, which must commit immediately afterward.
   public void send(Transaction transaction, long databaseId, List<Notification> notifications) {
     log.append(transaction, new NotificationBatch(databaseId, notifications));
   }
 
-  /** Something was sent and committed here. */
+  /// Signals all nodes that this node has committed notifications.
   public void sent() {
     tellOthers.run();
     look();
   }
 
-  /** There may be something new. Never blocks. */
+  /// Signals that the log may have new entries. Never blocks.
   public void look() {
     reader.wake();
   }
 
-  /** From now on; what committed before is not received. */
+  /// Adds a listener, which receives only notifications that commit from now on.
   public void add(Listener listener) {
     lock.lock();
     try {
@@ -105,7 +99,7 @@ public final class NotificationHub {
     }
   }
 
-  /** Brings everything that has committed, before it returns. */
+  /// Delivers all committed notifications before it returns.
   public void catchUp() {
     lock.lock();
     try {
@@ -115,7 +109,7 @@ public final class NotificationHub {
     }
   }
 
-  /** The usage of the fullest listener, with everything that has committed. */
+  /// Delivers all committed notifications, then returns the usage of the fullest listener queue.
   public double usage() {
     lock.lock();
     try {

@@ -13,12 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Notifications in the order of their commits. {@code 03 30} holds the number of the last batch,
- * {@code 03 31} + number the batches. A transaction that notifies locks the number until it has
- * committed: that is what makes the order, and no reader can see a number before a lower one. The
- * last {@value #KEPT} batches are kept; all readers are far ahead of that.
- */
+/// Stores notifications in commit order. Key `03 30` holds the number of the last batch, and `03
+/// 31` + number holds each batch. A notifying transaction locks the counter until it commits, which
+/// fixes the order and keeps readers from seeing a number before a lower one. The last [#KEPT]
+/// batches are kept, far more than a reader is expected to lag.
 final class NotificationLog {
   static final int KEPT = 10_000;
   private static final int READ_AT_ONCE = 100;
@@ -31,7 +29,7 @@ final class NotificationLog {
     this.transactions = transactions;
   }
 
-  /** The last thing a transaction does before its commit. */
+  /// Appends a batch. This must be the transaction's last step before its commit.
   void append(Transaction transaction, NotificationBatch batch) {
     while (true) {
       transaction.beginStatement();
@@ -60,7 +58,7 @@ final class NotificationLog {
     }
   }
 
-  /** What came behind a batch, up to a bounded number; fewer than asked for when some are gone. */
+  /// Reads a bounded number of batches after a position, skipping those that were already deleted.
   Read after(long position) {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {
@@ -85,10 +83,8 @@ final class NotificationLog {
     }
   }
 
-  /**
-   * @param position to read on from
-   * @param more there is more already
-   */
+  /// @param position where the next read continues
+  /// @param more whether further batches already exist
   record Read(long position, boolean more, List<NotificationBatch> batches) {}
 
   private static Key batchKey(long number) {

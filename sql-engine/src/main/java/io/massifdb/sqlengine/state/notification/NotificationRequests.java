@@ -30,7 +30,7 @@ public final class NotificationRequests {
   public sealed interface Request {
     record Listen(String channel) implements Request {}
 
-    /** {@code channel} null: of all. */
+    /// A null `channel` means all channels.
     record Unlisten(@Nullable String channel) implements Request {}
 
     record Notify(String channel, String payload) implements Request {}
@@ -77,7 +77,7 @@ public final class NotificationRequests {
     return List.copyOf(requests);
   }
 
-  /** How many there are, for a savepoint. */
+  /// Returns the number of requests, as a mark for a savepoint.
   public int mark() {
     return requests.size();
   }

@@ -16,19 +16,15 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages of channel BACKENDS.
- *
- * <pre>
- * request   1 | 2 process id, flag, secret key | 3 process id, longest wait in ms
- * answer    to 1: count, sessions; to 2 and 3: one byte, whether there was such a session
- * question  1, topic, content
- * answer    -1, content | -2 if the topic is unknown
- * </pre>
- *
- * <p>A node of format version 4 closes the connection on an unknown kind of request. It takes a
- * question for request 1, and its answer begins with a count.
- */
+/// Encodes the messages of channel BACKENDS.
+///
+/// - Request 1 lists sessions. The reply is a count and the sessions.
+/// - Request 2 cancels (process id, flag, secret key) and request 3 terminates (process id, longest
+///   wait in ms). The reply is one byte: whether the session existed.
+/// - A question is 1, topic, content. The reply is -1 and content, or -2 for an unknown topic.
+///
+/// Questions reuse kind 1 because a node of format version 4 closes the connection on an unknown
+/// kind. Such a node replies as to request 1, beginning with a count.
 public final class BackendCodec {
   private static final int ACTIVITIES = 1;
   private static final int CANCEL = 2;
@@ -98,7 +94,7 @@ public final class BackendCodec {
     });
   }
 
-  /** Null when the node does not know the topic, or no questions at all. */
+  /// Returns null if the node does not know the topic, or is too old to support questions.
   static byte @Nullable [] decodeAnswer(byte[] bytes) {
     return ByteBuffer.wrap(bytes).getInt() == ANSWERED
         ? Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length)

@@ -2,21 +2,16 @@ package io.massifdb.sqlengine.state.peers;
 
 import org.jspecify.annotations.Nullable;
 
-/** What one node asks another about its sessions. */
+/// A request from one node to another about that node's sessions.
 public sealed interface BackendRequest {
-  /** All of them. */
   record Activities() implements BackendRequest {}
 
-  /** Of {@link NodeQuestions}. */
+  /// A question sent by [NodeQuestions].
   record Question(String topic, byte[] content) implements BackendRequest {}
 
-  /**
-   * @param secretKey null if the right to it was checked otherwise
-   */
+  /// @param secretKey null if the sender has already checked the permission
   record Cancel(int processId, @Nullable Integer secretKey) implements BackendRequest {}
 
-  /**
-   * @param waitMillis how long the answer may wait for the end; 0: not at all
-   */
+  /// @param waitMillis how long the reply may wait for the session to end; 0 for no wait
   record Terminate(int processId, long waitMillis) implements BackendRequest {}
 }

@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Asks all nodes for what only they know, for the views that cover the cluster. It needs no quorum.
- * A node that is dead, or too old to know the topic, is named in the result. Thread-safe.
- */
+/// Collects node-local state from all nodes, for cluster-wide views. It needs no quorum. The result
+/// names the nodes that are dead or too old to know the topic. Thread-safe.
 public final class NodeQuestions {
   private static final Logger LOG = LoggerFactory.getLogger(NodeQuestions.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(1);
@@ -36,14 +34,12 @@ public final class NodeQuestions {
   private final Predicate<NodeId> isLeaving;
   private final Map<String, UnaryOperator<byte[]>> answerers = new ConcurrentHashMap<>();
 
-  /**
-   * What came of a question.
-   *
-   * @param silent nodes that gave no answer in time
-   * @param older nodes that do not know the topic
-   */
+  /// The replies to one question.
+  ///
+  /// @param silent nodes that did not reply in time
+  /// @param older nodes that do not know the topic
   public record Answers(SortedMap<NodeId, byte[]> byNode, List<NodeId> silent, List<NodeId> older) {
-    /** Who is missing, in words; null when all have answered. */
+    /// Describes which nodes are missing, or returns null if all replied.
     public @Nullable String gaps() {
       List<String> gaps = new ArrayList<>();
       if (!silent.isEmpty()) {
@@ -62,9 +58,8 @@ public final class NodeQuestions {
     }
   }
 
-  /**
-   * @param isLeaving whether a member is decommissioned, so that its silence is no gap
-   */
+  /// @param isLeaving whether a member is being decommissioned, in which case a missing reply is
+  ///   not reported
   public NodeQuestions(
       Transport transport,
       Clock clock,
@@ -78,7 +73,7 @@ public final class NodeQuestions {
     this.isLeaving = isLeaving;
   }
 
-  /** This node answers the topic from now on. The answerer may block briefly. */
+  /// Registers this node's handler for a topic. The handler may block briefly.
   public void answer(String topic, UnaryOperator<byte[]> answerer) {
     if (answerers.putIfAbsent(topic, answerer) != null) {
       throw new IllegalStateException("a second answerer of " + topic);

@@ -21,17 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class Wire {
   private Wire() {}
 
-  /** Writes a message. */
   public interface Writing {
     void write(DataOutputStream out) throws IOException;
   }
 
-  /** Reads a message, or a part of one. */
   public interface Reading<T> {
     T read(DataInputStream in) throws IOException;
   }
 
-  /** Writes one element of a list. */
   public interface Element<T> {
     void write(T element, DataOutputStream out) throws IOException;
   }
@@ -103,7 +100,7 @@ public final class Wire {
     return new TransactionId(new Timestamp(in.readLong()));
   }
 
-  /** A boolean that says whether the value follows. */
+  /// Writes a presence flag, then the value if there is one.
   public static <T> void writeNullable(@Nullable T value, DataOutputStream out, Element<T> element)
       throws IOException {
     out.writeBoolean(value != null);

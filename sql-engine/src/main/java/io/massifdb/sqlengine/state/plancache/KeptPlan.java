@@ -2,14 +2,14 @@ package io.massifdb.sqlengine.state.plancache;
 
 import io.massifdb.catalog.CatalogSnapshot;
 
-/**
- * A plan that one session keeps, and what {@link SessionPlans#isCurrent} last found it good for.
- */
+/// A plan that one session keeps, with the catalog and settings for which [SessionPlans#isCurrent]
+/// last found it valid.
 public final class KeptPlan {
   public final PlanCache.Key key;
   public final String role;
 
-  /** Made under a committed catalog, so that its dependencies can be compared with another. */
+  /// Whether it was made under a committed catalog, so that its dependencies can be checked against
+  /// another version.
   public final boolean committed;
 
   private final PlannedStatement plan;

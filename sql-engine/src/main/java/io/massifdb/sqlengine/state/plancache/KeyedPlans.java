@@ -9,7 +9,8 @@ import io.massifdb.planner.plan.PhysicalPlan;
 final class KeyedPlans {
   private KeyedPlans() {}
 
-  /** Whether it finds each row by a unique key, and its text bounds the number of keys. */
+  /// Whether the plan finds each row by a unique key, and the statement's text bounds the number of
+  /// keys.
   static boolean isKeyed(PhysicalPlan plan) {
     return switch (plan) {
       case PhysicalPlan.Values _ -> true;

@@ -14,11 +14,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Tells which of a plan's locks are on partitions that a run may never touch.
+/// Separates a plan's locks on partitions that a run may never touch from its other locks.
 ///
-/// @param fixed those that every run needs
-/// @param reads choose their leaves when they run
-/// @param ofLeaves all others, by table
+/// @param fixed the locks that every run needs
+/// @param reads the nodes that choose their leaves at run time
+/// @param ofLeaves all other locks, by table
 record LeafLocks(
     List<LockRequest> fixed, List<PhysicalPlan.Append> reads, Map<Long, LockRequest> ofLeaves) {
   /// @param named the tables that the statement needs whatever its rows are
@@ -30,8 +30,8 @@ record LeafLocks(
     reads.forEach(it -> PlanLocks.scanned(it).forEach(leaves::add));
     PlanLocks.routedWrites(plan).forEach(it -> leaves.addAll(it.leaves().keySet()));
     Set<Long> scanned = PlanLocks.scanned(plan).collect(Collectors.toSet());
-    // Pruning relies on the tables between the root and the leaves, routing only on those that it
-    // passes.
+    // Pruning relies on all tables between the root and the leaves. Routing relies only on those
+    // that a row passes through.
     PlanLocks.routedWrites(plan)
         .forEach(it ->
             levels(it.routing())

@@ -9,19 +9,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The indexes from which a query without locks takes rows that its client may go on to change.
- *
- * @param form a hash of the plan without its expressions: the same for statements that differ in
- *     constants, parameters or comments only
- */
+/// The indexes from which a non-locking query reads rows that its client may then change.
+///
+/// @param form a hash of the plan without its expressions, equal for statements that differ only in
+///   constants, parameters or comments
 public record PlainReads(long form, List<Index> indexes) {
   static final PlainReads NONE = new PlainReads(0, List.of());
 
-  /** One index of a table. */
   public record Index(long tableId, int indexId, KeySpan span) {}
 
-  /** Of a plan that neither writes nor locks. */
+  /// Analyzes a plan that neither writes nor locks.
   static PlainReads of(PhysicalPlan plan) {
     Walk walk = new Walk();
     if (!walk.visit(plan)) {
@@ -29,7 +26,7 @@ public record PlainReads(long form, List<Index> indexes) {
     }
     Map<KeySpan, Index> indexes = new LinkedHashMap<>();
     for (IndexLayout index : walk.read) {
-      // An entry that only leads to its row needs no lock.
+      // A secondary index entry that is only used to find its row needs no lock.
       if (index.primary()
           || walk.read.stream().noneMatch(it -> it.primary() && it.tableId() == index.tableId())) {
         indexes.put(index.span(), new Index(index.tableId(), index.indexId(), index.span()));

@@ -15,27 +15,25 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The plans of a node, shared by its sessions and bounded by the length of their texts and the
- * number of their tables. A plan is used under the catalog version that it was made for, and under
- * later ones in which everything that it asked the catalog for is unchanged. It also ends with the
- * statistics that it was made with. The plans here are generic; those for particular values hang on
- * them ({@link PlanVariants}).
- *
- * <p>Beside the plans of whole texts stand those of <b>shapes</b>: statements without their
- * constants. A shape is learnt in two steps, so that a statement that comes once costs nothing: the
- * first text of a shape is planned as it stands and leaves the columns of its result; the second
- * has the shape planned too, which is accepted if it gives the same columns. Everything that a
- * constant may decide before execution (an error with its position, a type, a name) is thereby seen
- * on the ordinary way first. Thread-safe.
- */
+/// The plans of a node, shared by its sessions. The cache is bounded by the length of their texts
+/// and the number of their tables. A plan is valid under the catalog version that it was made for,
+/// and under later versions in which everything that it looked up is unchanged. It also expires
+/// when its statistics are replaced. Cached plans are generic; plans for particular values are
+/// attached to them ([PlanVariants]).
+///
+/// The cache also holds plans for **shapes**: statements with their constants removed. A shape is
+/// learned in two steps, so that a statement that comes only once costs nothing extra. The first
+/// text of a shape is planned as written, and its result columns are remembered. The second text
+/// has the shape planned too, and that plan is accepted if it gives the same columns. So anything
+/// that a constant can decide before execution (an error with its position, a type, a name) is
+/// first seen through ordinary planning. Thread-safe.
 public final class PlanCache {
   private static final long WEIGHT_MAX = 32L << 20;
 
-  /** A plan takes some fifty times the room of its text, and never less than this. */
+  /// The minimum weight of a plan. A plan takes about fifty times the memory of its text.
   private static final int WEIGHT_MIN = 512;
 
-  /** A short text may stand for a plan of each of a thousand partitions. */
+  /// A short text can have a subplan for each of a thousand partitions.
   private static final int WEIGHT_PER_TABLE = 256;
 
   private final Cache<Key, PlannedStatement> plans = cache(plan -> plan);
@@ -67,7 +65,7 @@ public final class PlanCache {
         .build();
   }
 
-  /** All that a statement's meaning depends on, the catalog's contents aside. */
+  /// Everything that a statement's meaning depends on, apart from the catalog's contents.
   public record Key(
       String sql,
       long databaseId,
@@ -75,7 +73,7 @@ public final class PlanCache {
       List<@Nullable SqlType> parameterTypes,
       PlannerSettings settings,
       @Nullable Viewer viewer) {
-    /** Where the plans lie that are the same for every role. */
+    /// Returns the key for plans that are the same for every role.
     Key shared() {
       return viewer == null || viewer.readsPast()
           ? this
@@ -86,7 +84,7 @@ public final class PlanCache {
       return plan.isPersonal() ? this : shared();
     }
 
-    /** The rest is nearly always the same, and dear to hash. */
+    /// The other components are nearly always the same, and expensive to hash.
     @Override
     public int hashCode() {
       return sql.hashCode() * 31
@@ -96,12 +94,12 @@ public final class PlanCache {
     }
   }
 
-  /** What is known of the statements that differ in their constants only. */
+  /// The cache's state for a group of statements that differ only in their constants.
   private sealed interface Shape {
-    /** One of them was planned, and gives these columns. */
+    /// One of the statements was planned, and gave these columns.
     record Seen(List<Column> columns, long catalogVersion, int constants) implements Shape {}
 
-    /** Their constants mean more than values. */
+    /// The constants affect more than values, so the statements cannot share a plan.
     record Unfit() implements Shape {}
 
     record Known(PlannedStatement plan) implements Shape {}
@@ -126,7 +124,7 @@ public final class PlanCache {
     return valid;
   }
 
-  /** The plan for all statements of the shape; null when there is none yet, or cannot be. */
+  /// Returns the plan for all statements of the shape, or null if there is none.
   public @Nullable PlannedStatement ofShape(Key key, CatalogSnapshot catalog) {
     PlannedStatement common = knownShape(key.shared(), catalog);
     return common != null ? common : knownShape(key, catalog);
@@ -148,12 +146,11 @@ public final class PlanCache {
     return valid;
   }
 
-  /**
-   * A statement of the shape was planned as it stands.
-   *
-   * @param constants a hash of them: a text that comes again has its own plan
-   * @param planner plans the shape
-   */
+  /// Records that a statement of the shape was planned as written.
+  ///
+  /// @param constants a hash of its constants; an exact repeat is ignored, since it has its own
+  ///   plan
+  /// @param planner plans the shape
   public void learnShape(
       Key asked, int constants, PlannedStatement planned, Supplier<PlannedStatement> planner) {
     Key key = asked.of(planned);
@@ -208,12 +205,12 @@ public final class PlanCache {
     return true;
   }
 
-  /** They outlive the plans. */
+  /// Returns the read profiles, which outlive the plans.
   public ReadProfiles readProfiles() {
     return readProfiles;
   }
 
-  /** The plan under this key has gained a variant, and weighs more. */
+  /// Updates the weight of a plan that has gained a variant.
   public void reweigh(Key key) {
     plans.asMap().computeIfPresent(key, (_, plan) -> plan);
     shapes.asMap().computeIfPresent(key, (_, shape) -> shape);

@@ -86,7 +86,7 @@ public final class PlanLocks {
     Set<Long> read = new HashSet<>();
     for (Access access : accesses) {
       if (access instanceof Access.OnRelation on) {
-        // FOR UPDATE takes the privilege to update.
+        // FOR UPDATE requires the update privilege.
         if (!on.privilege().equals("select")) {
           add.accept(on.relationId(), LockMode.ROW_SHARE);
         } else if (read.add(on.relationId())) {
@@ -96,7 +96,7 @@ public final class PlanLocks {
       }
     }
     List<LockRequest> tables = requests(modes);
-    // The parents of foreign keys are locked only by the first check.
+    // The parent tables of foreign keys are not locked until the first check.
     reached.addAll(lookedUp);
     for (long parent : parents(writes, catalog)) {
       if (lookedUp.contains(parent)) {
@@ -125,17 +125,17 @@ public final class PlanLocks {
     return Each.map(modes.entrySet(), it -> LockName.object(it.getKey()).in(it.getValue()));
   }
 
-  /// Those that are taken before the statement runs.
+  /// Returns the locks that are taken before the statement runs.
   public List<LockRequest> tables() {
     return tables;
   }
 
-  /// The same, and the lists of partitions that the plan relies on.
+  /// Returns [#tables] and the locks on the partition lists that the plan relies on.
   public List<LockRequest> withPartitionLists() {
     return withPartitionLists;
   }
 
-  /// Those on all tables that any run of the plan may use.
+  /// Returns the locks on all tables that any run of the plan may use.
   public List<LockRequest> all() {
     return all;
   }
@@ -149,19 +149,19 @@ public final class PlanLocks {
     return leaves != null;
   }
 
-  /// Without the leaves that only routed rows can reach.
+  /// Returns these locks without the leaves that only routed rows can reach.
   public PlanLocks routingLate(PlanSource from) {
     return new PlanLocks(all, lists, leaves, from, requireNonNull(leaves).toRead(_ -> null));
   }
 
-  /// Without the leaves that these values prune.
+  /// Returns these locks without the leaves that the values prune.
   public PlanLocks pruned(Supplier<Pruning.Values> values) {
     return leaves == null || source == null || leaves.reads().isEmpty()
         ? this
         : new PlanLocks(all, lists, leaves, source, leaves.toRead(values.get()));
   }
 
-  /// For a plan that is only prepared.
+  /// Returns these locks without any leaves, for a plan that is only prepared.
   public PlanLocks withoutLeaves() {
     return leaves == null ? this : new PlanLocks(all, lists, leaves, source, leaves.fixed());
   }

@@ -6,7 +6,7 @@ import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import org.jspecify.annotations.Nullable;
 
-/// What a plan was made from, so that it can be made again while it runs.
+/// The inputs from which a plan was made, so that it can be replanned while it runs.
 public record PlanSource(
     ParsedStatement parsed,
     PlanCache.Key key,

@@ -15,15 +15,13 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The plans of one statement for different classes of values. They hang on its generic plan, and so
- * end with it and are shared by the same sessions.
- *
- * <p>A run takes the first variant whose {@link Guard} its values pass. If there is none, the
- * statement is planned for these values and the plan is added. Once the list is full, a variant
- * whose estimates are one class off will do, so that a statement with many parameters is not
- * planned at each run. Facts always have to agree. Thread-safe.
- */
+/// The plans of one statement for different classes of values. They are attached to its generic
+/// plan, so they expire with it and are shared by the same sessions.
+///
+/// A run takes the first variant whose [Guard] its values pass. If there is none, the statement is
+/// planned for these values and the plan is added. Once the list is full, a variant whose estimates
+/// are one class off is accepted, so that a statement with many parameters is not planned on every
+/// run. Facts must always match exactly. Thread-safe.
 public final class PlanVariants {
   static final int VARIANTS_MAX = 64;
 
@@ -32,19 +30,15 @@ public final class PlanVariants {
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Choice choice;
 
-  /**
-   * @param guard of the plan that these hang on
-   * @param varies whether other values may give another plan
-   */
+  /// @param guard the guard of the plan that the variants are attached to
+  /// @param varies whether other values may give another plan
   PlanVariants(Guard guard, boolean varies) {
     this.guard = guard;
     this.varies = varies;
     this.choice = varies ? new Choice(List.of(new Variant(guard, null))) : Choice.EMPTY;
   }
 
-  /**
-   * @param plan null for the generic plan. Variants that came out equal share one object
-   */
+  /// @param plan null for the generic plan; variants with equal plans share one object
   private record Variant(Guard guard, @Nullable PlannedStatement plan) {}
 
   /** The variants with their questions numbered, so that a run answers each at most once. */
@@ -107,7 +101,7 @@ public final class PlanVariants {
     return varies;
   }
 
-  /** The number of plans beside the generic one. */
+  /// Returns the number of plans other than the generic one.
   int size() {
     if (!varies) {
       return 0;
@@ -121,13 +115,11 @@ public final class PlanVariants {
     return plans.size();
   }
 
-  /**
-   * The plan for a run.
-   *
-   * @param generic valid in the catalog
-   * @param planner plans for these values
-   * @param added runs after a variant was added
-   */
+  /// Chooses the plan for a run.
+  ///
+  /// @param generic the generic plan, valid in `catalog`
+  /// @param planner plans for these values
+  /// @param added runs after a variant was added
   public PlannedStatement choose(
       PlannedStatement generic,
       CatalogSnapshot catalog,
@@ -181,7 +173,7 @@ public final class PlanVariants {
     lock.lock();
     try {
       List<Variant> variants = new ArrayList<>(choice.variants);
-      // Sessions that met the same class at the same time have each planned it.
+      // Several sessions may have planned the same class of values at the same time.
       variants.removeIf(it -> it.guard().equals(variant.guard()));
       if (variants.size() == VARIANTS_MAX) {
         variants.removeFirst();

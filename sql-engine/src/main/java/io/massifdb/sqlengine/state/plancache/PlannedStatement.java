@@ -16,23 +16,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A plan that can be run again and again, by any session, as long as the catalog has the version it
- * was made for, or a later one in which all that it depends on is the same.
- *
- * @param types of the result's columns
- * @param declaredTypes the same types as a table would declare them, with COLLATE "C"
- * @param columns names, types and origins of the result, in text format; empty when it gives no
- *     rows
- * @param pointWrite the statement as a write program, when it can be one
- * @param tables that it may read or write
- * @param accesses what whoever runs it must be allowed to do
- * @param plainReads where it may take speculative locks
- * @param order which nodes work row by row
- * @param parts what its runs share
- * @param statistics that it was planned with
- * @param variants what it assumes about values, and the plans for others
- */
+/// A plan that any session can run repeatedly, under the catalog version that it was made for or a
+/// later one in which its dependencies are unchanged.
+///
+/// @param types the types of the result columns
+/// @param declaredTypes the same types as a table would declare them, with COLLATE "C"
+/// @param columns names, types and origins of the result, in text format; empty if it returns no
+///   rows
+/// @param pointWrite the statement as a write program, if it can be one
+/// @param tables the tables that it may read or write
+/// @param accesses the privileges needed to run it
+/// @param plainReads where it may take speculative locks
+/// @param order which nodes work row by row
+/// @param parts the state that its runs share
+/// @param statistics the statistics that it was planned with
+/// @param variants its assumptions about values, and the plans for other values
 public record PlannedStatement(
     PhysicalPlan plan,
     List<Column> columns,
@@ -59,9 +57,7 @@ public record PlannedStatement(
     parameterTypes = List.copyOf(parameterTypes);
   }
 
-  /**
-   * The plan for this catalog: itself, moved to the catalog's version, or null when it is stale.
-   */
+  /// Returns this plan moved to the catalog's version, or null if it is stale there.
   public @Nullable PlannedStatement in(CatalogSnapshot catalog) {
     if (!statistics.areCurrent()) {
       return null;
@@ -72,17 +68,17 @@ public record PlannedStatement(
     return dependencies.holdIn(catalog) ? with(catalog.version(), order, locks) : null;
   }
 
-  /** See {@link EvaluationOrder#withBatchedWrites}. */
   public PlannedStatement withBatchedWrites() {
     return with(catalogVersion, order.withBatchedWrites(), locks);
   }
 
-  /** Some nodes for partitions are made while the statement runs, so such plans keep nothing. */
+  /// Plans with partitions share nothing between runs, since some of their nodes are created at run
+  /// time.
   public PlanParts partsForRun() {
     return locks.hasPartitions() ? PlanParts.NONE : parts.forRun();
   }
 
-  /** Such a statement takes no short way around the operators that write. */
+  /// Such a statement must not use the fast paths that bypass the write operators.
   public boolean writesRowByRow() {
     return plan instanceof PhysicalPlan.Mutation && order.isRowByRow(plan);
   }
@@ -112,12 +108,13 @@ public record PlannedStatement(
         variants);
   }
 
-  /** Whether it meets row-level security, and so holds only for the role that it was made for. */
+  /// Whether row-level security applies, so that the plan is valid only for the role that it was
+  /// made for.
   public boolean isPersonal() {
     return Each.any(accesses, Access.OnPolicies.class::isInstance);
   }
 
-  /** A query does even without columns; a change only with RETURNING. */
+  /// A query returns rows even if it has no columns. DML does so only with RETURNING.
   public boolean givesRows() {
     return !columns.isEmpty()
         || !(plan instanceof PhysicalPlan.Mutation || plan instanceof PhysicalPlan.WithSteps);

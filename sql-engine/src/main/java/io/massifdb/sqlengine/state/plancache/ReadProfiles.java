@@ -8,10 +8,9 @@ import io.massifdb.txnlayer.speculation.Speculation;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What the sessions of a node have learnt about their reads. Each user has its own profiles: one
- * who never writes is not taught to lock by those who do. Thread-safe.
- */
+/// The profiles from which a node's sessions decide whether a read takes speculative locks. Each
+/// user has separate profiles, so a user who never writes does not start locking because others
+/// write. Thread-safe.
 public final class ReadProfiles {
   private static final int PROFILES_MAX = 10_000;
 
@@ -20,9 +19,7 @@ public final class ReadProfiles {
 
   private record Key(long form, long tableId, int indexId, String user) {}
 
-  /**
-   * @param now of the monotonic clock
-   */
+  /// @param now the time of the monotonic clock
   public List<Speculation.Target> of(PlainReads reads, String user, long now) {
     List<Speculation.Target> found = new ArrayList<>(reads.indexes().size());
     for (PlainReads.Index index : reads.indexes()) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a routine's names meant when a statement was planned. A plan outlives that call, and must
-/// not keep its values.
+/// Records what a routine's variable names resolved to when a statement was planned. The plan
+/// outlives that call, so it must not retain the call's values.
 public final class RecordedVariables implements Variables {
   private final Map<List<String>, Found> found = new HashMap<>();
   private final Map<String, StoredRows> relations = new HashMap<>();

@@ -31,9 +31,10 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the planner what the routines of one statement can do. VOLATILE is the default, so many
-/// such functions only compute a value or fill a column of NEW. Their bodies prove that, and the
-/// statement keeps writing in batches. Whatever this class does not recognize may read tables.
+/// Tells the planner which effects the routines of one statement can have. VOLATILE is the default,
+/// so many volatile functions only compute a value or fill a column of NEW. If the body proves
+/// that, the statement can keep writing in batches. Anything that this class does not recognize is
+/// assumed to read tables.
 public final class RoutineEffects implements LongFunction<Effect> {
   private final CatalogSnapshot catalog;
   private final long databaseId;

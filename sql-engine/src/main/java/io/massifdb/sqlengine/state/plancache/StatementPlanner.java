@@ -44,7 +44,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Text to plan: binds and plans queries and changes of rows. Thread-safe. */
+/// Binds and plans queries and DML statements. Thread-safe.
 public final class StatementPlanner {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
@@ -64,13 +64,11 @@ public final class StatementPlanner {
     return systemTables;
   }
 
-  /**
-   * A generic plan.
-   *
-   * @param user whose policies apply; null for none
-   * @param given rows that the caller will hand to the executor
-   * @param dependencies gets what the planner looks up, also if it fails
-   */
+  /// Makes a generic plan.
+  ///
+  /// @param user the user whose policies apply; null for none
+  /// @param given rows that the caller will pass to the executor
+  /// @param dependencies receives what the planner looks up, even if it fails
   public PlannedStatement plan(
       ParsedStatement parsed,
       CatalogSnapshot catalog,
@@ -158,7 +156,7 @@ public final class StatementPlanner {
             plan,
             new RoutineEffects(context.catalog(), context.databaseId(), context.searchPath()),
             parsed.statement() instanceof Utility.DeclareCursor);
-    // Constant folding swallows errors, a cancel too: such a plan must not reach the cache.
+    // Constant folding swallows errors, including a cancel. Such a plan must not reach the cache.
     Work.checkpoint();
     List<Column> columns = columns(bound.statement(), plan, context.catalog());
     Limits.requireResultColumns(columns.size());
@@ -187,7 +185,7 @@ public final class StatementPlanner {
         new PlanVariants(guard, !isKeyed && !guard.answers().isEmpty()));
   }
 
-  /** A condition over a value of the type, which it calls VALUE; the value is column 0. */
+  /// Compiles a condition that refers to a value of the type as VALUE. The value is column 0.
   public Expression condition(
       String sql, SqlType type, CatalogSnapshot catalog, long databaseId, List<String> searchPath) {
     Planner planner = new Planner(PlannerSettings.DEFAULT);

@@ -5,7 +5,8 @@ import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.ddl.store.NumberBlocks;
 import io.massifdb.execution.context.RowIdSource;
 
-/** Hidden keys of tables without a primary key, in blocks per node that grow with use. */
+/// Allocates the hidden keys of tables without a primary key. Each node reserves blocks, which grow
+/// with use.
 public final class RowIds implements RowIdSource {
   private static final long BLOCK = 1024;
   private static final long BLOCK_MAX = 1 << 18;

@@ -10,11 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The positions of sequences as a backup has saved them. Positions have no history: a backup reads
- * them after its end, so they lie at or beyond those of any moment that it covers, unless somebody
- * has set one back.
- */
+/// The sequence positions that a backup saved. Positions have no history, and a backup reads them
+/// after its end. So they are at or past the positions of any moment that it covers, unless one was
+/// set back.
 public final class SavedPositions {
   private final Map<Key, byte[]> entries = new TreeMap<>();
 

@@ -6,12 +6,10 @@ import io.massifdb.ddl.store.CatalogKeys;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stored position of a sequence: the last value taken (8 bytes), an epoch (8), and the next
- * value (8) while {@code is_called} is false. The epoch counts in its upper half how often the
- * position was set, and in its lower half how often unused values were returned, so an entry does
- * not repeat. Older nodes read and write the first field alone.
- */
+/// Encodes the stored position of a sequence: the last value taken (8 bytes), an epoch (8), and the
+/// next value (8) while `is_called` is false. The epoch's upper half counts how often the position
+/// was set, and its lower half how often unused values were returned, so the same entry never
+/// occurs twice. Older nodes read and write only the first field.
 final class SequenceEntry {
   static final int CALLED_BYTES = 2 * Long.BYTES;
 
@@ -61,7 +59,7 @@ final class SequenceEntry {
     return epoch + (1L << Integer.SIZE);
   }
 
-  /** The count wraps without a carry, which would look like a set. */
+  /// The lower half wraps without a carry, since a carry would look like a set.
   static long afterReturn(long epoch) {
     return (epoch & (-1L << Integer.SIZE)) | Integer.toUnsignedLong((int) epoch + 1);
   }

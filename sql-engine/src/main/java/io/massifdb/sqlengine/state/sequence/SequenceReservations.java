@@ -26,17 +26,17 @@ public final class SequenceReservations {
 
   private IntSupplier repetitions = () -> 0;
 
-  /** The repetitions still to come for which values are reserved. */
+  /// The number of remaining repetitions for which values are reserved.
   private int reservedFor;
 
-  /** {@code total}: the values in this block and in those before it. */
+  /// @param total the number of values in this block and in those before it
   private record Reservation(SequenceBlock block, long total) {}
 
   public SequenceReservations(SequenceStore store) {
     this.store = store;
   }
 
-  /** {@code expected}: how many values the caller is about to ask for. */
+  /// @param expected how many values the caller is about to ask for
   public long next(SequenceDescriptor sequence, int expected) {
     long cache = Math.max(1, sequence.cache());
     Map<Long, Reservation> reservations = cache > 1 ? cached : ofStatement;
@@ -58,18 +58,19 @@ public final class SequenceReservations {
     return Math.min(Math.max(needed * (1 + reservedFor), total), GROWTH_MAX);
   }
 
-  /** {@code count} says how often the statement that begins is repeated behind it. */
+  /// @param count how many repeats of the statement follow it in the input
   public void statementRepeats(IntSupplier count) {
     repetitions = count;
   }
 
-  /** The version does not suffice: a rolled-back ALTER SEQUENCE leaves its number to the next. */
+  /// Compares whole descriptors, since a rolled-back ALTER SEQUENCE leaves its version number to
+  /// the next one.
   @SuppressWarnings("ReferenceEquality")
   private static boolean isCurrent(SequenceBlock block, SequenceDescriptor sequence) {
     return block.sequence() == sequence || block.sequence().equals(sequence);
   }
 
-  /** Returns what the statement has not used. A failure only leaves a gap. */
+  /// Gives back the values that the statement has not used. A failure only leaves a gap.
   public void statementEnded(boolean mayRepeat) {
     repetitions = () -> 0;
     if (mayRepeat && reservedFor > 0) {

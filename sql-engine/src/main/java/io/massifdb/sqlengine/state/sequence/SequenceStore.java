@@ -15,11 +15,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The positions of sequences, each one {@link SequenceEntry} in the system range. A node keeps no
- * values in stock, so {@code setval} and the limits hold for all nodes at once. Sessions that wait
- * for the same sequence share one write. Not transactional, as in PostgreSQL. Thread-safe.
- */
+/// Stores the position of each sequence as a [SequenceEntry] in the system range. A node caches no
+/// values, so `setval` and the limits apply to all nodes at once. Sessions that wait for the same
+/// sequence share one write. Not transactional, as in PostgreSQL. Thread-safe.
 public final class SequenceStore {
   /** Values that a caller may not need are limited to this fraction of those that are left. */
   private static final long SPECULATION_DIVISOR = 16;
@@ -32,7 +30,7 @@ public final class SequenceStore {
 
   /** The sessions of this node that wait for one sequence. */
   private static final class Waiters {
-    /** Fair, so that those who were served leave before the next write begins. */
+    /// Fair, so that sessions that were already served leave before the next write begins.
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Queue<Demand> demands = new ConcurrentLinkedQueue<>();
@@ -85,12 +83,12 @@ public final class SequenceStore {
 
   private Waiters waiters(SequenceDescriptor sequence) {
     if (queues.size() > QUEUES_MAX) {
-      queues.clear(); // nothing else forgets dropped sequences
+      queues.clear(); // nothing else removes the queues of dropped sequences
     }
     return queues.computeIfAbsent(sequence.id(), _ -> new Waiters());
   }
 
-  /** One attempt to serve all who wait with this definition of the sequence. */
+  /// Makes one attempt to serve all waiters that have this definition of the sequence.
   private void serve(Waiters waiters, SequenceDescriptor sequence) {
     Key key = CatalogKeys.sequence(sequence.id());
     byte[] expected = waiters.entry;
@@ -138,14 +136,15 @@ public final class SequenceStore {
     }
   }
 
-  /** Applies wherever the sequence stands, if the distance still fits before its limit. */
+  /// Returns a counter update that applies at any position from which the distance still fits
+  /// within the limit.
   private static MetaCounter addition(SequenceDescriptor sequence, long distance) {
     return sequence.increment() > 0
         ? new MetaCounter(Long.MIN_VALUE, sequence.maximum() - distance, true)
         : new MetaCounter(sequence.minimum() - distance, Long.MAX_VALUE, true);
   }
 
-  /** Returns the unused values of a block, unless the sequence has moved since. */
+  /// Gives back the unused values of a block, unless the sequence has moved since.
   public void release(SequenceBlock block) {
     if (block.remaining() == 0) {
       return;
@@ -160,16 +159,14 @@ public final class SequenceStore {
     }
   }
 
-  /**
-   * Takes effect once, even if an answer is lost: a second time, it would give again the values
-   * that others took in between.
-   */
+  /// Sets the position exactly once, even if a reply is lost. A second time would reissue the
+  /// values that other sessions took in between.
   public void set(SequenceDescriptor sequence, SequencePosition position) {
     Key key = CatalogKeys.sequence(sequence.id());
     MetaCounter anywhere = new MetaCounter(Long.MIN_VALUE, Long.MAX_VALUE, false);
     byte[] present = entries.get(key);
     long began = SequenceEntry.epoch(present);
-    // If it was another session that set it meanwhile, this call counts as made just before.
+    // If another session set it in the meantime, this call counts as having come just before.
     while (!SequenceEntry.wasSetBetween(began, SequenceEntry.epoch(present))) {
       long epoch = SequenceEntry.afterSet(SequenceEntry.epoch(present));
       byte[] entry = SequenceEntry.encode(sequence, position, epoch);

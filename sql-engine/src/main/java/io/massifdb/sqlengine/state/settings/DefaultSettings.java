@@ -16,11 +16,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The parameters that a session takes over at login, and the statements that set them. What is set
- * for a role in the database counts before what is set for the role, and that before what is set
- * for the database; what the client asks for counts before all.
- */
+/// The default settings that a session gets at login, and the statements that set them. In order of
+/// precedence: the client's request, the role in this database, the role, the database.
 public final class DefaultSettings {
   private DefaultSettings() {}
 
@@ -51,7 +48,7 @@ public final class DefaultSettings {
     return Databases.set(statement, definition == null ? name : definition.name(), value, context);
   }
 
-  /** By name, for a session that begins. */
+  /// Returns the defaults of a new session, by name.
   public static Map<String, String> of(CatalogSnapshot catalog, long databaseId, String user) {
     Map<String, String> settings = new LinkedHashMap<>();
     List<DefaultSetting> ofDatabase =

@@ -8,11 +8,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a session's running statement is told to stop: by its user, by a timeout, or because the
- * session ends. The only part of a session that other threads use. What comes when no statement
- * runs, or too late for the one that it was meant for, changes nothing.
- */
+/// Stops a session's running statement: on the user's request, on a timeout, or because the session
+/// ends. This is the only part of a session that other threads use. A cancel or timeout that
+/// arrives when no statement runs, or after its statement has ended, has no effect.
 public final class Interruption {
   private final ReentrantLock lock = new ReentrantLock();
   private final Clock clock;
@@ -25,15 +23,13 @@ public final class Interruption {
   private volatile boolean terminated;
   private long statements;
 
-  /**
-   * @param endWaiting ends what the running statement waits for, from any thread
-   */
+  /// @param endWaiting aborts the running statement's wait; callable from any thread
   public Interruption(Clock clock, Runnable endWaiting) {
     this.clock = clock;
     this.endWaiting = endWaiting;
   }
 
-  /** From now on this statement can be stopped. */
+  /// Marks the start of a statement, which can be stopped from now on.
   public void begin(String sql) {
     lock.lock();
     try {
@@ -48,7 +44,6 @@ public final class Interruption {
     }
   }
 
-  /** Nothing runs any more. */
   public void end() {
     lock.lock();
     try {
@@ -80,7 +75,7 @@ public final class Interruption {
     }
   }
 
-  /** The user wants the running statement to end. */
+  /// Cancels the running statement at the user's request.
   public void cancel() {
     lock.lock();
     try {
@@ -92,7 +87,7 @@ public final class Interruption {
     }
   }
 
-  /** Somebody wants the session to end, with its running statement if there is one. */
+  /// Terminates the session, and its running statement if there is one.
   public void terminate() {
     lock.lock();
     try {
@@ -115,7 +110,8 @@ public final class Interruption {
     endWaiting.run();
   }
 
-  /** A routine catches a cancellation or timeout. False if the session has to end. */
+  /// Clears a cancellation or timeout that a routine catches. Returns false if the session has to
+  /// end.
   public boolean dismiss() {
     lock.lock();
     try {
@@ -129,12 +125,12 @@ public final class Interruption {
     }
   }
 
-  /** The session ends, and what it still runs. */
+  /// Marks the session as closed, which stops whatever it still runs.
   public void close() {
     closed = true;
   }
 
-  /** Why the statement is to stop; null while it is not. */
+  /// Returns why the statement must stop, or null if it need not.
   public @Nullable SqlException reason() {
     SqlException why = reason;
     BooleanSupplier stopped = jobStopped;
@@ -143,14 +139,12 @@ public final class Interruption {
         : why;
   }
 
-  /**
-   * Whether the session must end with the last statement: it took too long, or somebody ends it.
-   */
+  /// Whether the session must end after the last statement, because of a timeout or a termination.
   public boolean mustEnd() {
     return mustEnd || terminated;
   }
 
-  /** Called now and then by what takes long; throws when it is to stop. */
+  /// Throws if the statement must stop. Long-running work calls this regularly.
   public void check() {
     SqlException why = reason();
     if (why != null) {

@@ -47,7 +47,7 @@ public final class SessionSettings {
     report = listener;
   }
 
-  /** A value from the start-up message: what RESET returns to. */
+  /// Sets a value from the start-up message, to which RESET returns.
   public void startWith(String name, String value) {
     SettingDefinition definition = definition(name);
     String shown = definition == null ? value : definition.normalise(value);
@@ -56,7 +56,7 @@ public final class SessionSettings {
     version++;
   }
 
-  /** A fact of the session, such as {@code is_superuser}, or a default that the node gives. */
+  /// Sets a value that the server determines, such as `is_superuser` or a node-wide default.
   public void fix(String name, String value) {
     startup.put(key(name), value);
     values.put(key(name), value);
@@ -108,14 +108,15 @@ public final class SessionSettings {
     return value % 1024 == 0 ? (value >> 10) + "MB" : value + unit;
   }
 
-  /** The text of a value that SET gives in pieces. */
+  /// Joins the list of values in a SET into one text.
   public static String joined(String name, List<String> values) {
     return key(name).equals("search_path")
         ? String.join(", ", values.stream().map(Quoting::identifier).toList())
         : String.join(", ", values);
   }
 
-  /** Unlike {@code is_superuser}, the answer follows rollbacks and SECURITY DEFINER. */
+  /// Sets how to tell whether the current user is a superuser. Unlike `is_superuser`, it follows
+  /// rollbacks and SECURITY DEFINER.
   public void askForSuperuser(BooleanSupplier currentUser) {
     superuser = currentUser;
   }
@@ -131,7 +132,7 @@ public final class SessionSettings {
     }
   }
 
-  /** The default or start-up value is taken for null. */
+  /// A null value restores the default or start-up value.
   public void set(String name, @Nullable String value, boolean local) {
     SettingDefinition definition = definition(name);
     if (definition == null && !name.contains(".")) {
@@ -165,11 +166,9 @@ public final class SessionSettings {
     change(key, after);
   }
 
-  /**
-   * The SET clause of a routine, under the setting's own name.
-   *
-   * @param given none for the present value
-   */
+  /// Checks the SET clause of a routine, and returns it under the setting's canonical name.
+  ///
+  /// @param given empty for the current value
   public DefaultSetting checked(String name, List<String> given) {
     SettingDefinition definition = definition(name);
     if (definition == null && !name.contains(".")) {
@@ -219,7 +218,8 @@ public final class SessionSettings {
     }
   }
 
-  /** If not, {@link #set} only checks the value, and its caller warns. */
+  /// Whether the user may change the setting. If not, [#set] only checks the value, and its caller
+  /// warns.
   public boolean maySet(String name) {
     return !PostgresSetting.needsSuperuser(name) || superuser.getAsBoolean();
   }
@@ -234,7 +234,7 @@ public final class SessionSettings {
     }
   }
 
-  /** For a savepoint: what puts the settings back to what they are now. */
+  /// Returns an action that restores the current settings, for a savepoint.
   public Runnable restorer() {
     Map<String, String> then = Map.copyOf(values);
     Map<String, @Nullable String> local = new LinkedHashMap<>(onCommit);
@@ -245,7 +245,7 @@ public final class SessionSettings {
     };
   }
 
-  /** Outside of a transaction block each statement ends one. */
+  /// Outside a transaction block, each statement ends a transaction.
   public void transactionEnded(boolean committed) {
     Map<String, @Nullable String> restore = new LinkedHashMap<>(committed ? onCommit : onRollback);
     onCommit.clear();
@@ -273,7 +273,7 @@ public final class SessionSettings {
     return version;
   }
 
-  /** Asked for with each value: made anew only when a setting has changed. */
+  /// Called for each value, so it is rebuilt only when a setting has changed.
   public TextStyle textStyle() {
     if (textStyleVersion != version) {
       textStyleVersion = version;
@@ -300,7 +300,7 @@ public final class SessionSettings {
     }
   }
 
-  /** All that are reported to a client at login, by name. */
+  /// Returns the settings that are reported to a client at login, by name.
   public Map<String, String> reported() {
     Map<String, String> reported = new LinkedHashMap<>();
     for (SettingDefinition definition : SettingDefinition.all()) {

@@ -20,13 +20,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A run-time setting that SET, SHOW and {@code pg_settings} know.
- *
- * @param key the name in small letters
- * @param reported told to the client whenever it changes (ParameterStatus)
- * @param unit of a number without one: {@code ms}, {@code kB}; null for none
- */
+/// A run-time setting that SET, SHOW and `pg_settings` know.
+///
+/// @param key the name in lower case
+/// @param reported whether the client is told of each change (ParameterStatus)
+/// @param unit the unit of a bare number, `ms` or `kB`; null for none
 public record SettingDefinition(
     String name,
     String key,
@@ -44,7 +42,6 @@ public record SettingDefinition(
   public static final String PLAN_CACHE_MODE = "plan_cache_mode";
   public static final String TRACE_PARENT = "traceparent";
 
-  /** What values are taken. */
   enum Kind {
     TEXT("string"),
     BOOLEAN("bool"),
@@ -73,7 +70,8 @@ public record SettingDefinition(
 
   private static final Map<String, SettingDefinition> ALL = new TreeMap<>();
 
-  /** As written here and in small letters: each statement asks for a dozen. */
+  /// Keyed by the names both as written here and in lower case, since each statement looks up a
+  /// dozen.
   private static final Map<String, SettingDefinition> BY_SPELLING = new HashMap<>();
 
   static {
@@ -361,7 +359,6 @@ public record SettingDefinition(
     BY_SPELLING.put(name, defined);
   }
 
-  /** In the order of their names. */
   public static List<SettingDefinition> all() {
     return List.copyOf(ALL.values());
   }
@@ -380,12 +377,13 @@ public record SettingDefinition(
     return kind == Kind.POSTGRES ? postgres().type() : kind.shownType;
   }
 
-  /** The value as it will be shown; 22023 when it is not one. */
+  /// Returns the value as it will be shown. Throws 22023 if it is invalid.
   String normalise(String value) {
     return normalise(value, defaultValue);
   }
 
-  /** The same where it has a present value, of which {@code DateStyle} keeps what is not said. */
+  /// Normalises a value given the current one, from which `DateStyle` keeps the parts that are not
+  /// specified.
   String normalise(String value, String present) {
     return switch (kind) {
       case TEXT -> value;

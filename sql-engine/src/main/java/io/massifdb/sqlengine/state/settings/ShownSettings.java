@@ -8,7 +8,7 @@ import java.util.List;
 public final class ShownSettings {
   private ShownSettings() {}
 
-  /** With their defaults, in the order of their names. */
+  /// Returns all settings with their defaults, ordered by name.
   public static List<Setting> all() {
     return of(new SessionSettings());
   }

@@ -11,14 +11,14 @@ public final class Timeouts {
   private long transactionNanos;
   private boolean inTransaction;
 
-  /** After how long; {@code ends} the session, or only the statement. */
+  /// A timeout. If `ends` is true it ends the session, and otherwise only the statement.
   public record Limit(Duration after, SqlException error, boolean ends) {}
 
   public Timeouts(SessionSettings settings) {
     this.settings = settings;
   }
 
-  /** A statement begins outside of any transaction. */
+  /// Called when a statement begins outside any transaction.
   public void transactionBegins(long nowNanos) {
     transactionNanos = nowNanos;
     inTransaction = true;
@@ -28,7 +28,7 @@ public final class Timeouts {
     inTransaction = false;
   }
 
-  /** Of a statement that starts now; null: none. */
+  /// Returns the limit for a statement that starts now, or null.
   public @Nullable Limit statement(long nowNanos) {
     long statement = millis("statement_timeout");
     Limit limit =
@@ -42,7 +42,7 @@ public final class Timeouts {
     return earlier(limit, transaction(nowNanos));
   }
 
-  /** Of waiting for the client; null: none. */
+  /// Returns the limit on waiting for the client, or null.
   public @Nullable Limit idle(char transactionStatus, long nowNanos) {
     boolean open = transactionStatus != 'I';
     long idle = millis(open ? "idle_in_transaction_session_timeout" : "idle_session_timeout");

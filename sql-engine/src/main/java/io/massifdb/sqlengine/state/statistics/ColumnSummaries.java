@@ -9,7 +9,7 @@ import io.massifdb.systemcatalog.state.StatisticsPort.ColumnSummary;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The planner's statistics with values in the place of their keys, for {@code pg_stats}. */
+/// Converts the planner's statistics for `pg_stats`, decoding keys into values.
 public final class ColumnSummaries {
   private ColumnSummaries() {}
 
@@ -24,7 +24,8 @@ public final class ColumnSummaries {
     return summaries;
   }
 
-  /** Of a long value only the beginning is known: it is left out, and so is its histogram. */
+  /// Only a prefix of a long value is stored, so such a value is left out, as is a histogram that
+  /// contains one.
   private static ColumnSummary of(ColumnDescriptor column, ColumnStatistics known) {
     List<Object> common = new ArrayList<>();
     List<Double> frequencies = new ArrayList<>();

@@ -16,12 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The statistics of all tables. They lie in the system area, where every node writes what it
- * collected; each node plans with a copy in memory that it refreshes now and then, so asking costs
- * nothing. Also counts the rows that statements of this node changed. That tells when a table is to
- * be analysed again, and lets the planner see a table grow until then. Thread-safe.
- */
+/// The statistics of all tables. Each node writes what it collects to the system keys, and plans
+/// with an in-memory copy that it refreshes periodically. The store also counts the rows that this
+/// node's statements change. The counts decide when a table is analysed again, and let the planner
+/// see its growth until then. Thread-safe.
 public final class StatisticsStore {
   /** For more tables than this, one scan is cheaper than a read of each. */
   private static final int SINGLE_READS_MAX = 8;
@@ -34,14 +32,14 @@ public final class StatisticsStore {
     this.entries = entries;
   }
 
-  /** What the last analysis found. */
+  /// Returns the result of the last analysis.
   public TableStatistics table(long tableId) {
     TableState table = tables.get(tableId);
     TableStatistics analyzed = table == null ? null : table.analyzed();
     return analyzed == null ? TableStatistics.UNKNOWN : analyzed;
   }
 
-  /** The same, corrected for tables that have grown since. */
+  /// Returns the statistics, corrected for tables that have grown since their analysis.
   public Statistics forPlanner() {
     return new Statistics() {
       @Override
@@ -61,7 +59,7 @@ public final class StatisticsStore {
     return tables.computeIfAbsent(tableId, _ -> new TableState());
   }
 
-  /** Makes new statistics of a table known. Blocks for a consensus round. */
+  /// Stores new statistics of a table. Blocks for a consensus round.
   public void put(long tableId, TableStatistics statistics) {
     byte[] encoded = StatisticsCodec.encode(statistics);
     TableState table = state(tableId);
@@ -76,7 +74,7 @@ public final class StatisticsStore {
     return table != null && table.analyzed() != null;
   }
 
-  /** Those with statistics or with counts. */
+  /// Returns the tables that have statistics or counts.
   public List<Long> trackedTables() {
     return tables.keySet().stream().sorted().toList();
   }
@@ -90,7 +88,8 @@ public final class StatisticsStore {
     }
   }
 
-  /** The table is not in the catalog. Its counts stay while a transaction may be creating it. */
+  /// Forgets a table that is not in the catalog. Its counts stay while a transaction may be
+  /// creating it.
   public void drop(long tableId) {
     if (isKnown(tableId)) {
       remove(tableId);
@@ -121,7 +120,8 @@ public final class StatisticsStore {
     absent.forEach(id -> adopt(id, null));
   }
 
-  /** Keeps the object that plans know if nothing has changed. */
+  /// Installs stored statistics. If they are unchanged the old object stays, so that plans remain
+  /// valid.
   private void adopt(long tableId, byte @Nullable [] stored) {
     TableState table = state(tableId);
     if (table.isStoredAs(stored)) {
@@ -147,12 +147,12 @@ public final class StatisticsStore {
     }
   }
 
-  /** Another node has analysed the table. */
+  /// Resets the counts after another node has analysed the table.
   public void restartCounts(long tableId) {
     state(tableId).restartCounts();
   }
 
-  /** Tables of which so much changed that they are to be looked at again, in order. */
+  /// Returns the tables that have changed enough to be analysed again, in id order.
   public List<Long> due() {
     return Each.filter(trackedTables(), id -> state(id).isDue());
   }

@@ -46,10 +46,8 @@ public final class TableSampler {
     this.random = random;
   }
 
-  /**
-   * @param layout with the expressions of the indexes
-   * @param cancelled throws when the reading is to end
-   */
+  /// @param layout the layout with the expressions of the indexes
+  /// @param cancelled throws to abort the scan
   public TableStatistics sample(TableLayout layout, Runnable cancelled) {
     List<IndexLayout> computable =
         Each.filter(layout.secondaries(), it -> isComputable(it, layout));

@@ -23,7 +23,8 @@ final class TableState {
   /** Rows that committed transactions inserted, less those that they deleted. */
   private final AtomicLong added = new AtomicLong();
 
-  /** The same for open transactions. An analysis does not see these rows, so they outlast it. */
+  /// The net rows added by open transactions. An analysis does not see them, so it does not reset
+  /// this count.
   private final AtomicLong uncommitted = new AtomicLong();
 
   private final ReentrantLock lock = new ReentrantLock();
@@ -35,7 +36,7 @@ final class TableState {
     return analyzed;
   }
 
-  /** The analysis, or a guess from it once the table has doubled. */
+  /// Returns the last analysis, scaled up if the table has doubled since.
   TableStatistics current() {
     return current;
   }
@@ -49,7 +50,7 @@ final class TableState {
     }
   }
 
-  /** Both are null when the table counts as never analysed again. */
+  /// Both arguments are null to mark the table as never analysed.
   void replace(byte @Nullable [] encoded, @Nullable TableStatistics statistics) {
     lock.lock();
     try {
@@ -62,7 +63,7 @@ final class TableState {
     }
   }
 
-  /** An analysis has seen what was committed so far. */
+  /// Resets the counts, since an analysis has seen everything committed so far.
   void restartCounts() {
     changed.set(0);
     added.set(0);
@@ -89,7 +90,7 @@ final class TableState {
     return known == null ? TableStatistics.UNKNOWN : known;
   }
 
-  /** A guess goes up when the rows double, and back when half of them are gone again. */
+  /// The estimate rises when the rows double, and falls back when half of them are gone again.
   private boolean isFarOff(double rows) {
     double assumed = current.rows();
     return rows > 2 * assumed + GROWTH_MIN || (rows < assumed / 2 && assumed > base().rows());

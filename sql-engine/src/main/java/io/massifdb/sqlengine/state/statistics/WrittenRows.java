@@ -13,7 +13,8 @@ import java.util.Map;
 public final class WrittenRows {
   private static final long REPORTED_MIN = 250;
 
-  /** So many entries are kept for the next transaction, which mostly writes the same tables. */
+  /// The maximum number of entries kept for the next transaction, which usually writes the same
+  /// tables.
   private static final int KEPT_MAX = 64;
 
   private final StatisticsStore store;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** ANALYZE: looks at tables now, of all when none is named. */
+/// Runs ANALYZE on the named tables, or on all tables of the database.
 public final class AnalyzeCommand {
   private final SessionContext session;
   private final StatementPlanner planner;
@@ -53,9 +53,8 @@ public final class AnalyzeCommand {
     this.catalog = transaction.catalog();
   }
 
-  /**
-   * Skips, with a warning, the tables that belong neither to the user nor to the user's database.
-   */
+  /// Skips, with a warning, each table that the user owns neither directly nor as the database's
+  /// owner.
   public void run(Utility.Analyze analyze, ResultSink results) {
     List<TableDescriptor> tables = new ArrayList<>();
     Set<Long> named = new HashSet<>();
@@ -109,7 +108,7 @@ public final class AnalyzeCommand {
     usage.analyzed(analyzed, /* automatically= */ false);
   }
 
-  /** Returns the table as it is then, or null if it is skipped. */
+  /// Locks the table and returns its current version, or null if it is skipped.
   private @Nullable TableDescriptor lock(
       TableDescriptor table, boolean skipsLocked, Consumer<String> skipped) {
     try {
@@ -133,7 +132,7 @@ public final class AnalyzeCommand {
     return locked;
   }
 
-  /** vacuumdb names these too. They are computed, so there is nothing to sample. */
+  /// vacuumdb also names system tables. They are computed, so there is nothing to sample.
   private boolean isSystemTable(SqlIdentifier name) {
     List<String> parts = name.names;
     return name.isSimple()

@@ -27,8 +27,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// CALL of a client. The arguments are computed first and the procedure runs outside any plan, so
-/// that it may end the transaction.
+/// Runs a client's CALL. The arguments are computed first and the procedure runs outside any plan,
+/// so that it may end the transaction.
 public final class CallCommand {
   /// Before the arguments in the row of [Utility.Call#argumentsQuery].
   private static final int LEADING_COLUMNS = 2;
@@ -59,7 +59,7 @@ public final class CallCommand {
         List.of());
   }
 
-  /// One for each output of the procedure.
+  /// Returns one column for each output of the procedure.
   public static List<Column> columns(PlannedStatement query) {
     RowType outputs = query.types().get(1).row();
     return outputs == null

@@ -53,7 +53,7 @@ public final class CheckTableCommand {
   private static final List<String> COLUMNS =
       List.of("table_name", "problem", "object_name", "row_key", "detail");
 
-  /** Not the session's settings, which could make a join quadratic. */
+  /// The session's planner settings are ignored, since they could make a join quadratic.
   private static final PlannerSettings SETTINGS = PlannerSettings.without(Technique.FLOWS);
 
   private final SessionContext session;
@@ -139,7 +139,7 @@ public final class CheckTableCommand {
     return table;
   }
 
-  /** Passes on the values of {@link #COLUMNS} for each problem. */
+  /// Emits one row with the values of [#COLUMNS] for each problem.
   public void run(Consumer<String[]> rows) {
     if (attempts.isAlone()) {
       transaction.readOnlyHint();

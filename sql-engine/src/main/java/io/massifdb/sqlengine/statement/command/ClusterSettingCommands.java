@@ -60,7 +60,7 @@ public final class ClusterSettingCommands {
         .toList();
   }
 
-  /** What this node goes by, ordered by name. */
+  /// Returns the settings in effect on this node, ordered by name.
   public static List<ClusterSettingRow> rows(
       ClusterVersion clusterVersion, ClusterSettings settings) {
     List<ClusterSettingRow> all = new ArrayList<>();
@@ -94,7 +94,7 @@ public final class ClusterSettingCommands {
         setting.description());
   }
 
-  /** A plain SET takes any name with a dot, so a forgotten CLUSTER SETTING is no error. */
+  /// A plain SET accepts any name with a dot, so forgetting CLUSTER SETTING raises no error.
   public void warnIfNamed(String variable) {
     if (variable.contains(".")
         && settings.all().stream().anyMatch(it -> it.name().equals(variable))) {

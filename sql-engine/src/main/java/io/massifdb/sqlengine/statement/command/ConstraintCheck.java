@@ -66,7 +66,8 @@ public final class ConstraintCheck {
     this.catalog = bare;
   }
 
-  /** The planner must neither read the indexes nor rely on the constraints that are in doubt. */
+  /// Strips the indexes and constraints under test, so that the planner neither reads nor relies on
+  /// them.
   private static TableDescriptor bare(TableDescriptor table) {
     List<Integer> key = table.primary().columnIds();
     return table
@@ -121,7 +122,7 @@ public final class ConstraintCheck {
     }
   }
 
-  /** Rows store the expressions and the predicate of an index from before format 7. */
+  /// For an index from before format 7, the rows store the values of its expressions and predicate.
   private void findOutdated(ColumnDescriptor column) {
     String stored = name(table, column.id());
     for (IndexDescriptor index : table.publicIndexes()) {

@@ -107,7 +107,6 @@ public final class SettingCommands {
     rows.row(value);
   }
 
-  /** The columns of SHOW. */
   public static List<Column> columns(String name) {
     return name.equals("all")
         ? List.of(

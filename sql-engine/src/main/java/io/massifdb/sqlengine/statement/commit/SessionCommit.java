@@ -63,7 +63,6 @@ public final class SessionCommit {
     this.notifications = notifications;
   }
 
-  /** Commits what is open outside of a block. */
   public void commitImplicit() {
     transaction.releaseUnusedLocks();
     if (transaction.status() == SessionTransaction.Status.IMPLICIT) {

@@ -41,7 +41,7 @@ public record TableLocks(
       owner.release(Each.filter(owner.since(mark), it -> !wanted.contains(it)));
       if (transaction.locks().admit(requests, !lock.nowait())) {
         transaction.shown().uses(requests);
-        transaction.seen(); // a silent new attempt would go on without the locks
+        transaction.seen(); // a silent retry would continue without the locks
         return;
       }
     }
@@ -49,7 +49,7 @@ public record TableLocks(
 
   private List<LockRequest> requests(SqlIdentifier name, Utility.LockTable lock) {
     LockMode mode = mode(lock.mode());
-    // Authorizer saw the grants of the past, and a strong lock holds up the sessions of today.
+    // Authorizer checked the grants of the past, but a strong lock blocks current sessions.
     boolean checkAll = mode.isStrong() && transaction.readsPast();
     // This query finds the tables below views. The privileges are checked again after each wait.
     String query =
@@ -70,7 +70,7 @@ public record TableLocks(
     TableDescriptor relation = transaction.catalog().table(named).orElse(null);
     if (relation != null && !relation.isView()) {
       Authorizer.checkLock(session.user().rights(), lock, relation);
-      // The query also reads the tables that policies name.
+      // Do not use the query's locks: it also reads the tables that policies name.
       return Each.map(
           PartitionTree.subtree(transaction.catalog(), relation),
           it -> LockName.object(it.id()).in(mode));

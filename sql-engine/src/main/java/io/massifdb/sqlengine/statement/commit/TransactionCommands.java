@@ -65,12 +65,13 @@ public final class TransactionCommands {
   private void readPast(@Nullable AsOf asOf) {
     if (asOf != null) {
       opener.readPast(asOf);
-      // Now, so that a wrong time is this statement's error.
+      // Open it now, so that an invalid time fails this statement.
       transaction.open();
     }
   }
 
-  /** COMMIT or ROLLBACK; outside of a block, of what stands before it in the same query text. */
+  /// Runs COMMIT or ROLLBACK. Outside a block it applies to the earlier statements of the same
+  /// query text.
   public void end(boolean commit, boolean chain) {
     if (chain) {
       requireBlock(commit ? "COMMIT AND CHAIN" : "ROLLBACK AND CHAIN");

@@ -15,10 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The binary format of COPY: a header; for each row the number of its fields and each field behind
- * its length, -1 for NULL; and -1 for the end. An instance reads it in whatever pieces it comes.
- */
+/// Reads and writes the binary format of COPY. After a header, each row has a field count and then
+/// each field preceded by its length (-1 for NULL). A count of -1 ends the data. An instance
+/// accepts input in pieces of any size.
 public final class BinaryCopy implements CopyReader {
   private static final byte[] SIGNATURE =
       "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
@@ -122,7 +121,7 @@ public final class BinaryCopy implements CopyReader {
         : target.atColumn(error, line, column, null);
   }
 
-  /** As in PostgreSQL the mark of the end may be missing. */
+  /// As in PostgreSQL, the end marker may be missing.
   @Override
   public void finish() {
     if (part != Part.END && (part != Part.COUNT || wanted.position() > 0)) {

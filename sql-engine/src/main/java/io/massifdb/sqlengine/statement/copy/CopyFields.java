@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Splits a line of text or CSV into its fields, with null where the null string stands. */
+/// Splits a line of text or CSV into its fields. A field that equals the null string becomes null.
 final class CopyFields {
   private final CopyOptions options;
   private final List<String> columns;
@@ -126,7 +126,7 @@ final class CopyFields {
     return at;
   }
 
-  /** Returns the place after the closing quote. */
+  /// Returns the index after the closing quote.
   private int appendQuoted(String line, int start, StringBuilder value) {
     char quote = options.quote();
     char escape = options.escape();

@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** COPY FROM STDIN under way: records become batches of values for a {@link TableLoad}. */
+/// A running COPY FROM STDIN. It turns records into batches of values for a [TableLoad].
 public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   /** A batch of wide rows ends early. */
   private static final int BATCH_BYTES_MAX = 4 << 20;
@@ -27,13 +27,13 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
   private final StatementProgress progress;
   private final CopyReader records;
 
-  /** Where each row of the batch came from, for the error of a constraint. */
+  /// The input line of each row in the batch, for constraint errors.
   private final long[] lines = new long[Batch.CAPACITY];
 
   private final @Nullable String[] texts = new @Nullable String[Batch.CAPACITY];
   private Vector[] batch;
 
-  /** The batch that {@link #lines} is about, once it is written. */
+  /// The batch that [#lines] describes, once it has been written.
   private @Nullable Batch lastWritten;
 
   private int batchRows;
@@ -68,7 +68,7 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     records.feed(content);
   }
 
-  /** Writes the rest; the number of rows in all. */
+  /// Writes the remaining rows and returns the total row count.
   public long finish() {
     records.finish();
     flush();
@@ -113,9 +113,8 @@ public final class CopyIn implements CopyReader.Sink, AutoCloseable {
     batchBytes = 0;
   }
 
-  /**
-   * Names the line of a duplicate key that is found after its batch, if it is in the last batch.
-   */
+  /// Adds the line to a duplicate key error that was raised after its batch was written, if the key
+  /// is in the last batch.
   public SqlException locateDuplicate(SqlException error) {
     RejectedRows.Place place =
         lastWritten == null

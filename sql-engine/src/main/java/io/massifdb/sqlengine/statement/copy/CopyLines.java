@@ -90,7 +90,7 @@ final class CopyLines {
     inputEnded = true;
   }
 
-  /** The next line without its end; null when the input so far holds no further one. */
+  /// Returns the next line without its terminator, or null if the input so far has no further line.
   @Nullable String next() {
     if (markerSeen) {
       skipRest();
@@ -166,7 +166,7 @@ final class CopyLines {
     return at < end;
   }
 
-  /** How many more bytes it takes to know what this one means. */
+  /// Returns how many more bytes are needed to interpret this one.
   private int lookahead(byte found) {
     return found == '\n' ? 0 : found == '\\' ? MARKER_LOOKAHEAD : 1;
   }

@@ -10,13 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How the lines of a COPY look.
- *
- * @param forceQuote columns that are always quoted; {@code *} for all
- * @param forceNotNull columns of which the null string is a string like others
- * @param forceNull columns of which it is NULL even in quotes
- */
+/// The format options of a COPY.
+///
+/// @param forceQuote columns that are always quoted; `*` for all
+/// @param forceNotNull columns in which the null string is an ordinary string
+/// @param forceNull columns in which the null string means NULL even when quoted
 public record CopyOptions(
     boolean binary,
     boolean csv,
@@ -31,9 +29,7 @@ public record CopyOptions(
     List<String> forceNull,
     TextEncoding encoding) {
 
-  /**
-   * @param client the encoding that holds without the option ENCODING, and always in binary format
-   */
+  /// @param client the encoding used without the option ENCODING, and always in binary format
   public static CopyOptions of(Map<String, String> given, TextEncoding client) {
     String format = given.getOrDefault("format", "text");
     switch (format) {
@@ -108,7 +104,7 @@ public record CopyOptions(
     }
   }
 
-  /** 42P10 when an option names a column that is not one of these. */
+  /// Throws 42P10 if an option names a column that is not copied.
   public void requireColumns(List<String> copied) {
     requireColumns("FORCE_QUOTE", forceQuote.equals(List.of("*")) ? List.of() : forceQuote, copied);
     requireColumns("FORCE_NOT_NULL", forceNotNull, copied);
@@ -125,7 +121,6 @@ public record CopyOptions(
     }
   }
 
-  /** As the protocol tells it. */
   public short formatCode() {
     return (short) (binary ? 1 : 0);
   }

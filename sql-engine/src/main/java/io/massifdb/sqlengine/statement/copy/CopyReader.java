@@ -4,9 +4,8 @@ import io.massifdb.expression.SqlException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes rows of the bytes of COPY FROM STDIN, in one of its formats. */
+/// Parses the bytes of COPY FROM STDIN into rows, in one of its formats.
 public sealed interface CopyReader permits CopyRecords, BinaryCopy {
-  /** Takes what a reader finds. */
   interface Sink {
     /**
      * @param line the number of the line on which the row ends, or of the row in binary format
@@ -14,20 +13,18 @@ public sealed interface CopyReader permits CopyRecords, BinaryCopy {
      */
     void row(List<@Nullable Object> values, long line, @Nullable String text);
 
-    /** The reader skipped a part of the input. */
+    /// Reports that the reader skipped part of the input.
     void warn(String message);
   }
 
-  /** The next bytes, which may end anywhere. */
+  /// Consumes the next bytes, which may end in the middle of a row.
   void feed(byte[] bytes);
 
-  /** No more will come; 22P04 when that is too early. */
+  /// Ends the input. Throws 22P04 if the data is incomplete.
   void finish();
 
-  /**
-   * Adds the place of a row that the sink got earlier to an error.
-   *
-   * @param column the index of the column at fault, or -1 for the whole row
-   */
+  /// Adds to an error the input position of a row that the sink received earlier.
+  ///
+  /// @param column the index of the column at fault, or -1 for the whole row
   SqlException locate(SqlException error, long line, @Nullable String text, int column);
 }

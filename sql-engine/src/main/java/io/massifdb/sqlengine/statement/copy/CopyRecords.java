@@ -91,7 +91,7 @@ public final class CopyRecords implements CopyReader {
 
   private void header(String line) {
     if (lines.endsInQuotes()) {
-      // The header has swallowed all rows.
+      // An unclosed quote made all rows part of the header.
       throw malformed("unterminated CSV quoted field", line);
     }
     if (!options.matchHeader()) {

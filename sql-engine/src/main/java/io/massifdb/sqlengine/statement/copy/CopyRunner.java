@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /** COPY FROM STDIN and TO STDOUT, as text, CSV or binary. */
 public final class CopyRunner {
-  /** COPY FROM skips a bare one at the start of its data, so a value's own is quoted or escaped. */
+  /// COPY FROM skips a bare byte order mark at the start of its data, so one that begins a value is
+  /// quoted or escaped.
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   private final SessionContext session;

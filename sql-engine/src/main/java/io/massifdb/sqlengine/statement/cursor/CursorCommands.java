@@ -91,7 +91,7 @@ public final class CursorCommands {
     fetch(portal, fetch, arguments, describeRows);
   }
 
-  /** FETCH and MOVE: rows of a cursor, with their description and a tag of its own. */
+  /// Runs FETCH or MOVE, and writes the row description, the rows and the command tag.
   private void fetch(
       Portal portal, Utility.Fetch fetch, Arguments arguments, boolean describeRows) {
     CursorRows rows = rows(portal);
@@ -102,7 +102,7 @@ public final class CursorCommands {
       return;
     }
     List<Column> columns = columns(portal);
-    // What Bind says goes before the BINARY of the cursor.
+    // The formats from Bind override the cursor's BINARY option.
     short[] formats = describeRows ? portal.resultFormats() : arguments.formats();
     if (describeRows) {
       results.rowDescription(ResultEncoder.withFormats(columns, formats));
@@ -199,7 +199,7 @@ public final class CursorCommands {
     rows.hold();
   }
 
-  /** The rows of a cursor that is being declared. */
+  /// Opens the rows of a cursor that is being declared.
   private CursorRows cursorRows(Portal portal, boolean keeps) {
     ParsedStatement parsed = Objects.requireNonNull(portal.statement().parsed());
     PlannedStatement plan =

@@ -51,11 +51,9 @@ public final class RoutineCursors {
     this.nowMicros = nowMicros;
   }
 
-  /**
-   * Returns the name.
-   *
-   * @param wanted null for one that is not in use
-   */
+  /// Opens a cursor and returns its name.
+  ///
+  /// @param wanted null to generate an unused name
   public String open(
       @Nullable String wanted, NestedStatement query, Bindings bindings, boolean scrolls) {
     if (wanted != null && portals.find(wanted) != null) {
@@ -117,7 +115,7 @@ public final class RoutineCursors {
     return commands.rows(portal);
   }
 
-  /// The account that the cursors share with the variables of routines.
+  /// Returns the memory account that cursors share with the variables of routines.
   public SessionMemory memory() {
     return commands.memory();
   }
@@ -132,7 +130,7 @@ public final class RoutineCursors {
         columns, passed, passed == 0 ? null : Arrays.asList(Objects.requireNonNull(last[0])));
   }
 
-  /** Reads the rest of its rows, so that it outlasts the transaction. */
+  /// Reads the cursor's remaining rows, so that it outlives the transaction.
   public void hold(String name) {
     Portal portal = find(name);
     var _ =
@@ -151,7 +149,8 @@ public final class RoutineCursors {
     portals.close(name);
   }
 
-  /** Returns what closes the cursors that are opened from now on, when a subtransaction fails. */
+  /// Returns an action that closes all cursors opened after this call, for when a subtransaction
+  /// fails.
   public Runnable closerOfNew() {
     Set<Portal> before = Set.copyOf(portals.all().values());
     return () ->

@@ -14,7 +14,7 @@ import io.massifdb.sqlengine.statement.ddl.rows.ColumnBackfill;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Statement;
 
-/// Decides whether a statement with CONCURRENTLY can leave the users of its tables alone.
+/// Decides whether a statement with CONCURRENTLY can run without blocking the users of its tables.
 final class ConcurrentChanges {
   private ConcurrentChanges() {}
 
@@ -41,7 +41,7 @@ final class ConcurrentChanges {
                         .isPresent()));
   }
 
-  /// The change as it will be made. The client is told where CONCURRENTLY has no effect.
+  /// Returns the change as it will be made, with a notice if CONCURRENTLY has no effect.
   static SchemaChange adapted(
       Statement statement,
       boolean asked,

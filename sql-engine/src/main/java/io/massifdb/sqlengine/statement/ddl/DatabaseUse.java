@@ -12,9 +12,9 @@ import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 import java.time.Duration;
 import java.util.List;
 
-/** Whoever drops or renames a database must be alone: nobody on any node may be connected to it. */
+/// Ensures that no session on any node is connected to a database that is being dropped or renamed.
 public final class DatabaseUse {
-  /** How often to look again: sessions that just ended may still be there. */
+  /// How many times to check again, since sessions that just ended may still be listed.
   private static final int LOOKS = 50;
 
   private static final Backoff POLL = Backoff.constant("database-use", Duration.ofMillis(100));
@@ -29,12 +29,10 @@ public final class DatabaseUse {
     this.checkCancelled = checkCancelled;
   }
 
-  /**
-   * Waits until nobody uses the databases that are gone or renamed afterwards; 55006 when somebody
-   * stays.
-   *
-   * @param force ends their sessions
-   */
+  /// Waits until the databases that the change drops or renames have no sessions. Throws 55006 if
+  /// one remains.
+  ///
+  /// @param force whether to terminate the sessions
   void end(CatalogSnapshot before, CatalogSnapshot after, boolean force) {
     for (DescriptorChange change : after.changesSince(before)) {
       if (change.before() instanceof DatabaseDescriptor database

@@ -40,10 +40,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * What a transaction's DDL needs around the commit: its last locks before it; after it, publishing
- * the catalog, restarting sequences and running index jobs.
- */
+/// The steps of a transaction's DDL around its commit. Before the commit it takes the last locks.
+/// After the commit it publishes the catalog, restarts sequences and runs index jobs.
 public final class DdlCommit {
   private final SessionContext session;
   private final TransactionCoordinator transactions;
@@ -79,7 +77,7 @@ public final class DdlCommit {
     this.executor = executor;
   }
 
-  /** Waits for the transactions that rely on a list of partitions to which this one adds. */
+  /// Waits for the transactions that rely on a partition list that this transaction extends.
   public void beforeCommit() {
     CatalogSnapshot before = transaction.schema().catalogBefore();
     if (before == null) {
@@ -104,10 +102,8 @@ public final class DdlCommit {
                 .toList());
   }
 
-  /**
-   * Publishes the committed catalog and does what is left; an error leaves a consistent catalog
-   * behind.
-   */
+  /// Publishes the committed catalog and runs the remaining work. An error leaves the catalog
+  /// consistent.
   public void afterCommit(SessionTransaction.Committed committed) {
     try {
       publish(committed);
@@ -120,7 +116,8 @@ public final class DdlCommit {
   private void publish(SessionTransaction.Committed committed) {
     CatalogCommit commit = requireNonNull(committed.ddl());
     try {
-      // First, because publishing may wait for other transactions or be cancelled.
+      // Restart sequences first, because publishing may wait for other transactions or be
+      // cancelled.
       for (SchemaWork item : committed.work()) {
         if (item instanceof SchemaWork.Restart restart) {
           sequences.set(restart.sequence, restart.position);
@@ -165,7 +162,8 @@ public final class DdlCommit {
     } finally {
       owner.releaseTo(mark);
     }
-    // An older transaction may have come to the parent only now, and still routed rows here.
+    // An older transaction may have reached the parent only now, and still routed rows to this
+    // table.
     owner.awaitOlderUsers(tableId, false, 0);
   }
 

@@ -15,7 +15,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 
-/** Tells DDL and commands who runs them, and under which catalog they resolve names. */
+/// Creates the [DdlContext] of DDL and commands: the user, and the catalog in which names resolve.
 public final class DdlContexts {
   private final SessionContext session;
   private final CatalogStore catalogStore;
@@ -43,7 +43,8 @@ public final class DdlContexts {
     return of(catalog, session.searchPath().forDefinitions());
   }
 
-  /** For work outside the session's transaction, whose catalog the search path would lease. */
+  /// For work outside the session's transaction. Reading the search path would lease that
+  /// transaction's catalog.
   DdlContext withoutSearchPath(CatalogSnapshot catalog) {
     return of(catalog, List.of());
   }
@@ -62,7 +63,7 @@ public final class DdlContexts {
         session.user().isTrusted());
   }
 
-  /** Under the transaction's catalog; opens a transaction unless one is open. */
+  /// Returns a context with the transaction's catalog, opening a transaction if needed.
   public DdlContext current() {
     transaction.ensure();
     return of(transaction.catalog());
@@ -77,7 +78,8 @@ public final class DdlContexts {
         () -> {
           transaction.ensure();
           CatalogSnapshot today = session.user().rights().catalog();
-          // These two name tables of the past, and check today's rights on each of them themselves.
+          // These two name tables in the transaction's catalog, which may be past, and check
+          // current rights on each table themselves.
           boolean namesTables =
               statement instanceof Utility.LockTable || statement instanceof Utility.CheckTable;
           return of(namesTables ? transaction.catalog() : today);

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Collects the locks of one DDL statement from what it names, changes and looks up.
 ///
-/// Objects that no other transaction can know take none: new and temporary ones.
+/// New and temporary objects need no locks, since no other transaction can see them.
 final class DdlLocks {
   private static final LockName ROLES = LockName.name(0, "");
 
@@ -72,7 +72,8 @@ final class DdlLocks {
     this.mode = concurrent ? LockMode.SHARE_UPDATE_EXCLUSIVE : handler.lockMode;
   }
 
-  /// Only an owner's statement queues, since even a waiting request keeps others out.
+  /// Adds locks on the named relations that the user owns. Only an owner may queue, since even a
+  /// waiting request blocks others.
   DdlLocks named() {
     for (SqlIdentifier name : handler.targets) {
       context
@@ -95,7 +96,7 @@ final class DdlLocks {
     add(relation.id(), mode);
   }
 
-  /// @param fences whether nodes may run that only a strong lock keeps away
+  /// @param fences whether older nodes may be running, which only a strong lock blocks
   DdlLocks changing(SchemaChange change, boolean fences) {
     CatalogSnapshot before = context.catalog();
     CatalogSnapshot after = change.catalog();
@@ -119,7 +120,7 @@ final class DdlLocks {
     return this;
   }
 
-  /// Whether the statement only validates constraints, which all writers keep already.
+  /// Whether the statement only validates constraints, which all writers already enforce.
   static boolean onlyValidates(Statement statement) {
     return statement instanceof Ddl.Alter it
         && Each.all(it.actions(), Ddl.AlterAction.ValidateConstraint.class::isInstance);
@@ -128,7 +129,7 @@ final class DdlLocks {
   private void changing(DescriptorChange change, CatalogSnapshot after) {
     writes.addWrite(change);
     if (change.before() instanceof RoleDescriptor role && role.superuser()) {
-      // The check that one superuser is left relies on the others.
+      // The check that one superuser remains relies on the other superusers.
       others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
     if (change.before() != null) {
@@ -140,7 +141,8 @@ final class DdlLocks {
     Map<Long, Long> oldKeys = referenced(context.catalog(), old);
     Map<Long, Long> keys = referenced(after, table);
     keys.forEach((key, parent) -> {
-      // Older transactions keep the copied keys of a leaving partition through its parent.
+      // Older transactions still enforce the copied keys of a detaching partition through its
+      // parent.
       if (!oldKeys.containsKey(key) && !detachesConcurrently()) {
         addTree(change.id(), LockMode.SHARE_ROW_EXCLUSIVE);
         addTree(parent, LockMode.SHARE_ROW_EXCLUSIVE);
@@ -176,7 +178,8 @@ final class DdlLocks {
     return concurrent && statement instanceof Ddl.Alter;
   }
 
-  /// The referenced tables by the oids of the keys, also of those that a partition inherits.
+  /// Returns the referenced table of each foreign key by the key's oid, including keys that a
+  /// partition inherits.
   private static Map<Long, Long> referenced(
       CatalogSnapshot catalog, @Nullable TableDescriptor table) {
     Map<Long, Long> keys = new TreeMap<>();
@@ -226,7 +229,8 @@ final class DdlLocks {
     };
   }
 
-  /// These objects have no locks of their own, since their database's descriptor holds them.
+  /// Whether casts, publications or extensions changed. They have no locks of their own, since the
+  /// database's descriptor holds them.
   private boolean concernsOtherDdl(DatabaseDescriptor old, DatabaseDescriptor now) {
     return !(statement instanceof Ddl.DefineExtension(ExtensionChange.Create _))
         && !(old.casts().equals(now.casts())
@@ -234,7 +238,7 @@ final class DdlLocks {
             && old.installations().equals(now.installations()));
   }
 
-  /// For tables that get new indexes for their rows later in the statement, as those of TRUNCATE do
+  /// Locks tables whose rows move to new indexes later in the statement, as those of TRUNCATE do
   /// after its triggers.
   DdlLocks emptying(List<TableDescriptor> tables) {
     tables.forEach(it -> {
@@ -244,7 +248,7 @@ final class DdlLocks {
     return this;
   }
 
-  /// A job keeps this mode when the statement's stronger one goes.
+  /// Adds the lock that a job keeps after the statement's stronger lock is released.
   DdlLocks forJobs(List<SchemaChange.NewIndex> indexes) {
     indexes.stream()
         .filter(it -> isShared(it.tableId()))

@@ -75,12 +75,10 @@ public final class DdlRows {
     this.ownStatements = executor.own();
   }
 
-  /**
-   * Makes the stored rows fit a change that the transaction has just written to its catalog.
-   *
-   * @param moving see {@link #moving}
-   * @param concurrent whether writers go on, who cannot break what it checks
-   */
+  /// Makes the stored rows fit a change that the transaction has just written to its catalog.
+  ///
+  /// @param moving see [#moving]
+  /// @param concurrent whether writers continue meanwhile; they cannot violate what is checked
   void adapt(
       Statement statement,
       SchemaChange change,
@@ -101,7 +99,7 @@ public final class DdlRows {
         });
     Set<Long> unfilled = new TreeSet<>(builds.inside());
     unfilled.removeAll(builds.empty());
-    // Before any check, which might read the index of the key.
+    // This comes before any check, which might read the key's index.
     for (TableDescriptor table : moving) {
       moveUnderPrimaryKey(table.id());
       unfilled.remove(table.id());
@@ -112,7 +110,7 @@ public final class DdlRows {
     change.checks().forEach(it -> check(it, concurrent || isKeptByWriters(statement, it, before)));
   }
 
-  /** The tables whose rows the statement moves from a hidden number to their primary key. */
+  /// Returns the tables whose rows the statement moves from a hidden row id to their primary key.
   List<TableDescriptor> moving(Statement statement, SchemaChange change, CatalogSnapshot before) {
     if (!(statement instanceof Ddl.Alter alter)) {
       return List.of();
@@ -120,7 +118,7 @@ public final class DdlRows {
     List<TableDescriptor> candidates = StorageKeys.candidates(change, before);
     List<TableDescriptor> moving =
         Each.filter(candidates, it -> journal.canRecordMove(it, change.catalog()));
-    // ADD PRIMARY KEY can do with an index, but a conversion would do nothing.
+    // ADD PRIMARY KEY can fall back to an index, but ALTER PRIMARY KEY would then do nothing.
     if (moving.size() < candidates.size()
         && Each.any(alter.actions(), it -> it instanceof Ddl.AlterAction.AlterPrimaryKey)) {
       version.require(FormatFeature.ORDERED_CHANGES, "ALTER PRIMARY KEY of a published table");
@@ -255,9 +253,8 @@ public final class DdlRows {
             evaluation);
   }
 
-  /**
-   * Then a row that is written during the check needs none, and the commit need not validate it.
-   */
+  /// Whether all writers already enforce the constraint. If so, rows written during the check are
+  /// valid, and the commit need not validate the check's reads.
   private boolean isKeptByWriters(
       Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
     return DdlLocks.onlyValidates(statement)
@@ -291,9 +288,8 @@ public final class DdlRows {
         && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
   }
 
-  /**
-   * Spares an empty table the planning of a query. That of a user's CHECK may itself find an error.
-   */
+  /// Whether the check can be skipped because the table is empty, which saves planning a query. A
+  /// user's CHECK is never skipped, since planning it may find an error.
   private boolean isMoot(SchemaChange.NewCheck check, TableDescriptor table) {
     return !check.error().state().equals(SqlState.CHECK_VIOLATION)
         && !table.isPartitioned()
@@ -321,8 +317,9 @@ public final class DdlRows {
     return RunAs.ownerOf(catalog.relation(id).orElseThrow(), catalog);
   }
 
-  /// One pass computes both the DEFAULT or USING of an ALTER TABLE and the table's own expressions.
-  /// It keeps the caller's rights, as in PostgreSQL, only if it can run no code of another role.
+  /// Chooses the role for a rewrite, which computes both the DEFAULT or USING of an ALTER TABLE and
+  /// the table's own expressions in one pass. It keeps the caller's rights, as in PostgreSQL, only
+  /// if it can run no code of another role.
   private RunAs rewriter(
       long tableId, boolean movesKeys, Statement statement, CatalogSnapshot before) {
     TableDescriptor table = transaction.catalog().table(tableId).orElseThrow();

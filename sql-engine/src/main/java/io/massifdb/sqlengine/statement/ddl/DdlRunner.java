@@ -49,13 +49,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * Runs DDL: computes the next catalog, takes the locks that the change needs ({@link DdlLocks}) and
- * adapts the rows in the session's transaction. After the commit {@link DdlCommit} tells all nodes.
- *
- * <p>An index that a statement creates or drops all alone goes through {@link IndexSteps} instead,
- * so that others can go on using its table.
- */
+/// Runs DDL: computes the next catalog, takes the locks that the change needs ([DdlLocks]) and
+/// adapts the rows in the session's transaction. After the commit [DdlCommit] tells all nodes.
+///
+/// If a transaction does nothing but create or drop an index, it goes through [IndexSteps] instead,
+/// so that other sessions can keep using the table.
 public final class DdlRunner {
   private final SessionContext session;
   private final CatalogStore catalogStore;
@@ -76,7 +74,7 @@ public final class DdlRunner {
   private final DdlJournal journal;
   private final DatabaseUse databaseUse;
 
-  /** Of a CREATE TABLE AS; -1 when it made none. */
+  /// The rows written by CREATE TABLE AS; -1 if no query ran.
   private long rowsWritten;
 
   public DdlRunner(
@@ -188,7 +186,8 @@ public final class DdlRunner {
     rowsWritten = rows.fillFromQuery(statement, arguments, before);
   }
 
-  /** The statement then runs as a whole, and moves the rows under the key that it builds. */
+  /// First turns the keys that the change rewrites into indexes. The statement then runs as a
+  /// whole, and moves the rows under the key that it builds.
   private void turnKeysIntoIndexes(Ddl statement, SchemaChange wanted, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
@@ -220,10 +219,8 @@ public final class DdlRunner {
     return KeyChange.settled(change, context.catalog());
   }
 
-  /**
-   * An error stands only once the statement has waited for its table, which another may be
-   * changing.
-   */
+  /// Runs a step and, before reporting its error, waits for the table's lock, since another
+  /// transaction may be changing the table.
   private static <T> T orAfterWaiting(Supplier<T> step, Runnable lockNamed) {
     try {
       return step.get();
@@ -316,10 +313,8 @@ public final class DdlRunner {
     rows.adapt(statement, change, before, builds, moving, concurrent);
   }
 
-  /**
-   * The catalog to change. The first DDL in a database of an earlier release resolves its
-   * definitions, while their names still mean what they meant.
-   */
+  /// Returns the catalog to change. The first DDL in a database from an earlier release resolves
+  /// the names in its definitions, before any of them can change meaning.
   private CatalogSnapshot withDefinitionsResolved() {
     CatalogSnapshot found = transaction.catalog();
     CatalogSnapshot resolved = Definitions.migrated(contexts.of(found));
@@ -347,10 +342,8 @@ public final class DdlRunner {
     }
   }
 
-  /**
-   * The transaction does one thing: if a job for that fails after the commit, nothing is left of
-   * it.
-   */
+  /// Whether the transaction does only this one thing, so that nothing of it remains if its job
+  /// fails after the commit.
   private boolean isAlone(Ddl statement) {
     return attempts.isAlone()
         && !(statement instanceof Ddl.Alter alter

@@ -15,11 +15,11 @@ import java.util.TreeSet;
 ///
 /// @param inside the tables whose indexes the transaction fills itself
 /// @param empty those of them that have no rows
-/// @param large the tables whose job would keep writers away for long
+/// @param large the tables whose job would block writers for long
 record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
   private static final int SMALL_ROWS = 1_000;
 
-  /// The statement has its locks.
+  /// The statement must already hold its locks.
   static IndexBuilds of(
       SchemaChange change,
       CatalogSnapshot before,
@@ -48,7 +48,7 @@ record IndexBuilds(Set<Long> inside, Set<Long> empty, Set<Long> large) {
     return builds;
   }
 
-  /// What is left for after the commit.
+  /// Returns the work that runs after the commit.
   List<SchemaWork> work(SchemaChange change, String sql) {
     List<SchemaWork> work = new ArrayList<>();
     change.newIndexes().stream()

@@ -24,10 +24,10 @@ import java.util.function.Predicate;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Carries DDL on roles over to large objects, which lie outside the catalog.
+/// Applies role DDL to large objects, which are stored outside the catalog.
 public record LargeObjectOwners(
     History history, ClusterSettings settings, SessionTransaction transaction) {
-  /// @param context before the statement
+  /// @param context the state before the statement
   public void follow(Statement statement, DdlContext context, CatalogSnapshot after) {
     if (statement instanceof Ddl.Owned owned) {
       dropOrReassign(owned, context);
@@ -59,8 +59,10 @@ public record LargeObjectOwners(
         });
   }
 
-  /// Entries that hold a role's old name follow it. Those that hold its new name were left by a
-  /// former role and pass to nobody, unless the name is a trusted user's whose tables it gets too.
+  /// Updates the entries that store an owner by name when a role is created or renamed. Entries
+  /// with the role's old name stay the role's. Entries with its new name were left by a former role
+  /// and become ownerless, unless the name is that of a trusted user whose tables the role also
+  /// inherits.
   private void takeName(
       @Nullable String oldName, String newName, CatalogSnapshot before, CatalogSnapshot after) {
     for (DatabaseDescriptor database : before.databases()) {
@@ -97,7 +99,7 @@ public record LargeObjectOwners(
         entry.length(), role, catalog, settings.isActive(FormatFeature.OWNERS_BY_ID));
   }
 
-  /// A transaction without writes reads through a snapshot, so that the writers of other roles'
+  /// A transaction without writes reads through a separate snapshot, so that writes to other roles'
   /// objects do not make it fail.
   private Map<Long, LargeObjectEntry> find(long databaseId, Predicate<LargeObjectEntry> wanted) {
     Transaction own = transaction.open();

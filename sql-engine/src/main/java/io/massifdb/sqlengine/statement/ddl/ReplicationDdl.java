@@ -24,12 +24,12 @@ import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
 
-/** Checks of DDL that need the cluster's version or the planner. */
+/// The checks of replication DDL that need the cluster's format version or the planner.
 public final class ReplicationDdl {
 
   private ReplicationDdl() {}
 
-  /** Refuses what older nodes could not read, and row filters that may give changing answers. */
+  /// Refuses definitions that older nodes could not read, and row filters that are not immutable.
   public static void check(
       CatalogSnapshot before,
       CatalogSnapshot after,
@@ -80,7 +80,8 @@ public final class ReplicationDdl {
         || (row != null && row.fields().stream().anyMatch(it -> usesLsn(it.type())));
   }
 
-  /** Many functions are stable only because they may print a date or a time. */
+  /// Many functions are marked stable only because they may format a date or time, so they count as
+  /// mutable only with such an argument or with none.
   private static boolean isMutable(Expression.Call call) {
     return call.function().isVolatile()
         || (call.function().isGatewayOnly() && !isBuiltInVariant(call.function()))

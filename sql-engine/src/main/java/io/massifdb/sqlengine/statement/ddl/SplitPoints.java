@@ -48,7 +48,6 @@ final class SplitPoints {
     return keys;
   }
 
-  /** Where all keys of the table lie. */
   KeySpan all(Ddl.Alter alter) {
     return KeySpan.prefix(new Key(KeyCodec.tablePrefix(searchPath.table(alter.name()).id())));
   }

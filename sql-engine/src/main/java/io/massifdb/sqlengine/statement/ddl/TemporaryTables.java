@@ -26,10 +26,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The end of a session's temporary tables. They are tables like any other, in a schema of their own
- * that {@link SearchPath} puts in front.
- */
+/// Applies ON COMMIT to a session's temporary tables, and drops them. They are ordinary tables in a
+/// separate schema that [SearchPath] searches first.
 public final class TemporaryTables {
   private final SessionContext session;
   private final TransactionCoordinator transactions;
@@ -61,7 +59,7 @@ public final class TemporaryTables {
     this.contexts = contexts;
   }
 
-  /** Before COMMIT: what ON COMMIT says. */
+  /// Applies each table's ON COMMIT action.
   public void beforeCommit() {
     // SET and SHOW must not need the catalog, which a node without a quorum cannot read.
     if (session.searchPath().temporarySchema().isEmpty()) {
@@ -114,7 +112,7 @@ public final class TemporaryTables {
     }
   }
 
-  /** DISCARD TEMP, or the end of the session. */
+  /// Drops all temporary objects, for DISCARD TEMP or at the end of the session.
   public void drop() {
     if (session.searchPath().temporarySchema().isEmpty()) {
       return;

@@ -4,11 +4,12 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Statement;
 
-/** Finds the statement behind the words and options of EXPLAIN. */
+/// Extracts the statement that follows the keywords and options of EXPLAIN.
 public final class ExplainText {
   private ExplainText() {}
 
-  /** The shortest tail of the text that starts at a word and is a statement of its own. */
+  /// Returns the longest tail of the text that starts at a word or parenthesis and parses as a
+  /// statement.
   public static String withoutExplain(String sql) {
     for (int i = "explain".length(); i < sql.length(); i++) {
       boolean wordStarts =

@@ -22,7 +22,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** EXPLAIN: checks its options, plans, runs the plan when asked to, and writes it down. */
+/// Implements EXPLAIN: checks the options, plans the statement, runs it for ANALYZE, and formats
+/// the plan.
 public final class Explainer {
   private final StatementPlanner planner;
   private final Clock clock;
@@ -32,9 +33,7 @@ public final class Explainer {
   private final boolean costs;
   private final boolean summary;
 
-  /**
-   * @throws SqlException for options and statements that cannot be
-   */
+  /// @throws SqlException for invalid options and statements that cannot be explained
   public Explainer(
       StatementPlanner planner, Clock clock, PlanExecutor executor, Utility.Explain explain) {
     this.planner = planner;
@@ -84,12 +83,11 @@ public final class Explainer {
     return "json".equalsIgnoreCase(explain.options().getOrDefault("format", "text"));
   }
 
-  /** The one column of the answer. */
   public static Column column(Utility.Explain explain) {
     return new Column("QUERY PLAN", 0, 0, isJson(explain) ? SqlType.JSON : SqlType.TEXT, (short) 0);
   }
 
-  /** The rows of the answer. ANALYZE measures {@code atEnd} as a part of the statement. */
+  /// Returns the result rows. ANALYZE measures `atEnd` as part of the statement.
   public List<String> explain(ParsedStatement inner, Arguments arguments, Runnable atEnd) {
     long started = nanos();
     PlannedStatement plan = executor.plans().forRun(inner, arguments.types(), arguments.values());

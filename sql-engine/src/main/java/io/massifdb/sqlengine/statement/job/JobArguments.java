@@ -57,7 +57,7 @@ public final class JobArguments {
     return TextFormat.format(value, type, evaluation);
   }
 
-  /** What AS OF SYSTEM TIME means, given the oracle's present. */
+  /// Resolves an AS OF SYSTEM TIME argument, given the oracle's current time.
   public Timestamp moment(TextArgument argument, long nowMillis) {
     AsOf asOf = new AsOf(AsOf.Kind.EXACT, text(argument), 0);
     return Timestamp.endOfMillis(AsOfTimestamp.millis(asOf, nowMillis, evaluation));
@@ -68,7 +68,7 @@ public final class JobArguments {
     return argument == null ? null : text(argument);
   }
 
-  /** As {@link #option}, for one that must be given a value. */
+  /// Like [#option], but the option must have a value.
   public @Nullable String secret(Map<String, TextArgument> options, String name) {
     if (TextArgument.PRESENT.equals(options.get(name))) {
       throw new SqlException(SqlState.SYNTAX_ERROR, name + " requires a value");
@@ -85,7 +85,7 @@ public final class JobArguments {
     };
   }
 
-  /** 0A000 for any other option. */
+  /// Throws 0A000 for any other option.
   public void requireKnown(Map<String, TextArgument> options, String... known) {
     for (String name : options.keySet()) {
       if (!List.of(known).contains(name)) {

@@ -61,7 +61,7 @@ public final class JobCommands {
     bound.requireFor(parsed);
     version.require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
-    // A job is no part of a transaction: it would neither see its writes nor end with it.
+    // A job is not part of a transaction: it would neither see its writes nor end with it.
     if (!statement.isShow() && (transaction.inBlock() || !transaction.isUntouched())) {
       throw new SqlException(
           SqlState.ACTIVE_SQL_TRANSACTION,
@@ -83,10 +83,8 @@ public final class JobCommands {
     rows.complete(statement.tag());
   }
 
-  /**
-   * Returns the job when it has succeeded, and else throws its error. The session gives up its
-   * catalog first, so that it holds up no schema change. If it is cancelled, the job goes on.
-   */
+  /// Waits for the job and returns it, or throws its error. The session releases its catalog first,
+  /// so that it blocks no schema change. If the statement is cancelled, the job continues.
   public Job await(Job job) {
     transaction.releaseCatalog();
     Job ended = nodeJobs.await(job.id(), session.interruption()::check);

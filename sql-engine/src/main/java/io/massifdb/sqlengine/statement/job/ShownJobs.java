@@ -13,7 +13,6 @@ public final class ShownJobs {
 
   private ShownJobs() {}
 
-  /** By id. */
   public static List<StatisticsPort.Job> all(Jobs jobs) {
     return Each.map(jobs.all(), ShownJobs::shown);
   }

@@ -24,10 +24,8 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the statistics views show one session: the counts of all nodes, added up. A statement asks
- * once, however often it reads them. Confined to the session's thread.
- */
+/// Provides a session's statistics views with the sums of all nodes' counts. A statement asks the
+/// nodes once, however often it reads the views. Confined to the session's thread.
 public final class SessionStatistics implements StatisticsPort {
   /** Thousands of statements with their plans take longer than the usual second. */
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -42,9 +40,7 @@ public final class SessionStatistics implements StatisticsPort {
   private @Nullable Counts databases;
   private final Map<Detail, Statements> statements = new EnumMap<>(Detail.class);
 
-  /**
-   * @param warnings is told a view, and which nodes are missing from it; null when none is
-   */
+  /// @param warnings receives a view's name and a description of the nodes missing from it, or null
   public SessionStatistics(
       Jobs jobs,
       StatisticsStore statistics,

@@ -23,7 +23,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What surrounds every statement: timeouts, cancellation, retries, listeners, shown activity. */
+/// Wraps every statement with timeouts, cancellation, retries, listeners and activity reporting.
 public final class StatementLifecycle {
   private final SessionSequences sequences;
   private final CatalogStore catalog;
@@ -83,7 +83,6 @@ public final class StatementLifecycle {
     }
   }
 
-  /** See {@link StatementListeners#textArrives}. */
   public void textArrives(String text) {
     watch.textArrives(text);
   }
@@ -92,23 +91,20 @@ public final class StatementLifecycle {
     statement.notices().forEach(text -> results.notice("NOTICE", "42622", text));
   }
 
-  /** Says how often the next statement will be repeated at once, for those who want to know. */
+  /// Tells the sequences how many repeats of the next statement follow it in the input.
   public void repeats(IntSupplier count) {
     sequences.statementRepeats(count);
   }
 
-  /**
-   * Runs a statement, again and again while that can be hidden from the client.
-   *
-   * @param alone the implicit transaction consists of this statement: it is committed here
-   */
+  /// Runs a statement, retrying it for as long as the client cannot notice.
+  ///
+  /// @param alone whether the statement is the whole implicit transaction, which is then committed
+  ///   here
   public void attempt(String sql, boolean alone, Attempts.Body body) {
     attempt(sql, alone, false, body);
   }
 
-  /**
-   * @param continues it gives more rows of a portal that has run before
-   */
+  /// @param continues whether it fetches more rows from a portal that has run before
   public void attempt(String sql, boolean alone, boolean continues, Attempts.Body body) {
     begin(sql, continues);
     Clock.Timer timeout = startTimeout();
@@ -136,7 +132,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** Runs work that is left of statements which have ended, as a statement runs. */
+  /// Runs leftover work of statements that have ended, with the lifecycle of a statement.
   public void resume(String sql, Runnable work) {
     begin(sql, true);
     Clock.Timer timeout = startTimeout();
@@ -174,7 +170,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** Commits what is open outside of a block, as the remainder of the last statement. */
+  /// Commits the implicit transaction, accounting it as the remainder of the last statement.
   public void commitImplicit() {
     if (transaction.status() != SessionTransaction.Status.IMPLICIT || watch.isRunning()) {
       attempts.commitImplicit();
@@ -193,7 +189,7 @@ public final class StatementLifecycle {
     watch.end(null);
   }
 
-  /** Parsing and planning outside of a running statement obey cancel requests and timeouts too. */
+  /// Runs parsing or planning outside a running statement, subject to cancel requests and timeouts.
   public <T extends @Nullable Object> T stoppable(String sql, Supplier<T> step) {
     transaction.audit().statementBegins(sql);
     transaction.statementBegins();
@@ -222,7 +218,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** For a statement that goes on over several messages, until {@link #end}. */
+  /// Begins a statement that spans several messages, until [#end].
   public void begin(String sql) {
     begin(sql, false);
   }
@@ -240,23 +236,21 @@ public final class StatementLifecycle {
     watch.begin(sql, remainder, now);
   }
 
-  /**
-   * Does nothing when no statement runs.
-   *
-   * @param failure as the client is told; null for success
-   */
+  /// Ends the running statement, if there is one.
+  ///
+  /// @param failure the error as the client sees it; null for success
   public void end(@Nullable Throwable failure) {
     watch.end(failure);
   }
 
-  /** Ends the running statement, and returns the error that the client is told. */
+  /// Ends the running statement, and returns the error for the client.
   private RuntimeException fail(RuntimeException failure) {
     try {
       RuntimeException error = attempts.translated(failure);
       watch.end(error);
       return error;
     } finally {
-      watch.end(failure); // a failure without a translation
+      watch.end(failure); // in case the translation threw
     }
   }
 

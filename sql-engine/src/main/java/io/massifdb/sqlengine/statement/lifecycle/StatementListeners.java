@@ -11,10 +11,9 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlengine.transaction.usage.SessionUsage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who hears of the statements of a session, on its thread. None of them may throw. They have no
- * common interface, because calls through one cost a read by key half a percent.
- */
+/// The listeners that are notified of a session's statements, on its thread. None of them may
+/// throw. They have no common interface, because calling through one slows a point read by half a
+/// percent.
 public final class StatementListeners {
   private final @Nullable StatementTrace trace;
   private final SlowStatements slow;
@@ -40,14 +39,13 @@ public final class StatementListeners {
     this.statistics = statistics;
   }
 
-  /** The next statements are parts of this text, which has the comments around them too. */
+  /// Announces the client's text, including comments, that contains the next statements.
   void textArrives(String text) {
     if (trace != null) {
       trace.textArrives(text);
     }
   }
 
-  /** Before any work. */
   void begins(RunningStatement statement) {
     if (trace != null) {
       trace.begins(statement);
@@ -55,7 +53,7 @@ public final class StatementListeners {
     usage.begins(statement);
   }
 
-  /** After the commit of a statement that is its whole transaction; once for all its attempts. */
+  /// Called once for all attempts, and after the commit if the statement is its whole transaction.
   void ends(RunningStatement statement) {
     statistics.ends(statement);
     usage.ends(statement);

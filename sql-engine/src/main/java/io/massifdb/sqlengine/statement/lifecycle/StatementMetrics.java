@@ -14,10 +14,11 @@ final class StatementMetrics {
   private final Metrics metrics;
   private final SessionTransaction transaction;
 
-  /** Of the last statement, while it is not counted because its implicit transaction is open. */
+  /// The duration of the last statement, which is not counted yet because its implicit transaction
+  /// is open.
   private long uncommittedNanos = NONE;
 
-  // How much of the session's account of waits is counted.
+  // The session's wait times that have already been counted.
   private long lockNanos;
   private long consensusNanos;
   private long oracleNanos;
@@ -39,7 +40,7 @@ final class StatementMetrics {
     countWaits();
   }
 
-  /** A statement that the client's Sync commits takes until then, and fails if the commit does. */
+  /// A statement that the client's Sync commits lasts until then, and fails if the commit does.
   private void count(RunningStatement statement, boolean failed) {
     if (uncommittedNanos != NONE && !statement.isRemainder()) {
       metrics.statement(false, uncommittedNanos);
@@ -57,7 +58,7 @@ final class StatementMetrics {
     }
   }
 
-  /** As the connection tells it to the client. */
+  /// Returns the SQLSTATE that the connection reports to the client.
   private static SqlState stateOf(Throwable failure) {
     return switch (failure) {
       case SqlException known -> known.state();

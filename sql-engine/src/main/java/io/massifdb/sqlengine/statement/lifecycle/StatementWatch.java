@@ -60,7 +60,8 @@ public final class StatementWatch {
     statement.release();
   }
 
-  /** The number that ends the command tag; of a portal that is read in pieces, this piece. */
+  /// Returns the row count in the command tag or, for a portal that is read in pieces, that of this
+  /// piece.
   private long rows() {
     String tag = results.takeTag();
     if (tag == null || statement.isRemainder()) {

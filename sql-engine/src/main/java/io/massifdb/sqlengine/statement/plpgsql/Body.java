@@ -16,14 +16,12 @@ import java.util.Arrays;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A program and what its session has learnt by running it: plans, and the types of its variables.
- */
+/// A parsed program with its session's cached plans and variable types.
 final class Body {
   final Program program;
   final Surroundings runtime;
 
-  /** As the context of an error names the routine. */
+  /// The routine's name as shown in error contexts.
   final String name;
 
   /** The collation of the call's arguments, which variables without COLLATE take. */
@@ -33,11 +31,10 @@ final class Body {
   private final @Nullable SqlType[] types;
   private @Nullable CatalogSnapshot typesCatalog;
 
-  /** A piece of SQL, ready to run. */
   static final class Prepared {
     final NestedStatement statement;
 
-    /** The last plan, and its one value as an expression if it reads no table. */
+    /// The last plan and, if it reads no table, its single value as a compiled expression.
     @Nullable PlannedStatement plan;
 
     @Nullable CompiledExpression simple;
@@ -60,7 +57,7 @@ final class Body {
     return known != null ? known : keep(sql.id(), SqlParser.parseOne(sql.text()));
   }
 
-  /** A second statement that is made of the piece. */
+  /// Returns a second statement derived from the same piece of SQL.
   Prepared derived(Sql sql, UnaryOperator<ParsedStatement> change) {
     int place = program.sqlCount() + sql.id();
     Prepared known = prepared[place];
@@ -73,7 +70,8 @@ final class Body {
     return made;
   }
 
-  /** Of a variable whose type the catalog says; it follows the catalog's changes. */
+  /// Returns the type of a variable that is declared by a catalog type. It is resolved again when
+  /// the catalog changes.
   SqlType type(Variable variable) {
     CatalogSnapshot catalog = runtime.transaction().catalog();
     if (!catalog.equals(typesCatalog)) {

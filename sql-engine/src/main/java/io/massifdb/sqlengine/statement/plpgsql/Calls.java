@@ -19,7 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** CALL or DO as a command, whose routine may end the transaction if the running one may. */
+/// Runs CALL or DO inside a routine. The called routine may end the transaction if the calling one
+/// may.
 record Calls(Frame frame, Sql sql) {
   /** Before the arguments in the row of {@link Utility.Call#argumentsQuery}. */
   private static final int LEADING_COLUMNS = 2;

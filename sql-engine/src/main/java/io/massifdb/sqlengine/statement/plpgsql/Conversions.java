@@ -54,7 +54,7 @@ final class Conversions {
     return Casts.applyModifiers(parsed, to, false);
   }
 
-  /** Fields go by their places; missing ones are NULL and further ones are dropped. */
+  /// Converts fields by position. Missing fields are NULL and extra ones are dropped.
   private RecordValue fields(Datum row, RowType to, EvaluationContext evaluation) {
     List<@Nullable Object> values = new ArrayList<>(to.fields().size());
     for (RowType.Field field : to.fields()) {

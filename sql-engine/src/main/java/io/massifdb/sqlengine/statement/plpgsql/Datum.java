@@ -20,7 +20,7 @@ record Datum(@Nullable Object value, SqlType type) {
     return new Datum(new RecordValue(Objects.requireNonNull(type.row()).types(), values), type);
   }
 
-  /** With a type that has fields, if it is a row. */
+  /// Gives an anonymous record a row type with the fields f1, f2 and so on.
   Datum described() {
     if (!(value instanceof RecordValue record) || type.row() != null) {
       return this;
@@ -30,7 +30,7 @@ record Datum(@Nullable Object value, SqlType type) {
     return new Datum(value, SqlType.row(RowType.of(fields)));
   }
 
-  /** NULL where a row is NULL or too short. */
+  /// Returns a field, which is NULL if the row is NULL or too short.
   Datum field(int index) {
     if (value instanceof RecordValue record && index < record.values().size()) {
       return new Datum(record.values().get(index), record.types().get(index));

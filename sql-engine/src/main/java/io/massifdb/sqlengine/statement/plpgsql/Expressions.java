@@ -46,9 +46,7 @@ final class Expressions {
     return evaluate(condition, SqlType.BOOLEAN) instanceof Boolean truth && truth;
   }
 
-  /**
-   * @param what is null, for the error
-   */
+  /// @param what the error message if the value is null
   Object required(Sql sql, SqlType type, String what) {
     Object value = evaluate(sql, type);
     if (value == null) {
@@ -110,9 +108,8 @@ final class Expressions {
         evaluate(frame.body.derived(element, it -> assigning(it, assign.temporary())), element));
   }
 
-  /**
-   * {@code SELECT a[i].f} becomes the query of all of {@code a} with the parameter in that place.
-   */
+  /// Rewrites `SELECT a[i].f` into a query that returns all of `a`, with that element replaced by
+  /// the parameter.
   private static ParsedStatement assigning(ParsedStatement element, int parameter) {
     QueryBody.Select select =
         (QueryBody.Select) ((Statement.Query) element.statement()).node().body();

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code plpgsql.extra_errors} and {@code plpgsql.extra_warnings} ask to be told of. */
+/// Implements the checks that `plpgsql.extra_errors` and `plpgsql.extra_warnings` enable.
 record ExtraChecks(Surroundings runtime) {
   void shadowed(String variable) {
     report(
@@ -46,7 +46,7 @@ record ExtraChecks(Surroundings runtime) {
     runtime.results().notice("WARNING", problem.apply(setting));
   }
 
-  /** The one that names the check; null if neither does. */
+  /// Returns the setting that enables the check, or null if neither does.
   private @Nullable String setting(String check) {
     for (String name : List.of("extra_errors", "extra_warnings")) {
       String checks = runtime.setting(name, "none");

@@ -33,7 +33,7 @@ final class FirstRow implements RowSink {
     return count;
   }
 
-  /** So many NULLs when there was no row. */
+  /// Returns the first row, or `width` NULLs if there was none.
   List<@Nullable Object> values(int width) {
     return Arrays.asList(first == null ? new @Nullable Object[width] : first);
   }

@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The variables of one call, and where it stands. */
+/// The variables and the current position of one call.
 final class Frame {
   final PlPgSql language;
   final Body body;
@@ -42,7 +42,7 @@ final class Frame {
 
   final Map<String, StoredRows> relations = new HashMap<>(0);
 
-  /** Null between statements, when {@link #phase} says what happens. */
+  /// The running line. Null between statements, when [#phase] describes the position.
   Command.@Nullable Line line;
 
   String phase = "";
@@ -58,7 +58,7 @@ final class Frame {
   private final SessionMemory.Values values;
   private final SqlType[] declared;
 
-  /** As declared, but for records, which have the type of their value. */
+  /// The current types: as declared, except that a record has the type of its value.
   private final SqlType[] types;
 
   private final List<SqlType> typeList;
@@ -83,7 +83,7 @@ final class Frame {
     define(body.program.found(), new Datum(false, SqlType.BOOLEAN));
   }
 
-  /** Its parameters are the variables as they are at each moment. */
+  /// Returns a context whose parameters are a live view of the variables.
   EvaluationContext evaluation() {
     if (evaluation == null) {
       evaluation = runtime.executor().evaluation(values);
@@ -91,7 +91,7 @@ final class Frame {
     return evaluation;
   }
 
-  /** Another transaction may have begun, with a time of its own. */
+  /// Refreshes the transaction time, since a new transaction may have begun.
   void renewTime() {
     evaluation = null;
     var _ = evaluation().transactionMicros();
@@ -101,14 +101,13 @@ final class Frame {
     return body.program.variables().get(slot);
   }
 
-  /// Gives the memory of the variables back when the call ends.
+  /// Releases the variables' memory when the call ends.
   void release() {
     values.close();
   }
 
   // ---- values
 
-  /** Gives a variable its type with its value. */
   void define(int slot, Datum datum) {
     values.set(slot, datum.value());
     declared[slot] = datum.type();
@@ -175,8 +174,8 @@ final class Frame {
     }
   }
 
-  /// Without a row, all places become NULL. As in PostgreSQL, the domains of a row variable's
-  /// fields are then not checked.
+  /// Assigns a result row. Without a row, all targets become NULL and, as in PostgreSQL, the
+  /// domains of a row variable's fields are not checked.
   void assignRow(List<Place> places, List<Column> columns, @Nullable List<@Nullable Object> row) {
     SqlType target = declared[places.getFirst().slot()];
     RowType fields = target.row();
@@ -195,7 +194,7 @@ final class Frame {
     }
   }
 
-  /** A row goes into one row variable, or field by field into the places. */
+  /// Assigns a row to one row variable, or field by field to the targets.
   void assignRow(List<Place> places, Datum row) {
     Place first = places.getFirst();
     if (places.size() == 1
@@ -275,7 +274,7 @@ final class Frame {
     return known;
   }
 
-  /** Of EXECUTE, which sees transition tables and no variables. */
+  /// Returns the bindings for EXECUTE, which sees transition tables but no variables.
   Bindings bindings(Sql sql, List<Datum> using) {
     List<@Nullable Object> given = new ArrayList<>();
     using.forEach(it -> given.add(it.value()));
@@ -334,12 +333,12 @@ final class Frame {
     return "PL/pgSQL function " + body.name + place + (phase.isEmpty() ? "" : " " + phase);
   }
 
-  /** This call and those around it. */
+  /// Describes this call and its callers.
   String stack() {
     return where() + callers();
   }
 
-  /** The calls around this one, each line behind a line break. */
+  /// Describes the callers, with a line break before each line.
   String callers() {
     StringBuilder stack = new StringBuilder();
     for (Frame it = caller; it != null; it = it.caller) {
@@ -351,7 +350,7 @@ final class Frame {
     return stack.toString();
   }
 
-  /** Runs an SQL statement, which errors and called routines then have in their context. */
+  /// Runs an SQL statement, and adds it to the context of errors and of called routines.
   <T extends @Nullable Object> T running(String sql, Supplier<T> work) {
     statement = sql;
     try {
@@ -368,7 +367,7 @@ final class Frame {
     return "SQL statement \"" + Redaction.withoutSecrets(sql) + "\"";
   }
 
-  /** The error with this call's place in its context, once. */
+  /// Adds this call's position to the error's context, at most once.
   SqlException describe(SqlException error) {
     if (!error.equals(described)) {
       described = withContext(error, where());
@@ -376,13 +375,13 @@ final class Frame {
     return Objects.requireNonNull(described);
   }
 
-  /** For RAISE by itself. */
+  /// Marks an error that a bare RAISE rethrows, so that its context is not extended.
   SqlException again(SqlException error) {
     described = error;
     return error;
   }
 
-  /** A position would count in a text that the client has not sent. */
+  /// Drops the error's position, which would refer to a text that the client did not send.
   private static SqlException withContext(SqlException error, String line) {
     String inner = error.context();
     return error.withPosition(0).withContext(inner == null ? line : inner + "\n" + line);

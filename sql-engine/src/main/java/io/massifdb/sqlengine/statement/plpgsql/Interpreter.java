@@ -16,18 +16,16 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the commands of one call. A jump travels outwards as the result of each command that it
- * leaves.
- */
+/// Runs the commands of one call. A jump (EXIT, CONTINUE or RETURN) propagates outward as the
+/// result of each command that it leaves.
 final class Interpreter {
-  /** No block or loop has that number. */
+  /// The jump for RETURN. Its target matches no block or loop.
   private static final Command.Exit RETURN = new Command.Exit(-1, false, null);
 
   final Frame frame;
   final Expressions expressions;
 
-  /** Counts the turns of all loops, since short ones may be nested. */
+  /// Counts the iterations of all loops together, since short loops may be nested.
   int turns;
 
   final Statements statements;
@@ -196,22 +194,21 @@ final class Interpreter {
       }
       closeCursors.run();
     } finally {
-      // Whoever catches an error further out undoes this block with its own.
+      // An outer handler that catches the error undoes this block along with its own.
       transaction.savepoints().endSubtransaction(handler == null);
     }
     return handle(caught, handler, block.errorSlot());
   }
 
-  /**
-   * A reader can provoke such a refusal by its choice of a time. A handler that answered "not
-   * banned" to it would let the reader past a policy.
-   */
+  /// Such a refusal must not be caught. A reader can provoke it by choosing a read time, and a
+  /// handler that turned it into "not banned" would let the reader past a policy.
   private boolean refusesThePast(SqlException error) {
     return error.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)
         && frame.runtime.transaction().readsChosenPast();
   }
 
-  /** A statement that is told to stop goes on only for a handler of just that. */
+  /// Returns the error that handlers may catch, or null. An interrupted statement continues only if
+  /// a handler matches the interruption's own error.
   private @Nullable SqlException catchable(RuntimeException failure, Command.Block block) {
     Interruption interruption = frame.runtime.session().interruption();
     SqlException reason = interruption.reason();

@@ -36,7 +36,7 @@ final class Loops {
     this.line = frame.line;
   }
 
-  /** Returns a jump that goes further out. */
+  /// Returns the jump that leaves this loop for an outer target, or null.
   Command.@Nullable Exit run() {
     switch (loop.turns()) {
       case Command.Turns.While(Sql condition) -> {

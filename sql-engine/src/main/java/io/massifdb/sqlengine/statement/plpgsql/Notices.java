@@ -7,11 +7,9 @@ import io.massifdb.sqlengine.state.activity.RunningStatement;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Decides when what RAISE says leaves. A statement that may be run again holds its messages, so
- * that its client hears each once. But the notices of a DO block or of a long statement show its
- * progress: those leave at once, and another attempt repeats them.
- */
+/// Decides when RAISE messages are sent. A statement that may be retried holds them back, so that
+/// the client gets each only once. The notices of a DO block or a long statement show progress, so
+/// they are sent at once, and a retry repeats them.
 final class Notices {
   private static final long HOLD_NANOS = 1_000_000_000;
 

@@ -59,7 +59,6 @@ public final class PlPgSql implements Language {
     return new PlRoutine(this, instance);
   }
 
-  /** The statement DO. */
   public void run(Utility.Do block) {
     Body body = parse(block);
     Supplier<@Nullable Datum> call =
@@ -118,7 +117,8 @@ public final class PlPgSql implements Language {
     }
   }
 
-  /// Also ends the calls within it, which may have had no stack left to do so themselves.
+  /// Releases the frame and any inner frames, which a stack overflow may have kept from releasing
+  /// themselves.
   private void leave(Frame frame) {
     for (Frame it = running; it != null && !it.equals(frame.caller); it = running) {
       it.release();

@@ -58,7 +58,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     if (options.volatility() != RoutineOptions.Volatility.VOLATILE) {
       return NestedStatements.Mode.READ_ONLY;
     }
-    // The end of a transaction would take the role or the settings away.
+    // Ending the transaction would reset the routine's role or settings.
     boolean mayCommit =
         routine.kind() == RoutineDescriptor.Kind.PROCEDURE
             && !options.securityDefiner()
@@ -66,7 +66,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     return mayCommit ? NestedStatements.Mode.NON_ATOMIC : NestedStatements.Mode.ATOMIC;
   }
 
-  /** The types of the declarations must exist. */
+  /// Checks the routine at creation, including that its declared types exist.
   void validate() {
     if (Headings.isTrigger(routine) && !routine.parameters().isEmpty()) {
       throw new SqlException(
@@ -220,7 +220,6 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     }
   }
 
-  /** The set that one call returns. */
   private final class Rows implements Results {
     private final Frame frame;
     private final Consumer<@Nullable Object> sink;

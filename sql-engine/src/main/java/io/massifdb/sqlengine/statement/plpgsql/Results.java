@@ -4,12 +4,12 @@ import io.massifdb.pgwire.ResultSink.Column;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes what a call returns before its end. */
+/// Receives the rows of a set-returning call.
 interface Results {
   /** RETURN NEXT; null for the output parameters. */
   void next(@Nullable Datum value);
 
-  /** Before the rows of RETURN QUERY, or after none. */
+  /// Checks the columns of RETURN QUERY. Called before its rows, and also if it has none.
   void requireColumns(List<Column> columns);
 
   /** A row of RETURN QUERY. */

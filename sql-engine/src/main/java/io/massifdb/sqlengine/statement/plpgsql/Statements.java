@@ -20,13 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the SQL statements of one call, written or computed. */
+/// Runs the static and dynamic SQL statements of one call.
 final class Statements {
   private final Frame frame;
   private final Expressions expressions;
   private final NestedStatements nested;
 
-  /** A statement with what it is given. */
   record Ready(NestedStatement statement, Bindings bindings) {}
 
   Statements(Frame frame, Expressions expressions) {

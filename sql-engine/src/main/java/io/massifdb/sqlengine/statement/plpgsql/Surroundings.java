@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the programs of one session work with. */
+/// The session services that PL/pgSQL programs use.
 record Surroundings(
     SessionContext session,
     ResultSink results,

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** What a trigger function sees of its trigger. */
+/// Defines NEW, OLD, the `TG_` variables and the transition tables of a trigger function.
 final class TriggerVariables {
   /** A trigger function has no parameters, so these have the first slots. */
   static final List<String> NAMES = Headings.TRIGGER_VARIABLES;

@@ -63,7 +63,8 @@ public final class StatementPreparer {
     return prepare(statement, given);
   }
 
-  /** A query or DML in the present, without notices or any other effect; else null. */
+  /// Prepares a query or DML statement without notices or other side effects. Returns null for any
+  /// other statement and for AS OF.
   public @Nullable PreparedStatement prepareAhead(FrontendMessage.Parse message) {
     List<ParsedStatement> parsed = SqlParser.parse(message.sql());
     return parsed.size() == 1
@@ -81,7 +82,7 @@ public final class StatementPreparer {
     return given;
   }
 
-  /** Null when there is none: then the statement says which type it is. */
+  /// Returns null for an unknown oid; the type is then inferred from the statement.
   private @Nullable SqlType type(int oid) {
     SqlType type = SqlType.fromOid(oid, -1);
     return type == null ? CatalogTypes.byOid(oid, catalog.latest(), databaseId) : type;

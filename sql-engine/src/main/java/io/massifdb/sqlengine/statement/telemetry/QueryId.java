@@ -1,6 +1,7 @@
 package io.massifdb.sqlengine.statement.telemetry;
 
-/** As an argument of a logger. JSON gets it as a string, since many readers round 64 bits. */
+/// A query id as a logger argument. JSON logs write it as a string, since many readers round 64-bit
+/// numbers.
 public record QueryId(long value) {
   @Override
   public String toString() {

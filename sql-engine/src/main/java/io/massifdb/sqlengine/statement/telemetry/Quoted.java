@@ -27,7 +27,7 @@ public record Quoted(String text) {
           line.append(escape(unit));
         }
       }
-      // Half of a pair, left by a cut: strict JSON parsers refuse it.
+      // Truncation can leave half a surrogate pair, which strict JSON parsers refuse.
       case Character.SURROGATE -> line.append('?');
       default -> line.appendCodePoint(point);
     }

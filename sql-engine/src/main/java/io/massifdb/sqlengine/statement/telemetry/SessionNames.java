@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.statement.telemetry;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 
-/** Who runs a statement, and where. */
+/// The user, database and application of a session, for logs and traces.
 record SessionNames(CatalogStore catalog, SessionContext session, int processId) {
   String user() {
     return session.user().current();
@@ -18,7 +18,7 @@ record SessionNames(CatalogStore catalog, SessionContext session, int processId)
         .orElse("");
   }
 
-  /** Cut as PostgreSQL cuts it. */
+  /// Truncated to PostgreSQL's length.
   String application() {
     String name = session.settings().get("application_name");
     return name.substring(0, Math.min(name.length(), 63));

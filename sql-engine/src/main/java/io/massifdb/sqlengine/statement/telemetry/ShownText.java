@@ -7,7 +7,7 @@ import io.massifdb.sqlfrontend.lexer.SecretWords;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The text of a statement as it may leave the node: bounded, and without passwords. */
+/// Prepares a statement's text for logs and traces: truncated, and without passwords.
 final class ShownText {
   static final int CHARS_MAX = 8192;
   static final String WITHHELD = "(withheld: it may hold a password)";
@@ -15,10 +15,8 @@ final class ShownText {
   private static final Pattern SECRET =
       Pattern.compile("passw|pwd|secret|crypt|passphrase|s3://", Pattern.CASE_INSENSITIVE);
 
-  /**
-   * Success, and the classes of errors that only a well-formed statement meets. In a malformed one
-   * a password may stand anywhere, also without its quotes.
-   */
+  /// The SQLSTATE classes that only a well-formed statement can end with. In a malformed one a
+  /// password may be anywhere, even unquoted.
   private static final Set<String> WELL_FORMED = Set.of("00", "23", "40", "55", "57");
 
   private ShownText() {}
@@ -26,7 +24,7 @@ final class ShownText {
   static String of(String sql, SqlStateCode outcome) {
     String head = sql.substring(0, Math.min(sql.length(), CHARS_MAX));
     String cut = head.length() < sql.length() ? "..." : "";
-    // A misspelled PASSWORD is not found, so a text that is no SQL is never shown.
+    // Redaction misses a misspelled PASSWORD, so text with a syntax error is never shown.
     if (outcome.isSyntaxError()) {
       return WITHHELD;
     }

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.statement.telemetry;
 import io.massifdb.expression.SqlException;
 import org.jspecify.annotations.Nullable;
 
-/** How a statement has ended. As an argument of a logger it is known to be no user data. */
+/// The SQLSTATE with which a statement ended. Its type tells the logger that it is not user data.
 public record SqlStateCode(String code) {
   static SqlStateCode of(@Nullable Throwable failure) {
     return new SqlStateCode(

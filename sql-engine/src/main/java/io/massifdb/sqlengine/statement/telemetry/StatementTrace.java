@@ -15,7 +15,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the statements of a session their spans, below the client's if it names one. */
+/// Creates a trace span for each statement of a session, as a child of the client's span if the
+/// client names one.
 public final class StatementTrace {
   private static final String UNNAMED = "statement";
   private static final String REMAINDER = "end of statements";
@@ -30,7 +31,8 @@ public final class StatementTrace {
   private @Nullable TraceParent ofSettings;
   private @Nullable TraceParent ofText;
 
-  /** From the last comment in the open transaction: drivers add none to COMMIT. */
+  /// The parent from the last comment in the open transaction, kept because drivers add no comment
+  /// to COMMIT.
   private @Nullable TraceParent ofTransaction;
 
   /** The last traced statement of the open transaction. */
@@ -102,7 +104,7 @@ public final class StatementTrace {
   private void describe(Span ending, RunningStatement statement) {
     SqlStateCode outcome = SqlStateCode.of(statement.failure());
     NormalizedText normal = NormalizedText.of(statement.executed());
-    // The words of a text that is no SQL may be anything, such as a part of a value.
+    // Text with a syntax error may contain anything, such as part of a value.
     if (!outcome.isSyntaxError()) {
       ending.set("db.query.text", ShownText.of(normal.text(), outcome));
       Matcher word = FIRST_WORD.matcher(normal.text());

@@ -14,7 +14,7 @@ final class TraceComment {
 
   private TraceComment() {}
 
-  /** The first valid one; what stands in a string or a quoted name is data and does not count. */
+  /// Returns the first valid entry in a comment. Strings and quoted names are skipped.
   static @Nullable TraceParent find(String sql) {
     if (!sql.contains(KEY)) {
       return null;
@@ -32,7 +32,7 @@ final class TraceComment {
     return null;
   }
 
-  /** In the text of a comment, or in a setting of the same form. */
+  /// Parses the entry in a comment's text, or in a setting of the same form.
   static @Nullable TraceParent entry(String text) {
     Matcher entry = ENTRY.matcher(text);
     return entry.find() ? TraceParent.parse(entry.group(1)) : null;

@@ -19,12 +19,9 @@ import java.util.stream.Stream;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * In which schemas a session looks up names that come without one: those of {@code search_path}
- * that exist and that the user may use, with its temporary schema in front unless the setting
- * places it. Computed anew when the catalog, the setting or the user has changed. Confined to the
- * session's thread.
- */
+/// The schemas in which a session looks up unqualified names: those in `search_path` that exist and
+/// that the user may use. The temporary schema comes first unless the setting lists it. Recomputed
+/// when the catalog, the setting or the user changes. Confined to the session's thread.
 public final class SearchPath {
   private final SessionTransaction transaction;
   private final long databaseId;
@@ -35,7 +32,7 @@ public final class SearchPath {
 
   private record Found(
       CatalogSnapshot catalog, String setting, String user, List<String> named, List<String> all) {
-    @SuppressWarnings("ReferenceEquality") // the same snapshot, not an equal one
+    @SuppressWarnings("ReferenceEquality") // compares the snapshot by identity
     boolean isOf(CatalogSnapshot now, String wanted, String by) {
       return catalog == now && setting.equals(wanted) && user.equals(by);
     }
@@ -130,7 +127,7 @@ public final class SearchPath {
         : all();
   }
 
-  /** The name of the schema of this session's temporary tables; empty when it never made one. */
+  /// Returns the name of this session's temporary schema; empty if it never created one.
   public String temporarySchema() {
     return temporarySchema;
   }
@@ -163,7 +160,7 @@ public final class SearchPath {
         SqlState.WRONG_OBJECT_TYPE, "\"" + relation.name() + "\" is not a table");
   }
 
-  /** The names of the setting's text: with commas between, in double quotes where they need it. */
+  /// Parses the setting's text: names separated by commas, in double quotes where needed.
   public static List<String> parse(String text) {
     List<String> names = new ArrayList<>();
     StringBuilder name = new StringBuilder();

@@ -7,12 +7,10 @@ import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.transaction.usage.SessionUsage;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 
-/**
- * Who runs a session's statements, in which database and under which settings.
- *
- * @param interruption tells a running statement that it must stop
- * @param progress where the running statement reports how far it has come
- */
+/// The user, database and settings under which a session's statements run.
+///
+/// @param interruption tells a running statement that it must stop
+/// @param progress where the running statement reports its progress
 public record SessionContext(
     long databaseId,
     SessionUser user,

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 public final class RowVersions {
   private RowVersions() {}
 
-  /// The table row of an entry of the primary index.
   public static @Nullable Object[] decode(TableLayout layout, KeyValue stored) {
     @Nullable Object[] row = new @Nullable Object[layout.columns().size()];
     layout.primary().decode(stored.key().bytes(), requireNonNull(stored.value()), row);
     return row;
   }
 
-  /// The same column in another version. One that changed its type may have another id there.
+  /// Finds the same column in another version of the table. A column whose type changed may have
+  /// another id there.
   public static @Nullable ColumnDescriptor counterpart(
       ColumnDescriptor column, TableDescriptor other) {
     return other
@@ -33,7 +33,8 @@ public final class RowVersions {
         .orElse(null);
   }
 
-  /// Whether a consumer that has the old row and makes the same schema change has the new one.
+  /// Whether a consumer that applies the same schema change to the old row ends up with the new
+  /// row.
   public static boolean showSame(
       List<ColumnDescriptor> columns,
       TableDescriptor table,

@@ -26,8 +26,8 @@ public final class SessionJournal implements Journal {
   private final SessionTransaction transaction;
   private final ClusterSettings settings;
 
-  /// The first write to a table decides for the whole transaction, even if the table is published
-  /// meanwhile. A stream can then rely on a journal being either complete or absent.
+  /// Whether each table is journaled. The first write to a table decides for the whole transaction,
+  /// even if the table is published later, so a journal is either complete or absent.
   private final Map<Long, Boolean> recorded = new HashMap<>();
 
   private final Set<Long> paused = new TreeSet<>();
@@ -67,7 +67,8 @@ public final class SessionJournal implements Journal {
     return decided;
   }
 
-  /// Whether it records the table once that is published. Unlike [#records], this decides nothing.
+  /// Whether the table would be journaled if it were published. Unlike [#records], this does not
+  /// fix the decision.
   public boolean wouldRecord(long tableId) {
     return recorded.getOrDefault(tableId, settings.isActive(FormatFeature.ORDERED_CHANGES));
   }
@@ -96,7 +97,6 @@ public final class SessionJournal implements Journal {
         ownDescriptors(tableId, before));
   }
 
-  /// See [JournalEntry#descriptors].
   public List<Descriptor> ownDescriptors(long tableId, CatalogSnapshot catalog) {
     CatalogSnapshot committed = transaction.schema().catalogBefore();
     if (committed == null) {

@@ -26,10 +26,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Large objects in the key space, written with the session's transaction: an entry with the length
- * of each, and its content in pages. A page that was never written, and what a page lacks, is zero.
- */
+/// Reads and writes large objects in the session's transaction. Each object has an entry with its
+/// length, and content in pages. Missing pages, and the missing tail of a page, read as zeros.
 public final class SessionLargeObjects implements LargeObjects {
   static final int PAGE_BYTES = 16 << 10;
   private static final long LENGTH_MAX = 4L << 40;
@@ -42,7 +40,7 @@ public final class SessionLargeObjects implements LargeObjects {
   private final ClusterSettings settings;
   private final Map<Long, Descriptor> descriptors = new TreeMap<>();
 
-  /** The transaction whose descriptors they are. */
+  /// The transaction that opened the descriptors.
   private @Nullable Transaction openedBy;
 
   private static final class Descriptor {
@@ -75,7 +73,7 @@ public final class SessionLargeObjects implements LargeObjects {
   public long create(long oid) {
     user.requireRole(current.catalog());
     long chosen = oid == 0 ? catalog.newId() : oid;
-    // A user or a restore may have taken numbers that this node still has in stock.
+    // A user or a restore may have used ids that this node had already reserved.
     while (oid == 0 && entry(chosen) != null) {
       chosen = catalog.newId();
     }
@@ -98,7 +96,7 @@ public final class SessionLargeObjects implements LargeObjects {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // the very transaction
+  @SuppressWarnings("ReferenceEquality") // compares the transaction by identity
   public long open(long oid, long flags) {
     if ((flags & (READ | WRITE)) == 0) {
       throw new SqlException(
@@ -174,7 +172,7 @@ public final class SessionLargeObjects implements LargeObjects {
     long end = to.position + content.length;
     requireLength(end);
     List<Long> pages = pages(to.position, content.length);
-    // Only the first and the last page can keep something of what they had.
+    // Only the first and the last page can keep part of their old content.
     List<Long> kept = pages.size() <= 2 ? pages : List.of(pages.getFirst(), pages.getLast());
     List<byte @Nullable []> old = stored(to.oid, kept);
     for (long page : pages) {
@@ -254,7 +252,7 @@ public final class SessionLargeObjects implements LargeObjects {
         length, owner, current.catalog(), settings.isActive(FormatFeature.OWNERS_BY_ID));
   }
 
-  /** All of the database, in the order of their numbers. */
+  /// Returns all large objects of the database in oid order.
   public List<SystemState.LargeObject> all() {
     List<SystemState.LargeObject> found = new ArrayList<>();
     new StoredLargeObjects(current.open(), databaseId)
@@ -273,7 +271,7 @@ public final class SessionLargeObjects implements LargeObjects {
     return pages;
   }
 
-  /** As they are now, with what this very statement wrote. */
+  /// Reads the current pages, including what the running statement wrote.
   private List<byte @Nullable []> stored(long oid, List<Long> pages) {
     return pages.isEmpty()
         ? List.of()
@@ -301,7 +299,8 @@ public final class SessionLargeObjects implements LargeObjects {
     return entry.length();
   }
 
-  /// Today's owner alone is not enough, because any role can take the oid of a removed object.
+  /// Checking only the current owner is not enough, because any role can reuse the oid of a removed
+  /// object.
   private void requireOwnerThenAndNow(long oid, LargeObjectEntry then, Rights rights) {
     LargeObjectEntry byId =
         LargeObjectEntry.of(0, then.owner(current.catalog()), current.catalog(), true);

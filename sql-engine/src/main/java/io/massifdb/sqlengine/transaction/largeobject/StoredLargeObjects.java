@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
 
 /// The large objects of one database as a transaction sees them, without checks of rights.
 public record StoredLargeObjects(Transaction transaction, long databaseId) {
-  /// Gives the entries in the order of their oids.
+  /// Visits the entries in oid order.
   public void forEach(BiConsumer<Long, LargeObjectEntry> action) {
     try (ScanCursor cursor = transaction.scan(ScanSpec.all(LargeObjectKeys.entries(databaseId)))) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {

@@ -19,10 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * What a session listens on, and what has come for it and waits until the client may be told.
- * {@link #receive} is called by the hub, everything else by the session's thread.
- */
+/// A session's channels, and the notifications that wait to be sent to its client. The hub calls
+/// [#receive]; the session's thread calls everything else.
 public final class SessionNotifications implements Notifications, NotificationHub.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(SessionNotifications.class);
 
@@ -52,12 +50,12 @@ public final class SessionNotifications implements Notifications, NotificationHu
     this.processId = processId;
   }
 
-  /** {@code action} runs on a foreign thread and must not block. */
+  /// The `action` runs on another thread and must not block.
   public void onArrival(Runnable action) {
     onArrival = action;
   }
 
-  // ---- of the open transaction
+  // ---- transaction state
 
   public void request(Request request) {
     transaction.ensure();
@@ -74,10 +72,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
     return List.copyOf(channels);
   }
 
-  /**
-   * Whatever may fail: the session gets its place among the listeners, and what the transaction
-   * sends becomes part of it, unless it may not write.
-   */
+  /// Does the steps that can fail: registers the session as a listener, and writes the
+  /// notifications in the transaction unless it is read-only.
   public void beforeCommit(List<Request> requests) {
     if (requests.isEmpty()) {
       return;
@@ -96,7 +92,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
     }
   }
 
-  /** {@code readOnly}: the transaction could not carry what it sends. */
+  /// @param readOnly whether the transaction was read-only, so that its notifications still have to
+  ///   be written
   public void afterCommit(List<Request> requests, boolean readOnly) {
     if (requests.isEmpty()) {
       return;
@@ -119,7 +116,8 @@ public final class SessionNotifications implements Notifications, NotificationHu
     }
   }
 
-  /** As in PostgreSQL, before the next statement. The commit stands, whatever becomes of this. */
+  /// Delivers the session's own notifications before its next statement, as PostgreSQL does. A
+  /// failure does not affect the commit.
   private void hearItself() {
     try {
       hub.catchUp();
@@ -154,7 +152,7 @@ public final class SessionNotifications implements Notifications, NotificationHu
     }
   }
 
-  // ---- of the session
+  // ---- session state
 
   private void apply(Request request) {
     switch (request) {
@@ -187,7 +185,7 @@ public final class SessionNotifications implements Notifications, NotificationHu
     onArrival.run();
   }
 
-  /** Tells the client what has come on its channels. */
+  /// Sends the client the notifications that have arrived on its channels.
   public void deliver(ResultSink results) {
     long dropped = arrived.takeDropped();
     if (dropped > 0) {

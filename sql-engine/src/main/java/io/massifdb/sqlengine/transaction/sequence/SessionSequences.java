@@ -123,7 +123,7 @@ public final class SessionSequences implements SequenceAccess {
     }
   }
 
-  /** Rows may be added to the table of an identity column without a right on its sequence. */
+  /// Inserting into a table with an identity column needs no privilege on its sequence.
   private boolean mayTakeForIdentity(SequenceDescriptor sequence) {
     TableDescriptor table = transaction.catalog().table(sequence.ownerTableId()).orElse(null);
     return table != null

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * TRUNCATE or REINDEX gives it a new id. Thread-safe.
  */
 final class CounterRegistry {
-  /** What the catalog lacks may belong to a transaction that has yet to commit. */
+  /// An object that is missing from the catalog may belong to a transaction that has not committed
+  /// yet.
   private static final int SWEEPS_BEFORE_REMOVAL = 10;
 
   private final Map<Long, Counters> databases = new ConcurrentHashMap<>();
@@ -27,10 +28,8 @@ final class CounterRegistry {
   /** By table id and index id, as plans name them. */
   private final Map<Long, Place> places = new ConcurrentHashMap<>();
 
-  /**
-   * @param holdsRows a primary index: reading an entry fetches the row
-   * @param sweeps how many there had been when it was made
-   */
+  /// @param holdsRows whether it is a primary index, where reading an entry fetches the row
+  /// @param sweeps the sweep count when it was created
   record Place(Counters counters, int indexId, boolean holdsRows, int sweeps) {}
 
   /** Whether {@link #find} may be skipped for a place that the caller has kept. */
@@ -44,12 +43,12 @@ final class CounterRegistry {
     return databases.computeIfAbsent(id, _ -> new Counters(id, id, null));
   }
 
-  /** Null until {@link #add} was called for it. */
+  /// Returns null until [#add] has been called for the index.
   @Nullable Place find(long tableId, int indexId) {
     return places.get(key(tableId, indexId));
   }
 
-  /** Null when the catalog does not have it. */
+  /// Returns null if the catalog does not have the table or index.
   @Nullable Place add(long tableId, int indexId, CatalogSnapshot catalog) {
     TableDescriptor table = catalog.table(tableId).orElse(null);
     if (table == null) {
@@ -88,7 +87,7 @@ final class CounterRegistry {
         .toList();
   }
 
-  /** Forgets what was dropped. For one thread. */
+  /// Removes the counters of dropped objects. Only one thread may call this.
   void sweep(CatalogSnapshot catalog) {
     databases.values().removeIf(it -> catalog.database(it.oid).isEmpty() && isGivenUp(it));
     relations.values().removeIf(it -> !exists(it, catalog) && isGivenUp(it));

@@ -11,15 +11,15 @@ final class Counters {
 
   final long oid;
 
-  /** Of an index, its table; else the same as {@link #oid}. */
+  /// The table of an index; otherwise the same as [#oid].
   final long tableId;
 
-  /** Null when these are a database's. */
+  /// Null if these are the counters of a database.
   final @Nullable Counters database;
 
   private final AtomicLongArray values = new AtomicLongArray(ALL.size());
 
-  // Of the sweeping thread.
+  // Confined to the sweeping thread.
   private long sumAtSweep;
   private int quietSweeps;
 
@@ -45,7 +45,7 @@ final class Counters {
     ALL.forEach(counter -> set(counter, 0));
   }
 
-  /** Those that are not zero. */
+  /// Adds the counters that are not zero.
   void addTo(List<Figure> figures) {
     for (Counter counter : ALL) {
       long value = get(counter);
@@ -55,7 +55,7 @@ final class Counters {
     }
   }
 
-  /** For how many calls in a row nothing has changed. */
+  /// Returns for how many consecutive calls the counters have not changed.
   int quietSweeps() {
     long sum = ALL.stream().mapToLong(this::get).sum();
     quietSweeps = sum == sumAtSweep ? quietSweeps + 1 : 0;

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.transaction.usage;
 
 import io.massifdb.systemcatalog.state.Timing;
 
-/** The growing form of a {@link Timing}. Not thread-safe. */
+/// A mutable accumulator for a [Timing]. Not thread-safe.
 final class Durations {
   private static final double NANOS_PER_MILLI = 1e6;
 
@@ -20,7 +20,6 @@ final class Durations {
     squares += millis * millis;
   }
 
-  /** A duration that was added turns out to be longer. */
   void extend(long beforeNanos, long moreNanos) {
     if (count == 0) {
       return;

@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What this node has counted since it started, and its answers to those who ask. Thread-safe. */
+/// This node's usage counters since it started. It also answers the other nodes' questions about
+/// them. Thread-safe.
 public final class NodeUsage {
   private static final Logger LOG = LoggerFactory.getLogger(NodeUsage.class);
   private static final Duration TELLING_TIMEOUT = Duration.ofSeconds(1);
   private static final byte[] DONE = new byte[0];
 
-  /** A console asks every few seconds, so only the most costly statements have theirs printed. */
+  /// A console asks every few seconds, so only the plans of the most costly statements are
+  /// formatted.
   private static final int PLANS_SHOWN = 500;
 
   final CounterRegistry counters = new CounterRegistry();
@@ -74,12 +76,13 @@ public final class NodeUsage {
     return tables;
   }
 
-  /** Forgets the counters of what was dropped. For one thread, now and then. */
+  /// Removes the counters of dropped objects. One thread calls this periodically.
   public void sweep() {
     counters.sweep(catalog.latest());
   }
 
-  /** This node has stored new statistics of the tables. The others read them before it returns. */
+  /// Records that this node has stored new statistics of the tables, and waits for the other nodes
+  /// to reload them.
   public void analyzed(List<Long> tableIds, boolean automatically) {
     if (tableIds.isEmpty()) {
       return;
@@ -90,13 +93,13 @@ public final class NodeUsage {
           automatically ? Counter.LAST_AUTOMATIC_ANALYSIS : Counter.LAST_ANALYSIS, nowMicros());
       table.set(Counter.MODIFIED_SINCE_ANALYSIS, 0);
     }
-    // A node that does not hear of it reads them at its next refresh.
+    // A node that misses the message reads them at its next refresh.
     var _ =
         questions.askOthers(
             UsageCodec.ANALYZED, UsageCodec.numbers(tableIds), TELLING_TIMEOUT, _ -> false);
   }
 
-  /** A TRUNCATE has committed: the tables count as never analyzed, on all nodes. Does not fail. */
+  /// Marks tables as never analyzed on all nodes, after a TRUNCATE has committed. Does not throw.
   public void emptied(List<Long> tableIds) {
     List<Long> known = tableIds.stream().filter(statistics::isKnown).toList();
     if (known.isEmpty()) {
@@ -186,9 +189,7 @@ public final class NodeUsage {
         .json(List.of());
   }
 
-  /**
-   * @param oid of a table or an index; 0 for all, and for the database itself
-   */
+  /// @param oid a table or an index; 0 for all of them and the database itself
   private byte[] resetCounters(long databaseId, long oid) {
     Counters database = counters.database(databaseId);
     if (oid == 0) {

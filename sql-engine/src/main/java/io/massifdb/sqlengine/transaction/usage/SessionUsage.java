@@ -41,7 +41,7 @@ public final class SessionUsage {
   private long userId;
   private long spilledBytes;
 
-  /** Less than a microsecond, left for the next statement. */
+  /// Active time of less than a microsecond, carried over to the next statement.
   private long activeNanos;
 
   private boolean idleInBlock;
@@ -51,7 +51,7 @@ public final class SessionUsage {
   private @Nullable StatementEntry found;
   private String foundShape = "";
 
-  // The last statement, of which a remainder may follow.
+  // The last statement, to which leftover work may still be added.
   private @Nullable StatementEntry last;
   private String lastSql = "";
   private long lastNanos;
@@ -82,7 +82,7 @@ public final class SessionUsage {
     return tables;
   }
 
-  /** The node's, with this session's files counted. */
+  /// Returns the node's spill space, with this session's files counted.
   public SpillSpace spill() {
     return spill;
   }
@@ -105,7 +105,7 @@ public final class SessionUsage {
     node.sessions.add(this);
   }
 
-  /** From any thread: an operator ends the session. */
+  /// Notes that an operator terminates the session. Callable from any thread.
   public void killed() {
     killed = true;
   }
@@ -122,7 +122,7 @@ public final class SessionUsage {
     figures.add(new Figure(database.oid, Counter.SESSION_MICROS, openMicros()));
   }
 
-  /** The counters of that database were reset. */
+  /// Restarts the session's time after the counters of a database were reset.
   void restartTime(long databaseId) {
     if (database.oid == databaseId) {
       openedNanos = clock.monotonicNanos();
@@ -141,7 +141,7 @@ public final class SessionUsage {
 
   // ---- statements
 
-  /** The text was planned, perhaps ahead of its run. */
+  /// Records the planning of a text, which may happen before its run.
   public void planned(String sql, long nanos) {
     entry(sql, sql).planned(nanos);
   }
@@ -165,7 +165,7 @@ public final class SessionUsage {
     }
     String error = errorOf(statement.failure());
     if (SqlState.SYNTAX_ERROR.code().equals(error)) {
-      // In a text that is no SQL, nobody can tell a name from a password.
+      // Do not record text with a syntax error: a password in it cannot be told from a name.
       last = null;
     } else {
       record(statement, error);
@@ -192,7 +192,7 @@ public final class SessionUsage {
     }
     entry.ran(statement, error, spilledBytes, lastNanos, lastExecutionNanos);
     PhysicalPlan plan = statement.plan();
-    // A plan shows its constants.
+    // A plan shows its constants, so keep none that may hold a secret.
     if (plan != null && plan != entry.plan() && !SecretWords.occurIn(statement.executed())) {
       node.statements.keep(entry, plan, statement.shape().length());
     }
@@ -203,7 +203,7 @@ public final class SessionUsage {
     lastFailed = error != null;
   }
 
-  /** The client will not hear of the last error: its messages are served again. */
+  /// Counts the last error as a retry, because the round is run again and the client never sees it.
   public void roundIsRepeated() {
     if (last != null && lastFailed) {
       last.repeated();
@@ -211,7 +211,7 @@ public final class SessionUsage {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // a prepared statement brings the same object again
+  @SuppressWarnings("ReferenceEquality") // a prepared statement passes the same object each time
   private StatementEntry entry(String shape, String sql) {
     String name = user.current();
     StatementEntry entry = found;

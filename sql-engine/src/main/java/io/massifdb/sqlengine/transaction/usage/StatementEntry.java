@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The growing form of a {@link StatementCost}. Thread-safe. */
+/// A mutable accumulator for a [StatementCost]. Thread-safe.
 final class StatementEntry {
   private static final double DECAY = 0.99;
 
@@ -29,7 +29,8 @@ final class StatementEntry {
   private long lastRunNanos;
   private @Nullable String lastError;
 
-  /** Its time, of which the older part counts less: what is least worth keeping goes first. */
+  /// The statement's total time, with older time decayed. Entries with the lowest worth are evicted
+  /// first.
   private double worth;
 
   private volatile @Nullable PhysicalPlan plan;
@@ -52,11 +53,9 @@ final class StatementEntry {
     }
   }
 
-  /**
-   * @param error an SQLSTATE; null for success
-   * @param wholeBefore for a remainder, the nanoseconds that its statement has taken before
-   * @param executionBefore the same without planning
-   */
+  /// @param error an SQLSTATE; null for success
+  /// @param wholeBefore for a remainder, the nanoseconds that its statement had already taken
+  /// @param executionBefore the same without planning
   void ran(
       RunningStatement run,
       @Nullable String error,
@@ -95,7 +94,7 @@ final class StatementEntry {
     }
   }
 
-  /** Its last error was taken back, and the server runs it again. */
+  /// Counts the last error as a retry instead, because the server runs the statement again.
   void repeated() {
     lock.lock();
     try {
@@ -113,7 +112,7 @@ final class StatementEntry {
     return plan;
   }
 
-  /** Returns how many more bytes it holds now. */
+  /// Replaces the kept plan, and returns the change in retained bytes.
   long keep(@Nullable PhysicalPlan latest, long bytes) {
     lock.lock();
     try {
@@ -126,7 +125,7 @@ final class StatementEntry {
     }
   }
 
-  /** Returns how many more bytes it holds now. */
+  /// Marks the entry as dropped, and returns the change in retained bytes.
   long drop() {
     dropped = true;
     return keep(null, 0);
@@ -136,7 +135,7 @@ final class StatementEntry {
     return dropped;
   }
 
-  /** Lets its worth fade a little, and returns it. */
+  /// Decays the entry's worth and returns it.
   double age() {
     lock.lock();
     try {

@@ -11,21 +11,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The statements that this node has run, bounded in their number and in the room that their plans
- * take. Finding the entry of a text that has come before allocates nothing. Thread-safe.
- */
+/// The statements that this node has run, bounded in number and in the memory of their plans.
+/// Finding the entry of a known text allocates nothing. Thread-safe.
 final class StatementRegistry {
   static final int ENTRIES_MAX = 5000;
   private static final int EVICTED_AT_ONCE = ENTRIES_MAX / 20;
   private static final long PLAN_BYTES_MAX = 16 << 20;
 
-  /** A plan takes some fifty times the room of its text. */
+  /// A plan takes about fifty times the memory of its text.
   private static final int PLAN_BYTES_PER_CHARACTER = 50;
 
   private static final int PLAN_BYTES_MIN = 1024;
 
-  /** A longer text is a bulk load, which does not come again: neither it nor its plan is kept. */
+  /// A longer text is assumed to be a one-off bulk load, so neither it nor its plan is kept.
   private static final int TEXT_CHARACTERS_MAX = 32 << 10;
 
   private static final long KNOWN_CHARACTERS_MAX = 1 << 20;
@@ -38,7 +36,7 @@ final class StatementRegistry {
   private final AtomicLong evictions = new AtomicLong();
   private final ReentrantLock makingRoom = new ReentrantLock();
 
-  /** A text that was normalized, and the entry of those who sent it last. */
+  /// A normalized text, and the entry of the user and database that last sent it.
   private static final class Known {
     final NormalizedText text;
     volatile @Nullable StatementEntry last;
@@ -92,8 +90,7 @@ final class StatementRegistry {
     return entries.computeIfAbsent(key, _ -> new StatementEntry(key, user, query));
   }
 
-  /** The entry shows this plan from now on. */
-  @SuppressWarnings("ReferenceEquality") // nearly always the plan cache's same object
+  @SuppressWarnings("ReferenceEquality") // nearly always the same object from the plan cache
   void keep(StatementEntry entry, PhysicalPlan plan, int textCharacters) {
     if (plan == entry.plan()) {
       return;

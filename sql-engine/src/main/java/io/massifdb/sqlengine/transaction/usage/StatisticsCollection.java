@@ -21,7 +21,7 @@ public final class StatisticsCollection {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsCollection.class);
   private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-  /** A node that starts plans without statistics until it has read them. */
+  /// Short, because a starting node plans without statistics until it has read them.
   private static final Duration FIRST = Duration.ofSeconds(1);
 
   private final StatisticsStore store;
@@ -76,7 +76,7 @@ public final class StatisticsCollection {
     plans.dropOutdated();
   }
 
-  /** A table that is missing only once may be new to this node. */
+  /// A table must be missing in two rounds, since this node may not have seen a new table yet.
   private void removeOrphans() {
     Set<Long> before = missing;
     missing = new TreeSet<>(store.trackedTables());

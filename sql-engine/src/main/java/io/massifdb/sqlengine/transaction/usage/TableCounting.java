@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class TableCounting implements TableUsage {
   private static final int RECENT = 32;
 
-  /** Hears of written rows, and by how many rows they make the table grow. */
+  /// Receives the number of changed rows, and the table's net growth in rows.
   interface Writes {
     void add(long tableId, long changed, long added);
   }
@@ -23,13 +23,12 @@ final class TableCounting implements TableUsage {
   private final @Nullable SessionTransaction transaction;
   private final Counts ofBlock = new Counts();
 
-  /** A session's latest places, by a hash of table and index; null when threads share this. */
+  /// A session's cache of recent lookups, indexed by a hash of table and index; null if threads
+  /// share this object.
   private final @Nullable Place @Nullable [] recent;
 
-  /**
-   * @param transaction of the session to whose thread this is confined; without one it is
-   *     thread-safe
-   */
+  /// @param transaction the transaction of the session whose thread uses this object; null makes it
+  ///   thread-safe
   TableCounting(
       CounterRegistry registry,
       CatalogStore catalog,
@@ -42,7 +41,7 @@ final class TableCounting implements TableUsage {
     this.recent = transaction == null ? null : new @Nullable Place[RECENT];
   }
 
-  /** What the open transaction block has done; the caller clears it at the end. */
+  /// Returns the counts of the open transaction block. The caller clears them at its end.
   Counts ofBlock() {
     return ofBlock;
   }

@@ -12,10 +12,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.List;
 
-/**
- * The questions and answers about statistics between nodes. A release that changes one of them
- * gives it a new topic.
- */
+/// Encodes the questions and answers about statistics between nodes. A release that changes one
+/// must give it a new topic.
 public final class UsageCodec {
   public static final String DATABASES = "usage.databases";
   public static final String RELATIONS = "usage.relations";

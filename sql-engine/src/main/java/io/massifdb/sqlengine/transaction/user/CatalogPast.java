@@ -21,7 +21,7 @@ public final class CatalogPast implements PastRead.Source {
     transaction.onEnd(_ -> beforeDrops.clear());
   }
 
-  /// Whether the transaction reads the past at all.
+  /// Whether the transaction reads at a past timestamp.
   public boolean isRead() {
     return transaction.readsPast();
   }

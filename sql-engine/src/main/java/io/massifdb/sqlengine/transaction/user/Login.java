@@ -7,11 +7,10 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.auth.Authentication;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who logged in.
- *
- * @param role as it was then; null only if the server trusts every user and this one has no role
- */
+/// The user who logged in.
+///
+/// @param role the role at login; null only if the server trusts every user and this one has no
+///   role
 public record Login(String name, @Nullable RoleDescriptor role) {
   /**
    * @throws SqlException 28000 when the role is no longer the one whose password was checked
@@ -41,7 +40,8 @@ public record Login(String name, @Nullable RoleDescriptor role) {
     return role == null || role.superuser();
   }
 
-  /** Rights are looked up by name, so a later role of the same name must not lend its own. */
+  /// Refuses to continue if the role was replaced. Rights are looked up by name, so the session
+  /// would get those of the new role.
   void requireNoNamesake(CatalogSnapshot catalog) {
     RoleDescriptor now = catalog.role(name).orElse(null);
     if (role != null && now != null && now.id() != role.id()) {

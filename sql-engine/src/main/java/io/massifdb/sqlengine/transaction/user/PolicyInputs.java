@@ -26,20 +26,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Refuses a read of the past if a table that decides on access has changed since. A policy, a view
-/// or a SECURITY DEFINER routine would see the old rows, and so admit a role that was taken off a
-/// list of members.
+/// Refuses a read of the past if a table that access rules depend on has changed since. A policy, a
+/// view or a SECURITY DEFINER routine would see the old rows, and so could admit a role that has
+/// since been removed from a membership table.
 public final class PolicyInputs {
   private final SessionTransaction transaction;
   private final History history;
 
-  /// Each object is checked once in a transaction, which keeps its snapshot like any other.
+  /// Each object is checked once per transaction, since the transaction keeps its snapshot.
   private final Set<Long> unchanged = new HashSet<>();
 
-  /// What a routine reads shows only when it runs, so then all nested statements are checked.
+  /// A routine's reads are known only when it runs, so if this is set, all nested statements are
+  /// checked.
   private boolean callsRoutine;
 
-  /// The query of a set-returning function may have become part of the plan itself.
+  /// The query of a set-returning function may have been inlined into the plan.
   private boolean callsSetFunction;
 
   public PolicyInputs(SessionTransaction transaction, History history) {
@@ -87,9 +88,8 @@ public final class PolicyInputs {
     }
   }
 
-  /// A view stands in for a policy if it is a security barrier or can ask who reads it. Nothing
-  /// tells which of its tables is the list of members, so none may have changed unless it reads
-  /// just one.
+  /// A view acts like a policy if it is a security barrier or can find out who reads it. Any of its
+  /// tables could be the membership table, so none may have changed, unless it reads only one.
   private void checkView(TableDescriptor view, Set<Long> seen, Rights user) {
     Rights reader = user.pastReader();
     if (reader.ownsRelation(view)) {
@@ -125,7 +125,7 @@ public final class PolicyInputs {
       return;
     }
     Relation relation = transaction.catalog().relation(id).orElse(null);
-    // A body in a string would find another object under that name today.
+    // A routine whose body is a string would now resolve the name to another object.
     if (relation != null
         && !fullName(id, transaction.catalog()).equals(fullName(id, user.catalog()))) {
       throw changed(relation);
@@ -144,7 +144,7 @@ public final class PolicyInputs {
 
   private void requireSameRows(TableDescriptor table, CatalogSnapshot today) {
     List<KeySpan> spans = spans(table, transaction.catalog());
-    // TRUNCATE and the removal of a partition change the spans, and write no rows.
+    // TRUNCATE and the removal of a partition change the spans without writing rows.
     if (today.table(table.id()).filter(it -> spans(it, today).equals(spans)).isEmpty()
         || Each.any(spans, it -> history.hasChanged(it, transaction.open().readTimestamp()))) {
       throw changed(table);

@@ -15,13 +15,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * In whose name a session acts: who logged in, SET SESSION AUTHORIZATION in his place, SET ROLE in
- * that one's. The last two are settings, which follow the transaction.
- *
- * <p>Where any user is trusted, somebody for whom there is no role may do everything under the name
- * that he came with, for as long as his session lasts. Confined to the session's thread.
- */
+/// The identity under which a session acts. SET SESSION AUTHORIZATION overrides the login user, and
+/// SET ROLE overrides that. Both are settings, and so follow the transaction.
+///
+/// If the server trusts every user, a user without a role may do everything under the login name
+/// for as long as the session lasts. Confined to the session's thread.
 public final class SessionUser {
 
   static final String NONE = "none";
@@ -33,10 +31,10 @@ public final class SessionUser {
   private final Supplier<CatalogSnapshot> catalog;
   private final CatalogPast past;
 
-  /// The ids that these names had when SET ROLE or SET SESSION AUTHORIZATION admitted them.
+  /// The ids that these roles had when SET ROLE or SET SESSION AUTHORIZATION accepted them.
   private final Map<String, Long> assumed = new HashMap<>();
 
-  // Each statement asks several times who the user is.
+  // Cached, since each statement asks for the user several times.
   private String current = "";
   private @Nullable String definer;
   private boolean restricted;
@@ -93,7 +91,7 @@ public final class SessionUser {
     }
   }
 
-  /** As {@link #as}, for routines that the session's user has not chosen to call. */
+  /// Like [#as], for routines that the session's user has not chosen to call.
   public <T extends @Nullable Object> T restrictedAs(Owner owner, Supplier<T> work) {
     boolean before = restricted;
     restricted = true;
@@ -119,7 +117,7 @@ public final class SessionUser {
     }
   }
 
-  /** Whether this user may do everything though there is no role of his name. */
+  /// Whether the current user is trusted, and so may do everything without having a role.
   public boolean isTrusted() {
     return isTrusted(current());
   }
@@ -128,8 +126,7 @@ public final class SessionUser {
     return identity.trusted() && user.equals(login);
   }
 
-  /** What the current user may do. */
-  @SuppressWarnings("ReferenceEquality") // the same snapshot, not an equal one
+  @SuppressWarnings("ReferenceEquality") // compares the snapshot by identity
   public Rights rights() {
     CatalogSnapshot now = catalog.get();
     Rights known = rights;
@@ -157,7 +154,8 @@ public final class SessionUser {
     return Rights.of(now, user, isTrusted(user)).in(databaseId);
   }
 
-  /// Rights are looked up by name, so a later role of the same name must not lend its own.
+  /// Refuses to continue if the role was replaced. Rights are looked up by name, so the session
+  /// would get those of the new role.
   private void requireNoNamesake(String user, CatalogSnapshot now) {
     identity.requireNoNamesake(now);
     Long id = assumed.get(user);
@@ -193,7 +191,7 @@ public final class SessionUser {
     settings.fix("is_superuser", rights().isUnrestricted() ? "on" : "off");
   }
 
-  /** SET SESSION AUTHORIZATION; null for who logged in. */
+  /// SET SESSION AUTHORIZATION; null for the login user.
   public void setSession(@Nullable String value, boolean local) {
     requireNoDefiner(SettingDefinition.SESSION);
     String user = value == null ? login : value;

@@ -59,7 +59,6 @@ public record BindContext(
         catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user, author);
   }
 
-  /// Without parameters.
   public static BindContext of(
       CatalogSnapshot catalog, long databaseId, List<String> searchPath, SystemRelations system) {
     return new BindContext(

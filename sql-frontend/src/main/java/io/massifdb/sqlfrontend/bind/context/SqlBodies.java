@@ -77,8 +77,8 @@ public final class SqlBodies {
     return all;
   }
 
-  /// For a standard body that is kept as written: a table that has taken over one of its
-  /// [names][#tableNames] since the routine was created. Null if there is none.
+  /// For a standard body that is stored as written, returns a table that has taken over one of its
+  /// [names][#tableNames] since the routine was created, or null.
   public static @Nullable Relation replacedTable(
       RoutineDescriptor routine,
       List<List<String>> names,
@@ -112,7 +112,7 @@ public final class SqlBodies {
         || select.targets().size() != 1) {
       return null;
     }
-    // The query holds the list, and the list the expression, and nothing else.
+    // Descend to check that the query has no clause besides that expression.
     Expr value = select.targets().getFirst().value();
     List<Node> below = Trees.children(query.node());
     while (below.size() == 1 && !(below.getFirst() instanceof Expr)) {
@@ -121,7 +121,7 @@ public final class SqlBodies {
     return below.size() == 1 && select.from().isEmpty() ? value : null;
   }
 
-  /// The inputs by their names, which the routine's name may qualify.
+  /// Returns the routine's inputs as variables, which the routine's name may qualify.
   public static Variables variables(RoutineDescriptor routine) {
     List<String> names = Each.map(routine.inputs(), RoutineParameter::name);
     return name -> {

@@ -10,7 +10,8 @@ import java.util.Optional;
 public interface SystemRelations {
   Optional<SystemRelation> relation(String schema, String name);
 
-  /// The schemas to search for a relation, with `pg_catalog` where its table of that name stands.
+  /// Returns the schemas to search for a relation. The position of `pg_catalog` depends on whether
+  /// its table of that name yields to users' relations.
   default List<String> schemas(List<String> name, SearchOrder order) {
     return relation(SystemSchemas.PG_CATALOG, name.getLast())
             .filter(SystemRelation::yields)

@@ -7,14 +7,13 @@ import org.jspecify.annotations.Nullable;
 /// The names that a statement inside a routine may use besides those of the catalog. A variable is
 /// a parameter that has a name.
 public interface Variables {
-  /// Outside of routines.
   Variables NONE = _ -> null;
 
   /// @param parameter 0 for `$1`
   /// @param parts how many parts of the name mean the variable; the others name fields
   record Found(int parameter, int parts) {}
 
-  /// What a name means that is both a column's and a variable's.
+  /// Decides which wins when a column and a variable have the same name.
   enum Precedence {
     COLUMN,
     VARIABLE,

@@ -37,7 +37,7 @@ final class Assignments {
   private final UnaryOperator<RexNode> once;
   private final Map<Integer, RexNode> values = new LinkedHashMap<>();
 
-  /// @param once gives what reads a row that several columns take their values from
+  /// @param once wraps a row value that feeds several columns, so that it is evaluated once
   Assignments(
       List<Statement.Assignment> assignments,
       DmlTarget target,
@@ -72,7 +72,7 @@ final class Assignments {
     return List.copyOf(values.keySet());
   }
 
-  /// Each of its column's type.
+  /// The values, already converted to their columns' types.
   List<RexNode> values() {
     return List.copyOf(values.values());
   }

@@ -52,7 +52,7 @@ final class ConflictBinder {
 
   private record Candidate(IndexDescriptor index, Set<RexNode> keys, List<RexNode> conditions) {}
 
-  /// What a target may leave out of an index's keys.
+  /// The parts of an index key that a conflict target may omit.
   private enum Omitted {
     NOTHING,
     COLLATION,
@@ -164,7 +164,7 @@ final class ConflictBinder {
             new ExpressionBinder(scope.in(Clause.INDEX_PREDICATE)).condition(predicate, "WHERE")));
   }
 
-  /// With the constants spelled as an index's definition stores them.
+  /// Normalizes the constants as an index's definition stores them.
   private RexNode canonical(RexNode expression) {
     return expression.accept(
         new RexShuttle() {

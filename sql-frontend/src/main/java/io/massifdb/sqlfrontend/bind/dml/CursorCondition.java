@@ -81,7 +81,7 @@ final class CursorCondition {
     return ways.size() == 1 ? same : binding.call(SqlType.BOOLEAN, SqlStdOperatorTable.OR, ways);
   }
 
-  /// In PL/pgSQL a variable holds it.
+  /// Returns the cursor's name, which in PL/pgSQL may be held by a variable.
   private static RexNode name(Expr.ColumnRef cursor, Scope scope) {
     Binding binding = scope.binding();
     Variables.Found found = scope.variables().find(cursor.parts());

@@ -166,7 +166,7 @@ final class DmlTarget {
         "cannot change " + relation.kindName() + " \"" + relation.name() + "\"");
   }
 
-  /// Whose rows are written.
+  /// The table whose rows are written.
   TableDescriptor table() {
     return table;
   }
@@ -176,7 +176,7 @@ final class DmlTarget {
     return named;
   }
 
-  /// The rows that are there, each locked as it is read.
+  /// Scans the existing rows and locks each one.
   Row scan(boolean deletes) {
     if (table.isView()) {
       RelNode shown = Relations.rowsOf(table, Scope.root(binding, access));
@@ -373,7 +373,7 @@ final class DmlTarget {
     return id;
   }
 
-  /// Notes a privilege that no column has for itself.
+  /// Records a required privilege that is not tied to a specific column.
   ///
   /// @param columnId as in [Access.OnRelation]
   void note(String privilege, int columnId) {
@@ -395,7 +395,7 @@ final class DmlTarget {
     }
   }
 
-  /// With the command's policies, and the conditions of the views WITH CHECK OPTION.
+  /// Also checks the command's policies and the conditions of views WITH CHECK OPTION.
   BoundStatement.NewRow newRow(Policy.Command command, boolean updatesOnConflict) {
     List<BoundStatement.Check> checks = new ArrayList<>(policies.checks(command, CheckKind.POLICY));
     if (updatesOnConflict) {

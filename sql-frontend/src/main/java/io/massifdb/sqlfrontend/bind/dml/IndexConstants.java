@@ -10,10 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Spells constants as an index's definition stores them, so that ON CONFLICT can find the index.
+/// Normalizes constants as an index's definition stores them, so that ON CONFLICT can find the
+/// index.
 ///
-/// A plan serves sessions in any time zone. So a timestamp without a zone is taken for the nearest
-/// one that was spelled before, if some zone makes them equal: spell those of the indexes first.
+/// A plan serves sessions in any time zone. So a timestamp without a zone maps to the nearest one
+/// seen before, if some zone makes them equal. Pass the indexes' constants first.
 final class IndexConstants {
   private static final long ZONE_OFFSET_MAX = TimeUnit.HOURS.toMicros(16);
 

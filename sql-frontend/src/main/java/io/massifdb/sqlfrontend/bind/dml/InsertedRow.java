@@ -22,7 +22,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Which columns an INSERT names, and who decides on the value of each.
+/// Maps the values of an INSERT to columns and fills in defaults.
 final class InsertedRow {
   private final DmlTarget target;
   private final List<SqlIdentifier> names;
@@ -31,7 +31,7 @@ final class InsertedRow {
   private final List<ColumnDescriptor> offered = new ArrayList<>();
   private final Map<Integer, RexNode> defaults = new HashMap<>();
 
-  /// Of the table, once the width is known.
+  /// The table's columns that receive values; filled by [#setWidth].
   private final List<ColumnDescriptor> given = new ArrayList<>();
 
   InsertedRow(DmlTarget target, List<SqlIdentifier> names, String overriding, Binding binding) {
@@ -54,12 +54,11 @@ final class InsertedRow {
     }
   }
 
-  /// The columns that an INSERT writes.
   static List<ColumnDescriptor> written(TableDescriptor table) {
     return table.columns().stream().filter(column -> column.state().isWritten()).toList();
   }
 
-  /// The statement gives so many values, at these positions.
+  /// Sets and checks the number of values in a row. `positions` locates each value for errors.
   void setWidth(int width, IntUnaryOperator positions) {
     if (width > offered.size()) {
       throw Errors.at(
@@ -107,7 +106,6 @@ final class InsertedRow {
     return value == null ? 0 : value.position();
   }
 
-  /// The given values, each as its column takes it.
   List<RexNode> convert(List<? extends @Nullable Value> values) {
     List<RexNode> converted = new ArrayList<>(values.size());
     for (Value value : values) {

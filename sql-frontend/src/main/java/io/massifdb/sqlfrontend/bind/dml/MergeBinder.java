@@ -145,7 +145,7 @@ final class MergeBinder {
         : binding.call(SqlType.INT4, false, SqlStdOperatorTable.CASE, alternatives);
   }
 
-  /// Computed for the rows of one clause alone.
+  /// Evaluates the value only for the rows of the given clause.
   private RexNode onlyFor(int number, RexNode value) {
     SqlType type = TypeFactory.sqlType(value.getType());
     return binding.call(
@@ -195,7 +195,7 @@ final class MergeBinder {
         : number;
   }
 
-  /// The number that rows of the clause get.
+  /// Registers the action and returns its clause number, or 0 for DO NOTHING.
   private int add(Statement.MergeAction kind, int number, Scope inside) {
     switch (kind) {
       case Statement.MergeAction.Nothing _ -> {

@@ -25,7 +25,7 @@ enum ReturnedXmax {
   NONE,
   ZERO,
   OF_TRANSACTION,
-  /// It reads a further column, behind the table's: a key column of the row that was replaced.
+  /// Reads an extra column after the table's: a key column of the replaced row.
   ZERO_IF_INSERTED;
 
   private static final String NAME = "xmax";

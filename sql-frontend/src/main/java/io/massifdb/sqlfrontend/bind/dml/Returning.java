@@ -65,7 +65,7 @@ final class Returning {
     joined.addAll(read);
   }
 
-  /// What it reads of other tables, which the statement's query must deliver last.
+  /// The columns of other tables that RETURNING reads. The statement's query must output them last.
   List<Column> joined() {
     return joined;
   }
@@ -78,8 +78,8 @@ final class Returning {
     return new Rows(new InputRow(scope.binding().cluster(), type.uniquify().build()), all);
   }
 
-  /// The change with its RETURNING. One with sub-queries is a query over the rows of a step that
-  /// returns them whole.
+  /// Builds the change with its RETURNING. If RETURNING has sub-queries, the change becomes a step
+  /// that returns whole rows, and a query reads them.
   BoundStatement around(
       java.util.function.Function<BoundStatement.@Nullable RowExpressions, BoundStatement> change) {
     if (row.isEmpty()) {

@@ -34,10 +34,10 @@ import java.util.Map;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// A view through which rows can be changed: it selects from one relation, with a condition
-/// perhaps, and neither groups nor cuts.
+/// An automatically updatable view: it selects from one relation, without grouping, LIMIT or
+/// OFFSET.
 ///
-/// @param access in whose name the view is changed
+/// @param access records the privileges needed to change the view
 /// @param checked whether new rows must satisfy its condition
 public record SimpleView(
     TableDescriptor descriptor,
@@ -164,16 +164,16 @@ public record SimpleView(
             .isEmpty();
   }
 
-  /// Where the view's own expressions stand.
+  /// Returns the scope for the view's own expressions.
   ///
-  /// @param below the row of the relation below
+  /// @param below the row of the underlying relation
   Scope scope(RangeEntry below, Scope statement) {
     FromItem.Alias alias = base.alias();
     RangeEntry named =
         below
             .named(alias == null ? requireNonNull(below.table()).name() : alias.name())
             .namedBy(base);
-    // It shares the statement's depth, so that the row's columns are its own.
+    // Share the statement's query level, so that the row's columns are not outer references.
     return new Scope(
         statement.binding(),
         null,
@@ -184,7 +184,7 @@ public record SimpleView(
         access.through(descriptor));
   }
 
-  /// For each column of the view, the one below that it shows or else its expression.
+  /// Returns, for each view column, the underlying column or the expression.
   List<Attribute> columns(Scope inside) {
     ColumnNames names = new ColumnNames(inside);
     List<Attribute> columns = new ArrayList<>();

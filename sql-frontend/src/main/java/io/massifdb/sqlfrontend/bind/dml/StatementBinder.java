@@ -88,7 +88,7 @@ public final class StatementBinder implements Ctes.Steps {
     };
   }
 
-  /// Of the rows that a step left.
+  /// Scans the rows that a step stored.
   static RelNode scan(String step, List<Heading> columns, Scope scope) {
     StoredRows rows =
         new StoredRows(

@@ -67,7 +67,7 @@ public final class TableExpressions {
     return of(row, List.of(value));
   }
 
-  /// In which the table's own expressions see this row of it.
+  /// Returns a scope in which the table's own expressions see `row`.
   static Scope scope(TableDescriptor table, List<Column> row, Scope around) {
     String schema =
         around
@@ -131,8 +131,8 @@ public final class TableExpressions {
     return new BoundStatement.NewRow(generated, checks);
   }
 
-  /// What DEFAULT gives the column. That of a generated column is computed when the rest of the row
-  /// is there.
+  /// Returns the column's default. A generated column gets NULL here and is computed once the rest
+  /// of the row is known.
   static RexNode defaultOf(ColumnDescriptor column, Binding binding) {
     String sql = column.defaultSql();
     DomainType domain = column.type().domain();

@@ -21,8 +21,8 @@ import java.util.Map;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Binds UPDATE and DELETE: a query over the table, and those of FROM or USING, that gives the old
-/// row and the new values.
+/// Binds UPDATE and DELETE as a query that returns the old row and the new values. It reads the
+/// target and the tables of FROM or USING.
 final class UpdateBinder {
   private final Scope scope;
   private final DmlTarget target;

@@ -18,8 +18,8 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// What the policies of a statement's target mean for it. Those for SELECT hold too if the
-/// statement reads a column of the target, which is known only when all its clauses are bound.
+/// Applies row-level security policies to a statement's target. SELECT policies also apply if the
+/// statement reads a column of the target, which is known only after all clauses are bound.
 final class WritePolicies {
   private final @Nullable TablePolicies policies;
   private final TableDescriptor table;
@@ -52,7 +52,7 @@ final class WritePolicies {
     return all.over(barrier);
   }
 
-  /// All clauses of the statement are bound.
+  /// Call after all clauses of the statement are bound.
   void complete() {
     completion.run();
   }
@@ -67,7 +67,7 @@ final class WritePolicies {
     return policies == null ? value : policies.guarded(value, withReading(command), test, row);
   }
 
-  /// The statement learns of existing rows without naming a column.
+  /// Records that the statement reveals existing rows without naming a column.
   void noteRead() {
     reads = true;
   }
@@ -81,7 +81,7 @@ final class WritePolicies {
     return policies != null;
   }
 
-  /// What the rows that the command writes must satisfy.
+  /// Returns the checks for the rows that the command writes.
   List<BoundStatement.Check> checks(Command command, CheckKind kind) {
     List<BoundStatement.Check> checks = new ArrayList<>();
     if (policies != null) {

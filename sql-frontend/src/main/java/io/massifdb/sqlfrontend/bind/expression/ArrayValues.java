@@ -56,7 +56,7 @@ public final class ArrayValues {
         new Coercion(binding).implicit(elements, Collections.nCopies(elements.size(), common)));
   }
 
-  /// Below a cast each element is cast by itself: `ARRAY[1, 'NaN']::float8[]`.
+  /// Inside a cast, each element is cast separately: `ARRAY[1, 'NaN']::float8[]`.
   Value constructor(Expr.ArrayOf array, SqlType target) {
     SqlType type = target.withoutModifiers();
     binding.resolutions().noteType(array, type);

@@ -27,7 +27,8 @@ public final class Coercion {
     this.binding = binding;
   }
 
-  /// To a type that the value is known to convert to; modifiers do not matter.
+  /// Converts the value, ignoring type modifiers. The caller has checked that the conversion
+  /// exists.
   public RexNode implicit(Value value, SqlType to) {
     if (to.kind().isPolymorphic() || to.equals(SqlType.UNKNOWN)) {
       return value.rex();
@@ -47,7 +48,8 @@ public final class Coercion {
     return converted;
   }
 
-  /// What is still unknown is text. A parameter stays open: a later use may choose its type.
+  /// Resolves an unknown type to text. A parameter stays untyped, since a later use may decide its
+  /// type.
   public RexNode settled(Value value) {
     boolean stays =
         !value.isUnknown() || value.rex() instanceof RexDynamicParam || staysUntyped(value);
@@ -78,7 +80,7 @@ public final class Coercion {
     return TypeFactory.sqlType(operand.getType()).equals(to) ? operand : cast(operand, to);
   }
 
-  /// A value on its way into a column.
+  /// Converts a value for assignment to a column.
   public RexNode assign(Value value, SqlType to, String column) {
     if (!isAssignable(value, to)) {
       throw Errors.at(
@@ -98,7 +100,7 @@ public final class Coercion {
     return value.isUnknown() || value.type().sameKind(to) || Casts.isAssignable(value.type(), to);
   }
 
-  /// To a type that [#isAssignable] admits.
+  /// Requires [#isAssignable] to hold.
   public RexNode assign(Value value, SqlType to) {
     RexNode operand = value.isUnknown() ? implicit(value, to.asRead()) : typed(value, to, 0);
     if (!value.type().sameKind(to)) {
@@ -135,7 +137,6 @@ public final class Coercion {
             .formatted(construct, wanted.displayName(), value.type().displayName()));
   }
 
-  /// The type that alternatives have in common.
   public static SqlType common(String construct, List<Value> values) {
     SqlType common = CommonType.of(Value.types(values));
     if (common != null) {
@@ -160,7 +161,7 @@ public final class Coercion {
             .formatted(construct, first.displayName(), second.type().displayName()));
   }
 
-  /// Lets what can still choose its type take this one: an open parameter, the fields of `ROW(…)`.
+  /// Gives the type to a value that has none yet: an untyped parameter, or the fields of `ROW(…)`.
   ///
   /// @param castPosition 0 unless the conversion is explicit
   private RexNode typed(Value value, SqlType to, int castPosition) {

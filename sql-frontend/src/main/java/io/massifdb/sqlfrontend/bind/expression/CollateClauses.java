@@ -12,10 +12,10 @@ import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
 import org.jspecify.annotations.Nullable;
 
-/// COLLATE in the expressions of one binder. The algebra has a collation only as a part of a type;
-/// that it was said, and so overrides others, is known to the [Value]s of the expression alone.
+/// Tracks COLLATE clauses in the expressions of one binder. The algebra holds a collation only as
+/// part of a type. Only the [Value]s record that it was explicit and so overrides others.
 final class CollateClauses {
-  /// What COLLATE said in the operands that were bound so far of the expression at hand.
+  /// The explicit collation among the operands bound so far of the current expression.
   private @Nullable Collation said;
 
   /// Begins an expression; the result is for [#leave].
@@ -25,7 +25,7 @@ final class CollateClauses {
     return outer;
   }
 
-  /// Ends an expression. A string that is made of one with COLLATE has that clause, too.
+  /// Ends an expression. A string result inherits the explicit collation of an operand.
   Value leave(Value value, @Nullable Collation outer) {
     Collation stated = value.type().statedCollation();
     if (said != null && (stated == null || !stated.explicit()) && value.type().isCollatable()) {

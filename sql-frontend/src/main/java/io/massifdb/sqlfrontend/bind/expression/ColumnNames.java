@@ -42,7 +42,6 @@ public final class ColumnNames {
     this.binding = scope.binding();
   }
 
-  /// The column that a name means; null when it means none.
   public @Nullable Attribute find(Expr.ColumnRef name) {
     Attribute found = find(name, false);
     return found != null
@@ -157,7 +156,6 @@ public final class ColumnNames {
         : variable;
   }
 
-  /// The columns that a star stands for.
   public List<Attribute> star(Expr.Star star) {
     Value variable = rowVariable(star);
     if (variable != null) {
@@ -253,7 +251,7 @@ public final class ColumnNames {
     RangeEntry.Stored relation = requireNonNull(entry.relation());
     TableDescriptor table = relation.table();
     if (table != null) {
-      // Nobody can be granted a system column alone.
+      // Privileges cannot be granted on a system column alone.
       relation.access().reads(table, 0);
     }
     if (table != null && table.isPartitioned()) {

@@ -63,7 +63,7 @@ public final class Comparisons {
     binding.resolutions().noteFunction(left.source(), resolved.function());
     requireInstalled(resolved, Value.types(values), position);
     List<RexNode> operands = new Coercion(binding).implicit(values, resolved.arguments());
-    // Calcite would take the equality of areas for that of values.
+    // Geometric `=` compares areas; Calcite would mistake it for equality of values.
     SqlOperator known =
         DataTypes.of(resolved.arguments().getFirst().kind()).isOrdered()
             ? Operators.binary(name)
@@ -198,7 +198,7 @@ public final class Comparisons {
         new Coercion(binding).implicit(List.of(left, array), types));
   }
 
-  /// What the elements of an array without a type are taken for.
+  /// Infers the element type of an untyped array.
   private static SqlType elementFor(String symbol, Value left, int position) {
     if (left.isUnknown()) {
       return SqlType.TEXT;
@@ -232,8 +232,9 @@ public final class Comparisons {
     return negated ? not(condition) : condition;
   }
 
-  /// Earlier releases had text in place of the type `pg_lsn`, and programs may still subtract such
-  /// texts. Other texts have no difference, so positions are told by how they are written.
+  /// Recognizes the subtraction of WAL positions given as text. Earlier releases used text instead
+  /// of `pg_lsn`, and programs may still subtract such values. Other texts cannot be subtracted, so
+  /// positions are recognized by their spelling.
   private static boolean areLogPositions(Value left, Value right) {
     return mayBeText(left)
         && mayBeText(right)

@@ -15,13 +15,13 @@ import org.jspecify.annotations.Nullable;
 final class ComputedColumns {
   private ComputedColumns() {}
 
-  /// Null unless a user's function takes that row.
+  /// Returns null unless a user-defined function accepts that row.
   static @Nullable Value find(Expr.ColumnRef name, Scope scope) {
     Expr row = new Expr.Star(name.parts().subList(0, name.parts().size() - 1), name.position());
     return find(name, name.parts().getLast(), row, scope);
   }
 
-  /// @param name all that was written
+  /// @param name the whole expression as written
   static @Nullable Value find(Expr name, String field, Expr row, Scope scope) {
     BindContext context = scope.binding().context();
     List<String> function = List.of(field);

@@ -84,7 +84,7 @@ final class Conditionals {
         coercion.implicit(values, compared));
   }
 
-  /// A set would be expanded whether its branch is taken or not.
+  /// Rejects set-returning functions, which would run whether or not their branch is taken.
   private RexNode withoutSets(RexNode conditional, String construct) {
     QueryLevel level = expressions.scope().level();
     if (!level.sets().isEmpty()) {

@@ -13,7 +13,7 @@ import org.apache.calcite.util.NlsString;
 
 /// Literals and parameters.
 final class Constants {
-  /// So many characters are an integer whatever they say.
+  /// An integer literal of up to this many characters always fits in an int4.
   private static final int SHORT_INTEGER = 9;
 
   private Constants() {}

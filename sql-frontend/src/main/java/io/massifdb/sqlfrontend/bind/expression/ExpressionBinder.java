@@ -55,7 +55,7 @@ public final class ExpressionBinder {
     return values;
   }
 
-  /// With a value for each column of `t.*` and each field of `(row).*`.
+  /// Binds the expressions, expanding `t.*` and `(row).*`.
   public List<Value> expand(List<Expr> expressions) {
     List<Value> values = new ArrayList<>(expressions.size());
     for (Expr expression : expressions) {

@@ -29,9 +29,9 @@ import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Calls by name: finds the function, and by its kind hands the call on.
+/// Resolves a function call by name and dispatches on the kind of function.
 final class FunctionCalls {
-  /// They write, though the plan of the query that calls them does not.
+  /// Functions that write even when called from a read-only plan.
   private static final Set<String> WRITING =
       Set.of(
           "lo_creat",
@@ -160,7 +160,7 @@ final class FunctionCalls {
     return parts.getLast();
   }
 
-  /// What looks like a call and is none of the library's; null for anything else.
+  /// Binds COALESCE, NULLIF and function-style casts; returns null for any other call.
   private @Nullable RexNode special(Expr.Call call, String name, List<Value> arguments) {
     if (name.equals("coalesce") && !arguments.isEmpty()) {
       return new Conditionals(expressions).coalesce(arguments);

@@ -14,8 +14,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// `rank(v) WITHIN GROUP (ORDER BY x)` and its kin: the place that a row of these values would
-/// have. They are counts of the rows that come before it, which take no sort and no memory.
+/// Binds hypothetical-set aggregates such as `rank(v) WITHIN GROUP (ORDER BY x)`. They become
+/// counts of the preceding rows, which need no sort and no memory.
 final class HypotheticalSets {
   static final Set<String> NAMES = Set.of("rank", "dense_rank", "percent_rank", "cume_dist");
 

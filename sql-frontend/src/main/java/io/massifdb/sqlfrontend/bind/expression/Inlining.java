@@ -28,20 +28,21 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the expression of a simple SQL function in the place of its call, so that it can be folded,
-/// run at ranges and matched with indexes. Whatever is wrong with a body is left to its call.
+/// Inlines a simple SQL function, so that its expression can be folded, pushed down to ranges and
+/// matched with indexes. A body with errors is not inlined; the call reports them.
 final class Inlining {
-  /// Bodies for one statement; functions that each call the next twice would else explode.
+  /// Limits expansions per statement. Functions that each call the next twice would grow
+  /// exponentially.
   private static final int EXPANSIONS_MAX = 500;
 
-  /// Of an argument, which may be copied.
+  /// The most calls that an argument may contain, since inlining may copy it.
   private static final int CALLS_MAX = 32;
 
   private final Binding binding;
   private final RoutineDescriptor routine;
   private final RoutineOptions.Volatility promise;
 
-  /// @param promise a body that is less steady than this is not inlined
+  /// @param promise a body that is more volatile than this is not inlined
   Inlining(Binding binding, RoutineDescriptor routine, RoutineOptions.Volatility promise) {
     this.promise = promise;
     this.binding = binding;
@@ -116,7 +117,7 @@ final class Inlining {
     return !contents.isVolatile() && !contents.hasSubQuery() && contents.calls() <= CALLS_MAX;
   }
 
-  /// A function may be declared steadier than its body is, as the wrappers for indexes are.
+  /// A function may be declared less volatile than its body, as wrappers for indexes are.
   private boolean keepsPromise(RexNode body, List<Value> inputs) {
     return switch (promise) {
       case VOLATILE -> true;

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// `make_interval(days => 10)`: the arguments of the few functions whose parameters have names, put
-/// in their order. Where one is left out its default stands.
+/// Puts named arguments, as in `make_interval(days => 10)`, into positional order and fills in
+/// defaults. Only a few built-in functions have named parameters.
 final class NamedArguments {
   /// Parameters with their defaults; one with `?` may be left out, the others must be given.
   private static final Map<String, String> PARAMETERS =

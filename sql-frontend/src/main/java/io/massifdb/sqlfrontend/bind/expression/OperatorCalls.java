@@ -21,11 +21,11 @@ import java.util.Set;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the user's operator that an expression means.
+/// Resolves user-defined operators.
 public final class OperatorCalls {
   private OperatorCalls() {}
 
-  /// Null if it means none.
+  /// Returns null if no user-defined operator applies.
   static @Nullable RexNode bind(
       Expr.Operator operator, List<Value> operands, ExpressionBinder expressions) {
     BindContext context = expressions.binding().context();

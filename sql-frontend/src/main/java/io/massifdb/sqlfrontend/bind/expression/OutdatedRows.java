@@ -10,8 +10,8 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 
-/// Keeps the rows of a table out of a `record` that has the columns which the table once had.
-/// Domains, composite types and some columns hold such copies, and rows convert by place.
+/// Rejects converting a table's row to a `record` that copies an older shape of the table. Domains,
+/// composite types and some columns hold such copies, and rows convert by position.
 final class OutdatedRows {
   private OutdatedRows() {}
 

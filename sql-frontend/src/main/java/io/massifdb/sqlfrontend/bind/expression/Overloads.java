@@ -119,7 +119,8 @@ final class Overloads {
     }
   }
 
-  /// Of two that take the same types, an earlier schema wins, and then a fixed list of parameters.
+  /// Among routines with the same argument types, the earlier schema wins, then the non-variadic
+  /// one.
   private static boolean hides(Match first, Match second, List<Match> all) {
     return CatalogRoutines.areSame(first.types(), second.types())
         && (first.routine().schemaId() == second.routine().schemaId()
@@ -167,7 +168,7 @@ final class Overloads {
     return call.has(Expr.Call.Flag.PROCEDURE) || call.has(Expr.Call.Flag.ARGUMENTS);
   }
 
-  /// As messages show the call.
+  /// Formats the call for error messages.
   String text() {
     StringJoiner text = new StringJoiner(", ", String.join(".", call.name()) + "(", ")");
     for (int i = 0; i < actual.size(); i++) {

@@ -50,7 +50,7 @@ final class Predicates {
     if (value.type().row() == null) {
       return binding.test(operator, value.rex());
     }
-    // A row is null when all of it is, and not null when nothing of it is.
+    // A row IS NULL if all its fields are, and IS NOT NULL if none is.
     SharedOperands shared = new SharedOperands(binding);
     Value row =
         value.fields() == null ? shared.of(value, value.type().row().fields().size()) : value;

@@ -116,7 +116,7 @@ final class RoutineCalls {
               context.catalog().routine(routine.functionId()).orElseThrow(), context.catalog());
     }
     binding.routines().noteCall(written, routine);
-    // Also in a view it is the reader who must be allowed to call it.
+    // The current user needs EXECUTE, even inside a view.
     binding.user().note(routine, "execute", 0);
 
     Collation stated = Derivation.of(Value.types(arguments), false);
@@ -238,7 +238,7 @@ final class RoutineCalls {
     if (call.has(Expr.Call.Flag.ARGUMENTS)) {
       return packed(routine, inputs, result);
     }
-    // What is stored must be immutable. A function that does not say so passes if its body is.
+    // A generated column must be immutable. A function not declared so passes if its body is.
     RoutineOptions.Volatility promise =
         expressions.scope().clause() == Clause.GENERATED
             ? RoutineOptions.Volatility.IMMUTABLE
@@ -247,7 +247,7 @@ final class RoutineCalls {
     if (inlined != null) {
       return inlined;
     }
-    // FROM knows only later whether it calls the function or inlines it.
+    // FROM decides later whether to call or inline the function.
     if (!routine.returnsSet() || expressions.scope().clause() != Clause.FROM_FUNCTION) {
       binding.noteRoutine();
     }

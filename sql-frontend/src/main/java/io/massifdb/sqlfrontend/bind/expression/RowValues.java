@@ -26,7 +26,7 @@ public final class RowValues {
     this.binding = binding;
   }
 
-  /// `ROW(…)`, whose fields are called f1, f2 …
+  /// Builds `ROW(…)`, whose fields are named f1, f2 …
   public Value anonymous(List<Value> fields) {
     List<RowType.Field> described = new ArrayList<>(fields.size());
     for (Value field : fields) {

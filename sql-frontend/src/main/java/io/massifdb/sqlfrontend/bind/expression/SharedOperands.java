@@ -17,7 +17,7 @@ import org.apache.calcite.rex.RexNode;
 /// grow exponentially with the nesting, and those of a volatile one would differ; such an operand
 /// is computed once, by a LET around the construct.
 final class SharedOperands {
-  /// So many calls may the copies of one operand have together.
+  /// The most calls that all copies of one operand may contain together.
   private static final int COPIED_CALLS_MAX = 64;
 
   private final Binding binding;
@@ -50,7 +50,7 @@ final class SharedOperands {
   }
 
   private static boolean mayBeCopied(RexNode value, int uses) {
-    // A value of a LET further out must not be hidden by one more.
+    // A reference to an outer LET must not be shadowed by a new one.
     if (!(value instanceof RexCall call) || call.getOperator() instanceof LetCalls.Bound) {
       return true;
     }

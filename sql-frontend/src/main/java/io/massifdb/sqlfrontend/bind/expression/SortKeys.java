@@ -16,7 +16,7 @@ import org.apache.calcite.sql.SqlKind;
 public final class SortKeys {
   private SortKeys() {}
 
-  /// 42883 unless values of the type can be grouped.
+  /// Throws 42883 unless values of the type can be grouped.
   public static void requireEquality(SqlType type) {
     require(type, "equality");
   }

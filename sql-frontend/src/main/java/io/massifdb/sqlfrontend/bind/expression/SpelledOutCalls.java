@@ -8,8 +8,8 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Built-in functions that are written out over other functions, so that every node understands a
-/// definition that uses one.
+/// Built-in functions that are rewritten in terms of other functions, so that every node
+/// understands a stored definition that uses one.
 final class SpelledOutCalls {
   /// Below this size `pg_size_pretty` counts in bytes.
   private static final long PRETTY_BYTES = 10 * 1024;

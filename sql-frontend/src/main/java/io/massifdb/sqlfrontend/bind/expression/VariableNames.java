@@ -28,7 +28,7 @@ final class VariableNames {
     this.variables = scope.variables();
   }
 
-  /// In a body that is inlined, the argument of its call.
+  /// Inside an inlined body, returns the call's argument.
   Value parameter(Expr.Parameter parameter) {
     RoutineUses.Inlined body = scope.inlinedQuery();
     return body == null

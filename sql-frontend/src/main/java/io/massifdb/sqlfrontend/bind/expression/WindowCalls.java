@@ -90,7 +90,7 @@ final class WindowCalls {
     return register(function, coercion.implicit(arguments, types), result);
   }
 
-  /// The types that the function takes if it is given these.
+  /// Returns the parameter types for these arguments.
   private static List<SqlType> parameters(SqlKind kind, List<Value> arguments) {
     List<SqlType> values = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i += 2) {

@@ -31,7 +31,7 @@ import org.apache.calcite.rex.RexWindowExclusion;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 
-/// Binds what stands behind OVER and in the WINDOW clause.
+/// Binds OVER and WINDOW clauses.
 public final class Windows {
   private final Scope scope;
   private final Binding binding;
@@ -43,7 +43,7 @@ public final class Windows {
     this.coercion = new Coercion(binding);
   }
 
-  /// Those of the WINDOW clause, each after the one that it builds on.
+  /// Defines the windows of the WINDOW clause in dependency order.
   public void define(List<WindowSpec> windows) {
     List<WindowSpec> open = new ArrayList<>(windows);
     while (!open.isEmpty()) {
@@ -64,7 +64,7 @@ public final class Windows {
     if (scope.level().namedWindows().put(name, complete) != null) {
       throw error(window, "window \"" + name + "\" is already defined");
     }
-    // Its errors count even if nothing uses it.
+    // Report its errors even if the window is unused.
     var _ =
         over(
             SqlStdOperatorTable.ROW_NUMBER,
@@ -139,7 +139,7 @@ public final class Windows {
             /* ignoreNulls= */ false);
   }
 
-  /// With the default frame.
+  /// Uses the default frame.
   public RexNode over(
       SqlAggFunction function,
       List<RexNode> operands,
@@ -188,7 +188,7 @@ public final class Windows {
     };
   }
 
-  /// The offset is one for all rows. The planner checks its type against that of the order.
+  /// The offset must be the same for all rows. The planner checks its type against the sort key's.
   private RexNode offset(WindowSpec.Unit unit, Expr written, List<RexFieldCollation> order) {
     Value value = new ExpressionBinder(scope.in(Clause.FRAME)).bind(written);
     for (Column.Reference reference : ColumnRewriter.references(value.rex())) {

@@ -71,7 +71,7 @@ final class Aggregation {
     Map<QueryLevel.AggregateUse, Column> uses = scope.level().aggregates();
     Column mark = counts.size() > 1 && repeats() > 1 ? mark() : null;
     if (keys.isEmpty() && uses.isEmpty()) {
-      // Calcite wants a field.
+      // Calcite requires at least one field.
       var _ = use(SqlStdOperatorTable.COUNT, List.of(), SqlType.INT8);
     }
     List<Column> columns = new ArrayList<>(keys.values());
@@ -154,7 +154,7 @@ final class Aggregation {
             _ -> scope.column(Column.Kind.AGGREGATE, "mark", binding.types().type(type, false)));
   }
 
-  /// Tells the sets apart.
+  /// Adds a GROUPING column that identifies each row's grouping set.
   private Column mark() {
     if (keys.size() > Limits.GROUPING_ARGUMENTS) {
       throw new SqlException(

@@ -7,7 +7,7 @@ import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.Trees;
 import java.util.function.Predicate;
 
-/// What the names of calls tell before they are bound.
+/// Classifies calls by name, before they are bound.
 public final class Calls {
   private Calls() {}
 

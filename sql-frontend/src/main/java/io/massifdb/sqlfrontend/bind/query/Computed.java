@@ -49,14 +49,14 @@ public final class Computed {
             set.nesting()));
   }
 
-  /// The rows with a column for each call.
+  /// Adds a column for each call.
   ///
-  /// @param readers all that is computed of them afterwards
+  /// @param readers all expressions that are later evaluated over the rows
   public Rows apply(Rows rows, List<RexNode> readers, Scope scope) {
     return apply(rows, readers, UnaryOperator.identity(), scope);
   }
 
-  /// @param beforeSets changes the rows behind the windows, if sets are still to be expanded
+  /// @param beforeSets transforms the rows after the windows, if set-returning functions follow
   Rows apply(Rows rows, List<RexNode> readers, UnaryOperator<Rows> beforeSets, Scope scope) {
     // A window that is ordered by a set sees its rows.
     Rows expanded = SetExpansion.apply(rows, takeSetsOf(List.copyOf(windows.values())), scope);

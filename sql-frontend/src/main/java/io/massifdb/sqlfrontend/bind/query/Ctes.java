@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Ctes {
   /// Runs CTEs before the rest of the statement, as steps of their own.
   public interface Steps {
-    /// Where no CTE may change rows.
+    /// For contexts that forbid data-modifying CTEs.
     Steps NONE =
         (cte, _, _) -> {
           if (cte.statement() instanceof Statement.Query) {
@@ -39,7 +39,7 @@ public final class Ctes {
               "WITH clause containing a data-modifying statement must be at the top level");
         };
 
-    /// What reads the step's rows; null when the CTE needs no step.
+    /// Returns a query over the step's rows, or null if the CTE needs no step.
     @Nullable NamedQuery run(With.Cte cte, Scope scope, boolean isVolatile);
   }
 
@@ -52,9 +52,9 @@ public final class Ctes {
     this.steps = steps;
   }
 
-  /// The scope in which the CTEs are in sight.
+  /// Returns a scope in which the CTEs are visible.
   ///
-  /// @param statement the trees of all that may read them, the clause's own included
+  /// @param statement all trees that may read them, including the WITH clause's own
   public static Scope define(@Nullable With with, List<Node> statement, Scope outer, Steps steps) {
     if (with == null) {
       return outer;
@@ -73,7 +73,7 @@ public final class Ctes {
     return with.recursive() ? ctes.together(outer) : ctes.inOrder(outer);
   }
 
-  /// By name, so one that an inner WITH hides is counted too often.
+  /// Counts by name, so a CTE that an inner WITH shadows is overcounted.
   private static void countReaders(Node tree, Map<String, Integer> readers) {
     Trees.forEach(
         tree,
@@ -101,7 +101,7 @@ public final class Ctes {
     return scope;
   }
 
-  /// Bound when it is first read, since it may stand behind its reader.
+  /// A CTE that is bound on first use, since it may be defined after its reader.
   private final class Deferred implements NamedQuery {
     private final With.Cte cte;
     private final Scope scope;
@@ -174,7 +174,7 @@ public final class Ctes {
             call.name(), context.catalog(), context.databaseId(), context.searchPath());
   }
 
-  /// With the first columns called as the CTE says.
+  /// Applies the CTE's column list.
   static BoundQuery named(With.Cte cte, BoundQuery query) {
     if (cte.columns().size() > query.columns().size()) {
       throw Errors.at(

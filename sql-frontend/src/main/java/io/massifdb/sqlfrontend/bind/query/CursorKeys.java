@@ -13,10 +13,11 @@ import io.massifdb.sqlfrontend.tree.QueryBody;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The primary keys that the query of a cursor gives behind its columns, for WHERE CURRENT OF: that
-/// of its only table, or those of the tables that it locks.
+/// The primary key columns that a cursor's query appends to its results for WHERE CURRENT OF: those
+/// of its only table, or of the tables that it locks.
 public final class CursorKeys {
-  /// Of each such column. No identifier has this character. Its origin names the table.
+  /// The name of each key column. No identifier can contain NUL. The column's origin gives the
+  /// table.
   public static final String NAME = "\0key";
 
   /// The name instead of [#NAME] if the query locks the table's rows.

@@ -14,8 +14,8 @@ import java.util.List;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 
-/// Binds a FROM clause. Each item is bound with what stands on its left in sight if it is LATERAL
-/// or a function, and with nothing of this query in sight otherwise.
+/// Binds a FROM clause. A LATERAL item or a function sees the items to its left; any other item
+/// sees nothing of this query.
 public final class FromBinder {
   private final Scope scope;
   private final RowLocks locks;
@@ -30,7 +30,7 @@ public final class FromBinder {
     this.locks = locks;
   }
 
-  /// @param first what stands before the items, as the table of UPDATE does
+  /// @param first a source that precedes the items, such as the target of UPDATE
   public Source bind(@Nullable Source first, List<FromItem> items) {
     Source all = first;
     for (FromItem item : items) {
@@ -45,7 +45,7 @@ public final class FromBinder {
     return all == null ? new Source(Rows.one(scope), Namespace.EMPTY) : all;
   }
 
-  /// @param left what LATERAL sees
+  /// @param left the names that a LATERAL item sees
   private Source item(FromItem item, Namespace left, RowLocks around) {
     return switch (item) {
       case FromItem.Table table -> new Relations(scope).bind(table, around);

@@ -52,7 +52,7 @@ final class FromFunctions {
   private final Scope scope;
   private final Binding binding;
 
-  /// @param scope sees what stands on the left
+  /// @param scope includes the FROM items to the left
   FromFunctions(Scope scope) {
     this.scope = scope;
     this.binding = scope.binding();
@@ -127,7 +127,7 @@ final class FromFunctions {
           SqlState.SYNTAX_ERROR,
           "a column definition list is only allowed for functions returning \"record\"");
     }
-    // Other builds of this format version could not read its text.
+    // Other builds of this format version could not parse the stored text.
     if (binding.resolutions().areKept()) {
       throw Errors.at(
           function.position(),

@@ -30,14 +30,14 @@ import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// The keys and aggregates of a grouped SELECT. What is computed of the groups must first pass
-/// through [#above], which may add keys; then [#apply] builds the node.
+/// The keys and aggregates of a grouped SELECT. Pass every expression over the groups through
+/// [#above], which may add keys, before [#apply] builds the node.
 final class Grouping {
   private final Scope scope;
   private final Binding binding;
   private final TargetList targets;
 
-  /// With the column that each has above the grouping; a key that is a column keeps it.
+  /// Maps each key to its column above the grouping. A key that is a column maps to itself.
   private final Map<RexNode, Column> keys = new LinkedHashMap<>();
 
   /// The keys that have a sub-query, by their [ComparableForm].
@@ -148,7 +148,7 @@ final class Grouping {
       return visited == query || query.getOperands().isEmpty() ? visited : widened(visited);
     }
 
-    /// A key is NULL in the sets that leave it out, and so may be what is computed of it.
+    /// Makes the expression nullable: a key is NULL in the grouping sets that omit it.
     private RexNode widened(RexNode node) {
       return hasSets && node instanceof RexCall call && !isInSubQuery()
           ? call.clone(

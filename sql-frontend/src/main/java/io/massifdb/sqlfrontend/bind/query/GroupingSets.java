@@ -74,7 +74,7 @@ final class GroupingSets {
     return set.build();
   }
 
-  /// One set of each factor, in every way.
+  /// Returns the unions of all combinations of one set per factor.
   private static List<ImmutableBitSet> product(List<List<ImmutableBitSet>> factors) {
     List<ImmutableBitSet> sets = List.of(ImmutableBitSet.of());
     for (List<ImmutableBitSet> factor : factors) {

@@ -30,7 +30,7 @@ public final class Joins {
   private final Binding binding;
   private final Namespace before;
 
-  /// @param before what stands before the join in FROM
+  /// @param before the FROM items that precede the join
   public Joins(Scope scope, Namespace before) {
     this.scope = scope;
     this.binding = scope.binding();
@@ -112,9 +112,9 @@ public final class Joins {
         .orElse(column.name());
   }
 
-  /// Sub-queries may read both sides, so they stand in a filter: above an inner join, and for an
-  /// outer one on the nullable side, which runs for each row of the other. A full join adds the
-  /// right rows for which that leaves nothing.
+  /// Builds a join whose condition has sub-queries. They may read both sides, so they go in a
+  /// filter: above an inner join, or on the nullable side of an outer join, which then runs for
+  /// each row of the other. A full join adds the unmatched right rows.
   private Rows queried(Rows left, Rows right, RexNode condition, JoinRelType type) {
     return switch (type) {
       case LEFT -> left.lateral(right.filter(condition), JoinRelType.LEFT);

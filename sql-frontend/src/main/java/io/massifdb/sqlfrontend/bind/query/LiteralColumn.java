@@ -29,7 +29,7 @@ record LiteralColumn(
   /// CAST or ASSIGN.
   record Conversion(SqlOperator operator, SqlType type) {}
 
-  /// Null when the cells are more than that.
+  /// Returns null unless all cells are such literals.
   static @Nullable LiteralColumn of(List<RexNode> cells, Binding binding) {
     List<RexLiteral> literals = new ArrayList<>(cells.size());
     Set<List<Conversion>> chains = new LinkedHashSet<>();

@@ -15,10 +15,10 @@ import java.util.List;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
 
-/// A query without its last projection: whoever reads it can still give its strings, NULLs and
-/// parameters a type, as UNION and INSERT do.
+/// A query without its final projection, so that its consumer (UNION, INSERT) can still assign
+/// types to string literals, NULLs and parameters.
 ///
-/// @param outputs over the rows' columns
+/// @param outputs expressions over the rows' columns
 public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
   /// The first columns of the rows as they are.
   static OpenQuery of(Scope scope, BoundQuery query) {
@@ -41,12 +41,11 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
     return Each.map(outputs, Output::name);
   }
 
-  /// What is still unknown becomes text.
+  /// Adds the projection, resolving unknown types to text.
   public BoundQuery finish() {
     return finish(Each.map(values(), new Coercion(scope.binding())::settled));
   }
 
-  /// @param values one for each output
   BoundQuery finish(List<RexNode> values) {
     List<Heading> headings = new ArrayList<>(outputs.size());
     for (Output output : outputs) {

@@ -55,7 +55,7 @@ final class Ordering {
   private final boolean distinct;
   private final boolean withTies;
 
-  /// By their places among the targets.
+  /// Keyed by position in the target list.
   private final Map<Integer, SortItem> order = new LinkedHashMap<>();
 
   private final Set<Integer> distinctOn = new LinkedHashSet<>();
@@ -202,7 +202,7 @@ final class Ordering {
     }
     List<Output> results = new ArrayList<>();
     for (Output output : all.subList(0, targets.shown())) {
-      // A constant that is no key may still take its type from whoever reads the query.
+      // An untyped constant that is not a key may still get its type from the query's consumer.
       Value column = output.value().as(columns.get(results.size()).read());
       results.add(output.value().isUntypedConstant() ? output : output.with(column));
     }
@@ -215,7 +215,7 @@ final class Ordering {
     return keys;
   }
 
-  /// The rows whose number in the order, within their partition, compares so with `last`.
+  /// Keeps the rows whose rank within their partition satisfies `comparison` with `last`.
   private Rows ranked(
       Rows rows,
       List<RexNode> values,

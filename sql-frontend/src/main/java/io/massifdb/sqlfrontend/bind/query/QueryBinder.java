@@ -16,7 +16,6 @@ import org.apache.calcite.rel.RelNode;
 public final class QueryBinder {
   private QueryBinder() {}
 
-  /// @param outer the scope that the query stands in
   public static OpenQuery bind(QueryExpr query, Scope outer) {
     return bind(query, outer, RowLocks.NONE, Ctes.Steps.NONE);
   }
@@ -40,7 +39,7 @@ public final class QueryBinder {
         });
   }
 
-  /// A SELECT with the columns of [CursorKeys] behind its own.
+  /// Binds a SELECT and appends the [CursorKeys] columns.
   public static BoundQuery ofCursor(QueryExpr query, Scope outer) {
     try {
       Scope scope = Ctes.define(query.with(), List.of(query), outer, Ctes.Steps.NONE).child();
@@ -84,7 +83,8 @@ public final class QueryBinder {
     };
   }
 
-  /// The keys of what is no SELECT see its results as the columns of a table.
+  /// Applies ORDER BY and limits to VALUES or a set operation, whose results act as a table's
+  /// columns.
   private static OpenQuery ordered(QueryExpr query, OpenQuery body, String name) {
     if (query.order().isEmpty() && query.limit() == null && query.offset() == null) {
       return body;

@@ -13,8 +13,8 @@ import java.util.List;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 
-/// The step of a recursive query sees the rows of its last iteration alone. What would mean
-/// something else then, or never end, is refused as PostgreSQL does it.
+/// Checks the recursive term of a CTE, which sees only the rows of the previous iteration. Like
+/// PostgreSQL, rejects constructs that would then change meaning or never end.
 final class RecursionRules {
   private final String name;
   private int references;
@@ -27,7 +27,8 @@ final class RecursionRules {
     visit(step, null);
   }
 
-  /// @param forbidden where the node stands, if no reference may; else null
+  /// @param forbidden the context to name in the error if a recursive reference is illegal here,
+  ///   else null
   private void visit(Node node, @Nullable String forbidden) {
     switch (node) {
       case QueryExpr query when hides(query.with()) -> {}
@@ -74,7 +75,7 @@ final class RecursionRules {
     }
   }
 
-  /// What the item, or a side of it, calls the table of that name; null when it has none.
+  /// Returns the alias under which the item reads the named table, or null.
   static @Nullable String aliasIn(FromItem item, String name) {
     return switch (item) {
       case FromItem.Table table when table.name().equals(List.of(name)) ->

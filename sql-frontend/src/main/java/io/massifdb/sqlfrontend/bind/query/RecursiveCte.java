@@ -67,7 +67,7 @@ final class RecursiveCte {
     return binding.nested(() -> recursion(union));
   }
 
-  /// The name in it may belong to an inner WITH.
+  /// Binds without recursion: the apparent self-reference may name a CTE of an inner WITH.
   private BoundQuery asPlainQuery(IntFunction<SqlException> error) {
     return Ctes.named(cte, QueryBinder.bind(query, refusing(error)).finish());
   }

@@ -91,7 +91,7 @@ public final class Relations {
     return Source.of(rows, RangeEntry.of(name, item, rows.columns(), source).namedBy(item), scope);
   }
 
-  /// Without the rows that policies or a view with `security_barrier` keep from the reader.
+  /// Filters out the rows that policies or a `security_barrier` view hide from the reader.
   private Rows visible(TableDescriptor table, String schema, Rows rows, boolean locked) {
     if (table.isView()) {
       return TablePolicies.isBarrier(table, binding)
@@ -108,7 +108,7 @@ public final class Relations {
         : rows.over(new SecurityBarrier(policies.visible(rows, commands).node()));
   }
 
-  /// The rows that a step of the statement left.
+  /// Scans the rows that a step of the statement stored.
   public static BoundQuery stored(StoredRows rows, Binding binding) {
     List<Heading> headings = new ArrayList<>();
     rows.columns()
@@ -156,7 +156,6 @@ public final class Relations {
     return lock == null ? scan : new LockingScan(scan, lock);
   }
 
-  /// The rows of a view, for a reader in this scope.
   public static RelNode rowsOf(TableDescriptor view, Scope scope) {
     return new Relations(scope).view(view, null).rows();
   }

@@ -33,7 +33,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
     return new RowLocks(each, some);
   }
 
-  /// Of the item of FROM with this name; null when it is not locked.
+  /// Returns the lock on the named FROM item, or null.
   @Nullable RowLock of(String name) {
     RowLock lock = all;
     for (LockingClause clause : named) {
@@ -44,7 +44,7 @@ record RowLocks(@Nullable RowLock all, List<LockingClause> named) {
     return lock;
   }
 
-  /// For the FROM of a sub-query in FROM: all its tables have its lock.
+  /// Returns the locks inside the named sub-query: its lock applies to all its tables.
   RowLocks below(String name) {
     return new RowLocks(of(name), List.of());
   }

@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// SEARCH and CYCLE of a recursive CTE, as further columns of its seed and of its step. The step
-/// first passes on what the row before had in them.
+/// Implements SEARCH and CYCLE as extra columns of a recursive CTE's seed and step. The step first
+/// passes on the previous row's values of these columns.
 final class SearchAndCycle {
   private final With.Cte cte;
   private final List<String> own;

@@ -30,7 +30,7 @@ final class SelectBinder {
     this.locks = locks;
   }
 
-  /// For a cursor.
+  /// Also outputs the [CursorKeys].
   SelectBinder withKeys() {
     givesKeys = true;
     return this;

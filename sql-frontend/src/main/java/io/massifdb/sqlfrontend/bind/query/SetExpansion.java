@@ -28,8 +28,8 @@ import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Set-returning functions as scans that run for each row. Sets of one nesting stand side by side,
-/// the shorter ones filled up with NULL; those in the arguments of others come first.
+/// Turns set-returning functions into scans that run for each row. Calls at the same nesting depth
+/// run in lockstep, the shorter ones padded with NULL. Calls in the arguments of others run first.
 final class SetExpansion {
   private SetExpansion() {}
 
@@ -48,7 +48,7 @@ final class SetExpansion {
           new ArrayList<>(
               columns.stream().map(it -> asArray(requireNonNull(sets.get(it)), scope)).toList());
       if (columns.size() == 1) {
-        // A scan of one function would take its rows apart.
+        // A scan of a single function would split its rows into columns.
         arrays.add(scope.binding().nullOf(SqlType.array(SqlType.INT4)));
         columns.add(scope.column("none", scope.binding().types().type(SqlType.INT4, true)));
       }
@@ -91,7 +91,7 @@ final class SetExpansion {
       boolean ordinality,
       Scope scope) {
     Binding binding = scope.binding();
-    // A scan takes no sub-query: those are computed in the row for which it runs.
+    // A scan cannot contain sub-queries, so they are computed in its input row.
     Map<Column, RexNode> queried = new LinkedHashMap<>();
     List<RexNode> arguments = new ArrayList<>();
     for (RexNode argument : set.arguments()) {

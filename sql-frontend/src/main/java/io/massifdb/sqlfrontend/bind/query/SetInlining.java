@@ -26,14 +26,14 @@ import java.util.List;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the query of a set-returning SQL function in the place of its call in FROM, so that
-/// conditions, joins and limits reach its tables as they do those of a view. Whatever is wrong with
-/// a body is left to its call.
+/// Inlines a set-returning SQL function in FROM, so that conditions, joins and limits reach its
+/// tables as they do a view's. A body with errors is not inlined; the call reports them.
 final class SetInlining {
-  /// Bodies for one statement; functions that each read the next twice would else explode.
+  /// Limits expansions per statement. Functions that each read the next twice would grow
+  /// exponentially.
   private static final int QUERIES_MAX = 16;
 
-  /// Of an argument, which may be copied.
+  /// The most calls that an argument may contain, since inlining may copy it.
   private static final int CALLS_MAX = 32;
 
   private final Scope scope;
@@ -59,7 +59,7 @@ final class SetInlining {
           || Trees.any(body, it -> it instanceof QueryExpr query && !query.locks().isEmpty())) {
         return null;
       }
-      // Also within a view it reads in the name of whoever runs the statement.
+      // The body runs with the current user's privileges, even inside a view.
       Scope root = Scope.root(binding, binding.user());
       RoutineUses.Inlined inlined =
           new RoutineUses.Inlined(routine, Each.map(call.arguments(), Value::of));

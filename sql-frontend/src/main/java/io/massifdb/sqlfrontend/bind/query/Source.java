@@ -8,7 +8,7 @@ import io.massifdb.sqlfrontend.tree.FromItem;
 
 /// A part of FROM: its rows, and the names by which expressions find their columns.
 public record Source(Rows rows, Namespace names) {
-  /// Makes the entry known to the query that it belongs to.
+  /// Creates the source and registers the entry with its query level.
   public static Source of(Rows rows, RangeEntry entry, Scope scope) {
     scope.level().entries().add(entry);
     FromItem item = entry.item();

@@ -54,7 +54,7 @@ public final class TablePolicies {
   /// A condition that is never NULL, and the error of a row that fails it.
   public record Requirement(RexNode condition, String message) {}
 
-  /// Which row is tested, and how an error speaks of it.
+  /// The row being tested, with its wording in error messages.
   public enum Test {
     /// WITH CHECK.
     NEW_ROW("new row", ""),
@@ -114,7 +114,8 @@ public final class TablePolicies {
     return today(view, binding).properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
   }
 
-  /// A read of the past is bound under the catalog of its time, but today's rules hold for it.
+  /// Returns the current descriptor. A historical read uses the catalog of its time, but current
+  /// security rules apply.
   public static TableDescriptor today(TableDescriptor table, Binding binding) {
     Rights user = binding.context().user();
     return user == null ? table : user.governing(table);
@@ -133,7 +134,7 @@ public final class TablePolicies {
     return rows.filter(combined(SqlStdOperatorTable.AND, List.copyOf(conditions)));
   }
 
-  /// What the row must satisfy: the permissive policies together, then each restrictive one.
+  /// Returns the row's conditions: the permissive policies combined, then each restrictive one.
   public List<Requirement> requirements(Policy.Command command, Test test, List<Column> row) {
     List<Requirement> all = new ArrayList<>();
     conditions(command, test == Test.NEW_ROW, row)
@@ -202,7 +203,8 @@ public final class TablePolicies {
         raise);
   }
 
-  /// By the name of a restrictive policy; under the empty name the permissive ones.
+  /// Returns each restrictive policy's condition by name, and the combined permissive ones under
+  /// the empty name.
   private SortedMap<String, RexNode> conditions(
       Policy.Command command, boolean ofNewRow, List<Column> row) {
     SortedMap<String, RexNode> conditions = new TreeMap<>();
@@ -248,7 +250,7 @@ public final class TablePolicies {
               null,
               row,
               new RangeEntry.Stored(table.id(), schema, table, AccessLog.NONE));
-      // It shares the statement's depth, so that the row's columns are its own.
+      // Share the statement's query level, so that the row's columns are not outer references.
       Scope inside =
           new Scope(
               binding, null, scope.level(), Namespace.of(entry), Map.of(), Clause.POLICY, access);

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rex.RexNode;
 
-/// The results of a query, and behind them the keys that are computed for its order alone.
+/// A query's result columns, followed by the extra columns that only serve as sort keys.
 public final class TargetList {
   private final Scope scope;
   private final List<Output> outputs;
@@ -86,12 +86,12 @@ public final class TargetList {
     return Each.map(outputs, it -> it.value().rex());
   }
 
-  /// How many are results.
+  /// The number of result columns.
   int shown() {
     return shown;
   }
 
-  /// The output that a key means, which is added if need be.
+  /// Returns the position of the output that the key refers to, adding one if needed.
   int place(Expr key, Scope keys, String clause) {
     int result = result(key, clause);
     if (result >= 0) {
@@ -108,7 +108,7 @@ public final class TargetList {
         });
   }
 
-  /// The results are in sight behind the columns of FROM.
+  /// Makes the result columns visible; columns of FROM take precedence.
   private Scope withResults(Scope keys) {
     List<Attribute> results =
         Each.map(
@@ -159,7 +159,7 @@ public final class TargetList {
     return found.isEmpty() ? -1 : found.getFirst();
   }
 
-  /// Most queries have no keys, and so need no index.
+  /// Builds the lookup maps lazily, since most queries have no keys.
   private void index() {
     for (int i = named.isEmpty() ? 0 : shown; i < shown; i++) {
       places.putIfAbsent(ComparableForm.of(outputs.get(i).value().rex(), scope.binding()), i);
@@ -167,7 +167,7 @@ public final class TargetList {
     }
   }
 
-  /// The output's value as a key, which cannot stay unknown.
+  /// Returns the output's value for use as a key, resolving an unknown type.
   RexNode settle(int place) {
     Output output = outputs.get(place);
     RexNode key = new Coercion(scope.binding()).settled(output.value());

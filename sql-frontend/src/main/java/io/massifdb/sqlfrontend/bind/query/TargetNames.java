@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The name of a result without alias, by PostgreSQL's rules.
 public final class TargetNames {
-  /// A strong name stands against those of the expressions around it, a weak one does not.
+  /// A strong name overrides the name of an enclosing cast or CASE; a weak one does not.
   private record Name(String text, boolean strong) {}
 
   private TargetNames() {}
 
-  /// @param column that the target is, if it is one
+  /// @param column the column that the target refers to, if any
   static String of(Target target, @Nullable Attribute column) {
     String alias = target.alias();
     return alias != null ? alias : column != null ? column.name() : of(target.value());

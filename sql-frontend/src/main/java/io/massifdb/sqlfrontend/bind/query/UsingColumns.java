@@ -114,7 +114,7 @@ final class UsingColumns {
     return new Comparisons(binding).and(equalities);
   }
 
-  /// As `*` shows them: the merged ones first.
+  /// The columns in the order of `*`: merged ones first.
   List<Attribute> columns() {
     return Stream.concat(merged.stream().map(Resolutions.Merged::column), others.stream()).toList();
   }

@@ -3,8 +3,8 @@ package io.massifdb.sqlfrontend.bind.result;
 import io.massifdb.catalog.descriptor.Owner;
 import org.jspecify.annotations.Nullable;
 
-/// Something that a statement does and that takes a privilege. A plan is made for everybody alike;
-/// who runs it is asked for the privileges each time.
+/// An action of a statement that needs a privilege. Plans are shared between roles, so privileges
+/// are checked on each execution.
 public sealed interface Access {
   /// @param columnId the column, 0 for the whole relation, [#ANY_COLUMN] where one column of it is
   ///   enough
@@ -18,10 +18,10 @@ public sealed interface Access {
   /// @param apply whether its policies restrict the statement
   record OnPolicies(long tableId, String tableName, boolean apply) implements Access {}
 
-  /// A schema is named, or searched: that takes USAGE.
+  /// Naming or searching a schema requires USAGE.
   record OnSchema(long schemaId) implements Access {}
 
-  /// That takes a transaction that may write.
+  /// Writing a large object requires a read-write transaction.
   record LargeObjectWrite() implements Access {}
 
   int ANY_COLUMN = -1;

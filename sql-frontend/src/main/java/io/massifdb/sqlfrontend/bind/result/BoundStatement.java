@@ -14,7 +14,6 @@ public sealed interface BoundStatement {
   /// The columns that the statement returns; null when it returns no rows.
   @Nullable List<Heading> columns();
 
-  /// A query.
   record Select(BoundQuery query) implements BoundStatement {
     @Override
     public List<Heading> columns() {
@@ -26,7 +25,7 @@ public sealed interface BoundStatement {
   sealed interface Change extends BoundStatement {
     TableDescriptor table();
 
-    /// Over the new row (the old one of DELETE), and behind it the query's further columns.
+    /// Evaluated over the new row (for DELETE, the old row) followed by the query's extra columns.
     @Nullable RowExpressions returning();
 
     @Override
@@ -62,10 +61,9 @@ public sealed interface BoundStatement {
   record Delete(TableDescriptor table, BoundQuery query, @Nullable RowExpressions returning)
       implements Change {}
 
-  /// What is computed of each row that is written, and what it must satisfy.
+  /// The generated columns and checks of each written row.
   record NewRow(List<Generated> generated, List<Check> checks) {}
 
-  /// The value of a generated column.
   record Generated(ColumnDescriptor column, RowExpressions value) {}
 
   /// @param name of the constraint or the view; for a policy the message of the error
@@ -84,9 +82,9 @@ public sealed interface BoundStatement {
   record ConflictUpdate(
       List<Integer> assignedColumnIds, RowExpressions values, boolean condition) {}
 
-  /// A statement in several steps, all of which see the rows as they were before it: WITH that
-  /// changes rows, RETURNING with sub-queries, MERGE. What a step delivers is kept as [StoredRows]
-  /// for those behind it.
+  /// A statement in several steps that all see the rows as they were before the statement: a
+  /// data-modifying WITH, RETURNING with sub-queries, or MERGE. Each step's output is kept as
+  /// [StoredRows] for later steps.
   record WithSteps(List<Step> steps, BoundStatement body, Outcome outcome)
       implements BoundStatement {
     @Override
@@ -95,7 +93,7 @@ public sealed interface BoundStatement {
     }
   }
 
-  /// @param once null, or what says that a row of the table must not be touched twice
+  /// @param once if not null, enforces that no row of the table is changed twice
   record Step(String name, BoundStatement statement, @Nullable Once once) {}
 
   /// MERGE may change a row once.
@@ -104,7 +102,7 @@ public sealed interface BoundStatement {
   /// @param keyColumns the step's columns that tell rows apart
   record Once(int actionColumn, List<Integer> keyColumns) {}
 
-  /// Whose command tag and number of rows the statement has.
+  /// Selects the part that supplies the statement's command tag and row count.
   enum Outcome {
     BODY,
     FIRST_STEP,

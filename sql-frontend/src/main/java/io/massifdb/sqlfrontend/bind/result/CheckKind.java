@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.bind.result;
 
-/// What asks a new row to satisfy a condition.
+/// The origin of a condition that a new row must satisfy.
 public enum CheckKind {
   CONSTRAINT,
   /// The bounds of a partition that the statement names.

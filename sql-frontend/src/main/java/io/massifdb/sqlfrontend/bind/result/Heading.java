@@ -14,7 +14,7 @@ public record Heading(
     this(name, type, origin, "");
   }
 
-  /// The type of a table's column that stores this one.
+  /// The type to declare for a table column that stores this result.
   public SqlType declaredType() {
     return codePointCollation.isEmpty()
         ? type

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Notes what takes a privilege, and in whose name it happens.
+/// Records the privileges that a statement needs, and which role must hold them.
 public final class AccessLog {
-  /// For what a table computes by itself, such as its checks: nobody is asked.
+  /// Records nothing. Used for a table's own expressions, such as checks, which need no privileges.
   public static final AccessLog NONE = new AccessLog(null, null);
 
   private final @Nullable Set<Access> log;
@@ -29,13 +29,14 @@ public final class AccessLog {
     this.owner = owner;
   }
 
-  /// A view reads and writes in its owner's name, or else in that of whoever runs the statement.
+  /// Returns the log for accesses through a view: they use its owner's privileges, or the current
+  /// user's under `security_invoker`.
   public AccessLog through(TableDescriptor view) {
     boolean invoker = view.properties().security().has(RowSecurity.Option.SECURITY_INVOKER);
     return new AccessLog(log, invoker ? null : view.owner());
   }
 
-  /// The same log, which knows by itself whether it [#hasRead].
+  /// Returns a log that shares the records but tracks [#hasRead] separately.
   public AccessLog apart() {
     return new AccessLog(log, owner);
   }
@@ -48,7 +49,7 @@ public final class AccessLog {
     return below;
   }
 
-  /// The statement learns of the rows, even if it names no column.
+  /// Records that the statement reads rows, even if it names no column.
   public void noteRead() {
     if (log != null && !hasRead) {
       hasRead = true;
@@ -56,7 +57,7 @@ public final class AccessLog {
     }
   }
 
-  /// Null for whoever runs the statement.
+  /// The role that needs the privileges; null for the current user.
   public @Nullable Owner owner() {
     return owner;
   }
@@ -87,7 +88,7 @@ public final class AccessLog {
     note(relation, "select", columnId);
   }
 
-  /// Whether it notes for whoever runs the statement.
+  /// Whether the log records for the current user.
   boolean isOfUser() {
     return log != null && owner == null;
   }

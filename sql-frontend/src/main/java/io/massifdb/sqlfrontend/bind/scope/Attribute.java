@@ -6,12 +6,12 @@ import java.util.function.IntFunction;
 import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 
-/// A column as names find it.
+/// A column that a name can resolve to.
 ///
-/// @param item of FROM that it belongs to: the join for a merged column; null in DML and in the
-///   expressions of a table
-/// @param inStar whether `*` stands for it
-/// @param reader from the position of a name to the value; notes the privilege that reading takes
+/// @param item the FROM item that it belongs to: the join for a merged column; null in DML and in a
+///   table's own expressions
+/// @param inStar whether `*` includes it
+/// @param reader takes the position of the name, returns the value and records the privilege needed
 public record Attribute(
     String name,
     @Nullable FromItem item,

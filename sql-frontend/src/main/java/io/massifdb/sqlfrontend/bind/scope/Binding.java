@@ -19,7 +19,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One pass over one statement: what all its scopes share.
+/// The state that all scopes share during one pass over a statement.
 public final class Binding {
   private final BindContext context;
   private final RelOptCluster cluster;
@@ -74,8 +74,8 @@ public final class Binding {
     return parameters;
   }
 
-  /// Whether the pass takes what PostgreSQL refuses and released versions took: a column of nothing
-  /// but NULL keeps no type, and an expression of ORDER BY may name a result.
+  /// Whether the pass accepts two things that PostgreSQL rejects but released versions accepted: an
+  /// all-NULL column stays untyped, and an ORDER BY expression may name a result column.
   public boolean isLenient() {
     return lenient;
   }
@@ -97,7 +97,7 @@ public final class Binding {
     return outermost.equals(statement);
   }
 
-  /// The log of whoever runs the statement.
+  /// The current user's access log.
   public AccessLog user() {
     return new AccessLog(accesses, null);
   }
@@ -110,7 +110,8 @@ public final class Binding {
     return routines;
   }
 
-  /// Whatever a routine is declared to be, it may call one that writes.
+  /// Records a routine call. Any routine may call one that writes, regardless of its declared
+  /// volatility.
   public void noteRoutine() {
     callsWritingFunction = true;
   }
@@ -134,12 +135,11 @@ public final class Binding {
     return openPolicies;
   }
 
-  /// A name that no other step of the statement has.
   public String stepName(String prefix) {
     return prefix + "#" + steps++;
   }
 
-  /// A number that nothing else in the statement has.
+  /// Returns an id that is unique within the statement.
   public int newId() {
     return ids++;
   }
@@ -158,7 +158,7 @@ public final class Binding {
     return call(type, nullable, operator, operands);
   }
 
-  /// `IS NULL`, `IS TRUE` and their kin.
+  /// Builds a test that is never NULL, such as `IS NULL` or `IS TRUE`.
   public RexNode test(SqlOperator operator, RexNode... operands) {
     return call(SqlType.BOOLEAN, false, operator, List.of(operands));
   }
@@ -182,7 +182,7 @@ public final class Binding {
     }
   }
 
-  /// The present query reads one that has so many levels.
+  /// Checks the depth limit when the current query reads a query of `levels` levels.
   public void reach(int levels) {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > Limits.QUERY_DEPTH + 1) {
@@ -200,7 +200,8 @@ public final class Binding {
     return levels;
   }
 
-  /// A CTE or a view is bound again for one more reader.
+  /// Counts the nodes of a CTE or view that is bound again for another reader, and enforces the
+  /// limit.
   public void noteCopy(int nodes) {
     copiedNodes += nodes;
     if (copiedNodes > Limits.COPIED_NODES) {

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.scope;
 
 import io.massifdb.expression.SqlState;
 
-/// Where an expression stands, which decides what it may contain.
+/// The clause that an expression is in, which decides the kinds of call it may contain.
 public enum Clause {
   SELECT("SELECT", true, true, true),
   ORDER_BY("ORDER BY", true, true, true),

@@ -19,7 +19,8 @@ public final class CodePointCollations {
 
   private boolean ignored;
 
-  /// For an expression that is stored in its compiled form, which cannot name a variant.
+  /// Disables tracking, for an expression that is stored in compiled form and so cannot name a
+  /// function's ASCII variant.
   public void ignore() {
     ignored = true;
   }

@@ -8,9 +8,8 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlSpecialOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The identity of a value that rows carry, wherever among their fields it will stand.
+/// Identifies a column independently of its position in a row.
 public final class Column {
-  /// What computes it.
   public enum Kind {
     PLAIN,
     AGGREGATE,
@@ -37,7 +36,7 @@ public final class Column {
     this.type = type;
   }
 
-  /// Of the query level that delivers it.
+  /// The depth of the query level that produces the column.
   public int depth() {
     return depth;
   }
@@ -50,7 +49,7 @@ public final class Column {
     return name;
   }
 
-  /// Plans call what is computed as the result that shows it.
+  /// Gives a computed column the name of the result column, for display in plans.
   public void rename(String other) {
     name = other;
   }
@@ -83,13 +82,12 @@ public final class Column {
     codePointCollation = collation.isEmpty() ? codePointCollation : collation;
   }
 
-  /// From now on it is on the nullable side of an outer join.
+  /// Marks the column as being on the nullable side of an outer join.
   public void pad() {
     padded = true;
     makeNullable();
   }
 
-  /// From now on: a grouping set may leave it out.
   public void makeNullable() {
     type = binding.types().createTypeWithNullability(type, true);
   }
@@ -98,7 +96,6 @@ public final class Column {
     return read(0);
   }
 
-  /// @param position of the name that means it
   public RexNode read(int position) {
     return binding.rex().makeCall(type, new Reference(this, position), List.of());
   }

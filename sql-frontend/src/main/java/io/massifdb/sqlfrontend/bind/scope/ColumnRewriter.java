@@ -16,7 +16,6 @@ public abstract class ColumnRewriter extends RexShuttle {
   /// @param node the reference as an expression; return it to change nothing
   protected abstract RexNode replace(RexCall node, Column.Reference reference);
 
-  /// All references that an expression has.
   public static List<Column.Reference> references(RexNode expression) {
     List<Column.Reference> found = new ArrayList<>();
     expression.accept(

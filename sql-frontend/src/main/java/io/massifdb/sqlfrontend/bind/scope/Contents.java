@@ -16,7 +16,8 @@ import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexSubQuery;
 import org.apache.calcite.schema.TransientTable;
 
-/// What an expression or a tree of algebra holds, its sub-queries included.
+/// Summarizes an expression or algebra tree, including its sub-queries: size, volatility and outer
+/// references.
 public final class Contents extends RexShuttle {
   private final Set<List<String>> workingTables = new HashSet<>();
   private int nodes;
@@ -39,7 +40,7 @@ public final class Contents extends RexShuttle {
     return contents;
   }
 
-  /// Of the algebra.
+  /// The number of relational nodes.
   public int nodes() {
     return nodes;
   }

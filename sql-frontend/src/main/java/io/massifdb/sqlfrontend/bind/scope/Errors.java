@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Errors with a place in the text.
+/// Creates errors that carry a position in the statement's text.
 public final class Errors {
   public static final SqlState WINDOWING_ERROR = new SqlState("42P20");
   public static final SqlState INVALID_RECURSION = new SqlState("42P19");
@@ -17,7 +17,7 @@ public final class Errors {
     return at(position, new SqlException(state, message));
   }
 
-  /// The same error at this place, unless it has one.
+  /// Adds the position, unless the error has one.
   public static SqlException at(int position, SqlException error) {
     return error.position() > 0 || position <= 0 ? error : error.withPosition(position);
   }
@@ -30,7 +30,7 @@ public final class Errors {
     return name.getParserPosition().getColumnNum();
   }
 
-  /// Runs what knows no place for its errors.
+  /// Runs the work and adds the position to an error that has none.
   public static <T extends @Nullable Object> T placed(int position, Supplier<T> work) {
     try {
       return work.get();

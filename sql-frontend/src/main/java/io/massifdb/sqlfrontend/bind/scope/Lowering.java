@@ -16,8 +16,8 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 
-/// Gives the columns of one input their fields: as input references, and inside sub-queries as
-/// fields of one correlation variable. Other columns are left to a node further out.
+/// Replaces references to one input's columns by field positions: input references, or inside
+/// sub-queries fields of one correlation variable. Other columns are left for an outer node.
 final class Lowering extends ColumnRewriter {
   private final RelOptCluster cluster;
   private final Map<Column, Integer> places;
@@ -44,7 +44,8 @@ final class Lowering extends ColumnRewriter {
     if (!isInSubQuery()) {
       return place == null ? node : new RexInputRef(place, fields.get(place).getType());
     }
-    // Also for a row further out: Calcite's rules would take its variable for this node's own.
+    // Allocate the variable even for an outer row's column. Otherwise Calcite's rules would mistake
+    // that row's variable for this node's own.
     CorrelationId id = variable();
     if (place == null) {
       return node;

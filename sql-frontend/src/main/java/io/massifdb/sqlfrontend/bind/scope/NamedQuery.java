@@ -4,7 +4,7 @@ import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 
 /// A CTE or a view, as FROM reads it.
 public interface NamedQuery {
-  /// Its rows for one more reader.
+  /// Returns the query for one reference to it.
   BoundQuery read(int position);
 
   /// How many of the last columns `*` leaves out.

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a FROM clause, or a part of it, puts in sight: entries for qualified names, and columns for
-/// bare ones, in the order of `*`.
+/// The names that a FROM clause, or part of one, makes visible: entries for qualified names, and
+/// columns for bare names in the order of `*`.
 public final class Namespace {
   public static final Namespace EMPTY = new Namespace(List.of(), List.of());
 
@@ -46,7 +46,8 @@ public final class Namespace {
     return columns;
   }
 
-  /// The same, but only for names that mean nothing else, not even in an outer query.
+  /// Returns a copy that is searched only if a name resolves nowhere else, not even in an outer
+  /// query.
   public Namespace asLastResort() {
     return new Namespace(entries, columns, true);
   }
@@ -55,9 +56,9 @@ public final class Namespace {
     return lastResort;
   }
 
-  /// Both side by side.
+  /// Combines two namespaces.
   ///
-  /// @throws SqlException 42712 when they share a name, unless two schemas tell the tables apart
+  /// @throws SqlException 42712 if they share a name, unless the tables are in different schemas
   public Namespace plus(Namespace right) {
     for (RangeEntry entry : right.entries) {
       for (RangeEntry other : entries) {
@@ -71,7 +72,7 @@ public final class Namespace {
     return beside(right);
   }
 
-  /// Both side by side, whatever they are called.
+  /// Combines two namespaces without checking for duplicate names.
   public Namespace beside(Namespace right) {
     return entries.isEmpty()
         ? right
@@ -88,7 +89,6 @@ public final class Namespace {
         && first.relation().oid() != second.relation().oid();
   }
 
-  /// With another entry in place of the first.
   public Namespace withFirst(RangeEntry entry) {
     int width = entries.getFirst().attributes().size();
     return new Namespace(

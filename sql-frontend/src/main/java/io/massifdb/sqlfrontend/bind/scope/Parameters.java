@@ -7,8 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of the types of `$1`, `$2` …: those that the client gave, and those that the first
-/// conversion chose.
+/// The types of `$1`, `$2` …, as given by the client or inferred from their first conversion.
 public final class Parameters {
   private final List<@Nullable SqlType> types = new ArrayList<>();
   private final List<@Nullable SqlType> given;
@@ -21,7 +20,7 @@ public final class Parameters {
     }
   }
 
-  /// UNKNOWN while nothing has chosen.
+  /// Returns UNKNOWN until the type is inferred.
   public SqlType type(int index) {
     while (types.size() <= index) {
       types.add(null);

@@ -15,7 +15,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlAggFunction;
 import org.jspecify.annotations.Nullable;
 
-/// One SELECT, as far as its expressions must know it: the calls that it computes below them. Equal
+/// Collects the FROM entries and the aggregate, window and set-returning calls of one SELECT. Equal
 /// calls share a column, unless they are volatile.
 public final class QueryLevel {
   /// @param filter null without FILTER
@@ -99,17 +99,17 @@ public final class QueryLevel {
     return positions.indexOf(position);
   }
 
-  /// How many queries are around it.
+  /// The number of enclosing queries.
   public int depth() {
     return depth;
   }
 
-  /// All of its FROM so far, in sight or not.
+  /// All FROM entries bound so far, visible or not.
   public List<RangeEntry> entries() {
     return entries;
   }
 
-  /// Those of the WINDOW clause, each with what it takes from its base.
+  /// The windows of the WINDOW clause, each merged with its base window.
   public Map<String, WindowSpec> namedWindows() {
     return namedWindows;
   }

@@ -55,7 +55,7 @@ public record RangeEntry(
     return null;
   }
 
-  /// Of a table or a view, whose public columns these are.
+  /// Creates the entry of a table or view; `columns` are its public columns.
   public static RangeEntry of(
       String name, @Nullable FromItem item, List<Column> columns, Stored relation) {
     TableDescriptor table = requireNonNull(relation.table());
@@ -81,7 +81,7 @@ public record RangeEntry(
     return of(name, item, attributes, columns, relation);
   }
 
-  /// Of a query, whose rows begin with these columns.
+  /// Creates the entry of a query, whose rows begin with the columns of `headings`.
   public static RangeEntry of(
       String name, @Nullable FromItem item, List<Heading> headings, List<Column> columns) {
     List<Attribute> attributes = new ArrayList<>(headings.size());
@@ -105,9 +105,9 @@ public record RangeEntry(
     return new RangeEntry(name, item, attributes, columns, relation, true, marker);
   }
 
-  /// As an item of FROM calls the columns of its table. In a stored definition they are called by
-  /// their references, but for those that the alias pairs with a name: so no name in the text can
-  /// come to mean a column that was added or renamed later.
+  /// Names the table's columns as the FROM item does. In a stored definition they are named by id
+  /// reference, unless the alias pairs the reference with a name. So no name in the text can come
+  /// to mean a column that was added or renamed later.
   public RangeEntry namedBy(FromItem.Table written) {
     FromItem.Alias alias = written.alias();
     if (!StoredText.isReference(written.name().getLast())) {
@@ -136,7 +136,7 @@ public record RangeEntry(
     return table != null && origin != null ? table.column(origin.columnId()).name() : column.name();
   }
 
-  /// With the first columns called as an alias says.
+  /// Applies the alias's column list.
   public RangeEntry renamed(FromItem.@Nullable Alias alias) {
     if (alias == null || alias.columns().isEmpty()) {
       return this;

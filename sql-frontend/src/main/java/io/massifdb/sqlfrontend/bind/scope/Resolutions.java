@@ -19,8 +19,9 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What the binder found the nodes of a tree to mean, by their identity: all that it takes to store
-/// a definition resolved, and to print it. Lookups give null for a node that has no such meaning.
+/// Records what the binder resolved each tree node to, keyed by node identity. This is enough to
+/// store a definition in resolved form and to print it. Lookups return null for a node without such
+/// a record.
 public final class Resolutions {
   /// Keeps nothing.
   public static final Resolutions NONE = new Resolutions(false);
@@ -92,7 +93,8 @@ public final class Resolutions {
     put(conversions, expression, type.withCollation(null));
   }
 
-  /// Before the tree is bound again. All else is noted anew, but a conversion may not recur.
+  /// Call before binding the tree again. Other records are overwritten, but a conversion may not
+  /// recur.
   public void forgetConversions() {
     if (keeps) {
       conversions.clear();
@@ -155,7 +157,7 @@ public final class Resolutions {
     }
   }
 
-  /// What a name that means no column is short for: a parameter, or a call with a whole row.
+  /// The expression that a non-column name abbreviates: a parameter, or a call with a whole row.
   public @Nullable Expr meaning(Expr name) {
     return meanings.get(name);
   }

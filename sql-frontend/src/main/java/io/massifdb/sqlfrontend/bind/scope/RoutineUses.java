@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What one pass of the binder keeps about the calls of users' routines.
+/// Tracks calls and inlining of user-defined routines during one pass of the binder.
 public final class RoutineUses {
   private final IdentityHashMap<Expr, RoutineDescriptor> called = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, RowType> definitions = new IdentityHashMap<>();
@@ -35,7 +35,7 @@ public final class RoutineUses {
     called.put(call, routine);
   }
 
-  /// The column definition list that stands behind a call in FROM.
+  /// The column definition list that follows a call in FROM.
   public @Nullable RowType definition(Expr call) {
     return definitions.get(call);
   }
@@ -44,7 +44,7 @@ public final class RoutineUses {
     definitions.put(call, columns);
   }
 
-  /// The innermost one; null outside any.
+  /// The innermost body being inlined, or null.
   public @Nullable Inlined inlined() {
     return inlined.isEmpty() ? null : inlined.getLast();
   }

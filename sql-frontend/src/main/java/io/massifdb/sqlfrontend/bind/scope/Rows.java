@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// the methods take are over columns. Nodes are made by their constructors, since Calcite's
 /// factories would ask for metadata that nobody reads.
 public record Rows(RelNode node, List<Column> columns) {
-  /// What a query without FROM reads.
+  /// The single row that a query without FROM reads.
   public static Rows one(Scope scope) {
     Binding binding = scope.binding();
     RexLiteral zero = (RexLiteral) binding.integer(0, SqlType.INT4);
@@ -61,7 +61,7 @@ public record Rows(RelNode node, List<Column> columns) {
     return all;
   }
 
-  /// The same columns of another node.
+  /// Replaces the node and keeps the columns.
   public Rows over(RelNode other) {
     return new Rows(other, columns);
   }
@@ -77,7 +77,7 @@ public record Rows(RelNode node, List<Column> columns) {
         new LogicalFilter(cluster, cluster.traitSet(), node, lowered, lowering.variables()));
   }
 
-  /// Calcite wants a field where there is no value, and different names for all.
+  /// Calcite requires at least one field, and unique field names.
   public Project project(List<RexNode> values, List<String> names) {
     RelOptCluster cluster = node.getCluster();
     if (values.isEmpty()) {
@@ -92,12 +92,12 @@ public record Rows(RelNode node, List<Column> columns) {
         cluster, cluster.traitSet(), List.of(), node, lowered, type, lowering.variables());
   }
 
-  /// The values as these columns; there must be some.
+  /// Projects the values as the given columns; `values` must not be empty.
   public Rows compute(List<RexNode> values, List<Column> results) {
     return new Rows(project(values, results.stream().map(Column::name).toList()), results);
   }
 
-  /// With further columns behind the present ones.
+  /// Appends computed columns.
   public Rows extend(Map<Column, RexNode> more) {
     if (more.isEmpty()) {
       return this;
@@ -119,7 +119,7 @@ public record Rows(RelNode node, List<Column> columns) {
     return new Rows(LogicalJoin.create(node, right.node, List.of(), lowered, Set.of(), type), both);
   }
 
-  /// For each row those of the right side, which may read it.
+  /// Joins each row with `right`, which may refer to it.
   public Rows lateral(Rows right, JoinRelType type) {
     return lateral(right, type, false);
   }

@@ -15,8 +15,8 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.jspecify.annotations.Nullable;
 
-/// Where an expression or a query stands: what it has in sight, in which clause of which query, and
-/// in whose name it reads. Names that a scope lacks are looked for in its parent.
+/// The context of an expression or query: the visible names, the clause, the query level and the
+/// role whose privileges apply. A name that the scope lacks is looked up in its parent.
 public record Scope(
     Binding binding,
     @Nullable Scope parent,
@@ -26,13 +26,14 @@ public record Scope(
     Clause clause,
     AccessLog access) {
 
-  /// Sees nothing: a statement begins here, and so does a view or a default.
+  /// Returns an empty scope, for a statement, a view or a default.
   public static Scope root(Binding binding, AccessLog access) {
     return new Scope(
         binding, null, binding.newRoot(), Namespace.EMPTY, Map.of(), Clause.FROM, access);
   }
 
-  /// Those of the routine in the statement's own text, and none in a definition that it reads.
+  /// The routine's variables. They are visible in the statement's own text, but not in definitions
+  /// that it reads.
   public Variables variables() {
     RoutineUses.Inlined body = inlinedQuery();
     if (body != null) {
@@ -57,7 +58,7 @@ public record Scope(
     return outermost.level;
   }
 
-  /// The text has this name, which takes USAGE on the schema that qualifies it.
+  /// Requires USAGE on the schema that qualifies the name, if any.
   public void usesQualifier(List<String> name, int position) {
     if (name.size() > 1) {
       Errors.placed(position, () -> binding.context().order().qualifier(name))
@@ -91,13 +92,13 @@ public record Scope(
         && (binding.resolutions().areKept() ? context.author() : context.user()) != null;
   }
 
-  /// The type that a name of the parser's means.
+  /// Resolves a parsed type name in the catalog.
   public SqlType resolve(SqlType type, int position) {
     return Errors.placed(
         position, () -> CatalogTypes.resolve(type, binding.context().order(), this::uses));
   }
 
-  /// Of a query inside this scope.
+  /// Returns the scope of a sub-query.
   public Scope child() {
     QueryLevel inner = new QueryLevel(level.depth() + 1);
     return new Scope(binding, this, inner, Namespace.EMPTY, Map.of(), Clause.FROM, access);
@@ -111,7 +112,7 @@ public record Scope(
     return new Scope(binding, parent, level, names, ctes, other, access);
   }
 
-  /// With further CTEs, which hide those of the same names.
+  /// Returns a scope with further CTEs, which shadow those of the same names.
   public Scope defining(Map<String, NamedQuery> more) {
     return new Scope(binding, this, level, Namespace.EMPTY, more, clause, access);
   }

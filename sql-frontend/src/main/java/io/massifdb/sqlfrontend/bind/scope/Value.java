@@ -38,7 +38,7 @@ public record Value(
     return isUnknown() && (rex instanceof RexLiteral || rex instanceof RexDynamicParam);
   }
 
-  /// Where its text begins; 0 without one.
+  /// Its start in the statement's text, or 0.
   public int position() {
     return source == null ? 0 : Trees.start(source);
   }
@@ -47,7 +47,7 @@ public record Value(
     return new Value(rex, type, expression, fields);
   }
 
-  /// The same value, read in another way.
+  /// Replaces the expression, keeping the type and source.
   public Value as(RexNode other) {
     return new Value(other, type, source, null);
   }

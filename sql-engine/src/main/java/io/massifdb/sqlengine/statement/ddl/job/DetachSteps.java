@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// What a pending detach waits for before it is finalized.
+/// The waits and locks that a pending detach needs before it is finalized.
 public final class DetachSteps {
   private DetachSteps() {}
 
@@ -35,8 +35,9 @@ public final class DetachSteps {
     return tables;
   }
 
-  /// Waits for those who reach the table through its parent. Writers of the tables that it refers
-  /// to do so when they look for children, and a REPEATABLE READ transaction may yet become one.
+  /// Waits for the transactions that reach the table through its parent. Writers of the tables that
+  /// it references do so when they look for child rows, and a REPEATABLE READ transaction may still
+  /// become such a writer.
   public static void awaitOlderUsers(
       TableDescriptor leaving, CatalogSnapshot catalog, LockOwner owner) {
     leaving.foreignKeys().stream()
@@ -50,11 +51,12 @@ public final class DetachSteps {
     catalog
         .referencing(leaving.partitioning().leavesId())
         .forEach(it -> owner.awaitOlderUsers(it.id(), true, 0));
-    // Its own writers may have deferred checks of the parent's keys.
+    // The partition's own writers may have deferred checks of the parent's keys.
     PartitionTree.subtree(catalog, leaving).forEach(it -> owner.awaitOlderUsers(it.id(), false, 0));
   }
 
-  /// The locks that keep the last step from failing an open GRANT on one of its two tables.
+  /// Returns the locks that keep the last step from failing an uncommitted GRANT on the parent or
+  /// the partition.
   public static List<LockRequest> definitions(long tableId, CatalogSnapshot catalog) {
     return catalog.table(tableId).stream()
         .flatMap(it -> Stream.of(it.partitioning().leavesId(), it.id()))

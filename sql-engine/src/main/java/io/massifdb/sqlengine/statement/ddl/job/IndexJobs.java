@@ -40,7 +40,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
   private static final long SORT_BYTES = 32 << 20;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** How long an index without a job is left to the node that made it. */
+  /// How long an index without a job is left to the node that created it.
   private static final Duration GRACE = Duration.ofSeconds(15);
 
   private final TransactionCoordinator transactions;
@@ -52,7 +52,7 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
   private final LeaderTask rounds;
   private final Jobs jobs;
 
-  /** Indexes without a job, and since when that is known. */
+  /// Indexes without a job, and when each was first noticed.
   private final Map<Job.Target, Long> withoutJob = new HashMap<>();
 
   public IndexJobs(

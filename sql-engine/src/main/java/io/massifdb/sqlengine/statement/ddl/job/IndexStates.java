@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 
 /** The states in which a DDL statement leaves the indexes that it creates and drops. */
 public final class IndexStates {
-  /** How the names of dropped indexes begin while they are still maintained. */
+  /// The name prefix of dropped indexes that are still maintained.
   private static final String RETIRED = "........dropped.";
 
-  /** How the name of a copy begins that will replace an index; the id of that index follows. */
+  /// The name prefix of a copy that will replace an index. The id of that index follows.
   private static final String REBUILT = "........rebuilt.";
 
   private IndexStates() {}
@@ -50,9 +50,7 @@ public final class IndexStates {
         : OptionalInt.empty();
   }
 
-  /**
-   * Makes a filled index public. A copy takes the name and the oid of its original, which retires.
-   */
+  /// Makes a filled index public. A copy takes the name and oid of its original, which is retired.
   static TableDescriptor published(TableDescriptor table, IndexDescriptor index) {
     OptionalInt replaced = replacedBy(index);
     if (replaced.isEmpty()) {
@@ -78,7 +76,7 @@ public final class IndexStates {
     return index.withName(RETIRED + index.id() + "........").withState(SchemaState.WRITE_ONLY);
   }
 
-  /** A new index of a table that no other transaction uses is public at once. */
+  /// Makes new indexes public at once on tables that no other transaction can be using.
   public static CatalogSnapshot publicWhereOwn(SchemaChange change, Set<Long> created) {
     CatalogSnapshot catalog = change.catalog();
     for (SchemaChange.NewIndex index : change.newIndexes()) {
@@ -89,10 +87,8 @@ public final class IndexStates {
     return catalog;
   }
 
-  /**
-   * Others read a dropped index until they have moved on, so it stays, maintained and under no name
-   * of the user's, until nobody does.
-   */
+  /// Retires dropped indexes instead of removing them. Other transactions may still read such an
+  /// index, so it is maintained under a reserved name until none does.
   public static CatalogSnapshot retiring(
       CatalogSnapshot committed,
       CatalogSnapshot before,
@@ -105,13 +101,13 @@ public final class IndexStates {
       TableDescriptor table = changed;
       TableDescriptor old = before.table(table.id()).orElse(null);
       if (old == null
-          || !(concurrent || table.isShapedAs(old)) // locked: nobody reads it any more
+          || !(concurrent || table.isShapedAs(old)) // the table is locked, so nobody reads the index
           || committed.table(old.id()).isEmpty()) {
         continue;
       }
       for (IndexDescriptor index : old.publicIndexes()) {
         if (table.findIndex(index.id()).isEmpty()) {
-          // The columns that stand for its expressions stay as long as it does.
+          // The columns that store its expressions stay as long as the index does.
           table = table.withColumns(old.columns()).withIndex(retired(index));
           SchemaChange.NewIndex dropped = new SchemaChange.NewIndex(old.id(), index.id());
           work.add(new SchemaWork.RetireIndex(dropped, sql));
@@ -122,7 +118,7 @@ public final class IndexStates {
     return result;
   }
 
-  /** Whether an index that is not public is on its way out. */
+  /// Whether a non-public index is being dropped rather than built.
   static boolean isRetired(IndexDescriptor index) {
     return index.name().startsWith(RETIRED);
   }

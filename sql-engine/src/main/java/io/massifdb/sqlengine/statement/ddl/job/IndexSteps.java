@@ -50,20 +50,16 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Takes an index of a table in use from step to step, as a job that any node can go on with:
- *
- * <pre>
- * CREATE  DELETE_ONLY -> WRITE_ONLY -> backfill -> PUBLIC
- * DROP    WRITE_ONLY -> DELETE_ONLY -> gone
- * </pre>
- *
- * <p>Each step is a transaction that finds the state before it, and is published, and its older
- * users have ended, before the next, so two nodes that believe in the same job do no harm: the
- * later one finds its step made, or fails.
- */
+/// Creates or drops an index of a table in use, as a job that any node can resume.
+///
+/// - CREATE: DELETE_ONLY, WRITE_ONLY, backfill, PUBLIC
+/// - DROP: WRITE_ONLY, DELETE_ONLY, removed
+///
+/// Each step is a transaction that checks the previous state. Before the next step it is published,
+/// and older transactions on the table have ended. So two nodes that both run the job do no harm:
+/// the later one finds its step done, or fails.
 public final class IndexSteps {
-  /** The remark of a job whose index, or its table, somebody dropped while it was built. */
+  /// The remark on a job whose index or table was dropped during the build.
   private static final String DROPPED = "the index was dropped meanwhile";
 
   private static final Progress NOTHING_LEFT = new Progress(0, null);
@@ -78,11 +74,10 @@ public final class IndexSteps {
   private final LockOwner locks;
   private final long awaitedDatabase;
 
-  /**
-   * @param cancelled asked between chunks and while waiting; throws to give up
-   * @param locks holds the table in SHARE UPDATE EXCLUSIVE mode at least
-   * @param awaitedDatabase whose older REPEATABLE READ transactions each step waits for; 0 for none
-   */
+  /// @param cancelled called between chunks and while waiting; throws to abort
+  /// @param locks holds the table in at least SHARE UPDATE EXCLUSIVE mode
+  /// @param awaitedDatabase the database whose older REPEATABLE READ transactions each step waits
+  ///   for; 0 for none
   public IndexSteps(
       TransactionCoordinator transactions,
       CatalogStore catalogStore,
@@ -146,7 +141,7 @@ public final class IndexSteps {
 
   // ---- creating
 
-  /** An index that an older node drops meanwhile counts as created before. */
+  /// If an older node drops the index meanwhile, it counts as created and then dropped.
   private String create(JobRun run, Backfill backfill) {
     Job.Target target = run.job().target();
     long table = target.tableId();
@@ -177,7 +172,7 @@ public final class IndexSteps {
     return index(target).map(IndexDescriptor::state).orElse(null);
   }
 
-  /** Takes a step if the index is in the state before it. */
+  /// Applies a step if the index is in state `from`.
   private void change(
       Job.Target target,
       SchemaState from,
@@ -232,7 +227,7 @@ public final class IndexSteps {
 
   // ---- backfill
 
-  /** Somebody dropped the index or its table. */
+  /// Thrown when the index or its table was dropped.
   private static final class Dropped extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
@@ -313,7 +308,8 @@ public final class IndexSteps {
         : planner.indexedLayout(table, catalog.latest());
   }
 
-  /** Under the present catalog: the table may have changed since the last chunk. */
+  /// Fills one chunk under the current catalog, since the table may have changed since the last
+  /// chunk.
   private Progress chunk(Transaction own, Job.Target target, KeySpan from) {
     try (CatalogLease lease = catalog.acquire()) {
       if (catalog.needsFences()) {
@@ -354,7 +350,7 @@ public final class IndexSteps {
     });
   }
 
-  /** The body commits; run again on a conflict. */
+  /// Runs the body in a new transaction, and retries it on a conflict. The body must commit.
   private <T> T own(Function<Transaction, T> body) {
     for (int attempt = 0; ; attempt++) {
       Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);

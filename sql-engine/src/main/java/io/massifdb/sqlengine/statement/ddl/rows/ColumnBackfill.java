@@ -33,7 +33,7 @@ public final class ColumnBackfill {
   private final LongSupplier newId;
   private final long tableId;
 
-  /** By the id of the new column. */
+  /// The replaced columns, by the id of the new column.
   private final Map<Integer, SchemaChange.NewValue> replaced = new TreeMap<>();
 
   /** Columns that get their default or are generated. */
@@ -75,7 +75,8 @@ public final class ColumnBackfill {
     return tables;
   }
 
-  /** Returns whether the statement's new indexes are still empty: updates leave entries in them. */
+  /// Fills the columns. Returns whether the statement's new indexes are still empty, which they are
+  /// not after an update in place.
   public boolean run(RunAs role) {
     if (Truncation.mayMove(table()) && executor.bulk().isLarge(table())) {
       copy(role);
@@ -124,10 +125,9 @@ public final class ColumnBackfill {
     transaction.change(change.catalog(), List.of());
   }
 
-  /**
-   * The table without secondary indexes, in which a statement can read and write every stored
-   * value, the hidden key too. The statement's own checks find NULLs afterwards.
-   */
+  /// Returns the table without secondary indexes, and with every stored value, including the hidden
+  /// key, readable and writable. NOT NULL is dropped, since the statement's checks find NULLs
+  /// afterward.
   private TableDescriptor plain(TableDescriptor table) {
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (ColumnDescriptor column : table.columns()) {

@@ -11,14 +11,10 @@ import io.massifdb.sqlengine.state.authorization.RunAs;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Computes columns from those that they replace: in one pass, under a catalog that shows the old
- * ones under their names and the new ones beside them.
- */
+/// Computes new columns from those that they replace, in one pass. It plans under a catalog that
+/// shows the old columns under their names and the new ones beside them.
 record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
-  /**
-   * @param values of one table
-   */
+  /// @param values the new values, all of one table
   void fill(RunAs role, List<SchemaChange.NewValue> values) {
     if (values.isEmpty()) {
       return;
@@ -36,7 +32,7 @@ record ColumnRewrite(InternalExecutor statements, CatalogSnapshot catalog) {
       if (!both.primary().columnIds().contains(column.id())) {
         both = both.withColumn(column.id(), it -> it.withNullable(true));
       }
-      // Expressions of indexes mean the new columns; those that read one are computed afterwards.
+      // Index expressions refer to the new columns, so those that read one are computed afterward.
       both = both.withColumn(column.id(), RowRewrite::keepingValues);
     }
     List<String> assignments = new ArrayList<>();

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Records what TRUNCATE and ALTER TABLE do to the rows of published tables, and warns of what the
-/// protocol has no message for.
+/// Records the effects of TRUNCATE and ALTER TABLE on the rows of published tables, and warns about
+/// changes that the protocol has no message for.
 public final class DdlJournal {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
@@ -76,7 +76,8 @@ public final class DdlJournal {
     }
   }
 
-  /// Runs the work on rows of a change that the transaction has just made to its catalog.
+  /// Runs the row rewrites of a schema change that the transaction has just made, and records their
+  /// effects.
   public void adapting(SchemaChange change, CatalogSnapshot before, Runnable work) {
     warnOfPartitions(before, change.catalog());
     Set<Long> rekeyed = new TreeSet<>(Each.map(change.rewrites(), it -> it.old().id()));
@@ -102,13 +103,14 @@ public final class DdlJournal {
     }
   }
 
-  /// Whether no stream would take a move of the table's rows to other keys for a change of them.
+  /// Whether the table's rows can move to new keys without a stream mistaking that for changed
+  /// rows.
   public boolean canRecordMove(TableDescriptor table, CatalogSnapshot catalog) {
     return PublishedTable.of(table, catalog).isEmpty()
         || executor.journal().wouldRecord(table.id());
   }
 
-  /// Tells streams that the rows have other keys than under `before`, and the same values.
+  /// Tells streams that the rows have the same values as under `before`, but new keys.
   public void moved(long tableId, CatalogSnapshot before) {
     SessionJournal journal = executor.journal();
     if (!PublishedTable.of(before.table(tableId).orElseThrow(), before).isEmpty()
@@ -119,7 +121,7 @@ public final class DdlJournal {
     }
   }
 
-  /// As in PostgreSQL, a partition comes and goes without messages for its rows: subscribers often
+  /// As in PostgreSQL, attaching or removing a partition sends no row messages. Subscribers often
   /// keep old partitions longer, or attach the same ones themselves.
   private void warnOfPartitions(CatalogSnapshot before, CatalogSnapshot after) {
     for (DescriptorChange change : after.changesSince(before)) {

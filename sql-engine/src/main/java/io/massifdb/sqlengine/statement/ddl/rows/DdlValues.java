@@ -28,7 +28,7 @@ import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What DDL asks of the planner, under the catalog and the search path of a session. */
+/// Evaluates and types expressions for DDL, under a session's catalog and search path.
 public record DdlValues(
     SessionContext session,
     SessionTransaction transaction,
@@ -44,7 +44,7 @@ public record DdlValues(
     if (role.equals(RunAs.CALLER) || domain == null || sql.equals(domain.defaultSql())) {
       return text(role, sql, type);
     }
-    // The expression is the caller's; only the domain's checks are its owner's.
+    // The expression runs as the caller; only the domain's checks run as the domain's owner.
     String plain = text(sql, domain.base());
     return text(role, plain == null ? "NULL" : Quoting.literal(plain), type);
   }
@@ -72,7 +72,7 @@ public record DdlValues(
         : RunAs.CALLER;
   }
 
-  /** It means the type whatever the search path is. */
+  /// Returns a name that means this type under any search path.
   private String name(SqlType type) {
     CatalogSnapshot catalog = transaction.catalog();
     if (type.user() != null) {
@@ -90,7 +90,7 @@ public record DdlValues(
 
   @Override
   public SqlType type(String sql, TableDescriptor table) {
-    // The table may be one that this very statement makes.
+    // The table may be one that this statement creates.
     CatalogSnapshot catalog = transaction.catalog().with(table);
     String query = "SELECT (" + sql + ") FROM " + Names.qualified(table, catalog);
     return storable(ownStatements.types(query, catalog)).getFirst().withoutModifiers();

@@ -53,7 +53,7 @@ final class RewriteJournal implements AutoCloseable {
   /// The older version's columns by which rows are paired.
   private final List<ColumnDescriptor> pairing;
 
-  /// False if the statement computes only what no consumer gets, such as generated columns.
+  /// False if the statement computes only values that are not published, such as generated columns.
   private final boolean compares;
 
   /// @param rekeyed whether the rows get new keys, so that a hidden key does not pair them
@@ -93,7 +93,7 @@ final class RewriteJournal implements AutoCloseable {
     TableDescriptor table = catalog.table(older.id()).orElseThrow();
     JournalEntry heading = journal.rewriteHeading(table.id(), before);
     JournalStep step = journal.nextStep(data());
-    // Without any entry, a stream would compare the table itself.
+    // Always write an entry; without one, a stream would compare the table versions itself.
     step.write(table.id(), heading);
     if (!compares) {
       return;

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 /** Writes the rows of a table whose key changes, inside the transaction of the change. */
 public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
 
-  /** Whether the change has other work on rows, which one copy under the new key would miss. */
+  /// Whether the change has other work on rows, which a single copy under the new key would miss.
   public static boolean hasCompany(SchemaChange change, CatalogSnapshot before) {
     Set<Long> rewritten =
         change.rewrites().stream().map(it -> it.old().id()).collect(Collectors.toSet());
@@ -57,14 +57,15 @@ public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
     copy.run(role, before, old, after, table);
   }
 
-  /** The column as one that a rewrite does not compute again: its function may have changed. */
+  /// Turns a generated column into a plain one, so that a rewrite keeps its values. Its function
+  /// may have changed.
   static ColumnDescriptor keepingValues(ColumnDescriptor column) {
     return column.isGenerated()
         ? column.withFilling(ColumnDescriptor.Filling.DEFAULT).withDefault(null)
         : column;
   }
 
-  /** The columns that both have. */
+  /// Returns the columns that both tables have.
   private static List<ColumnDescriptor> written(TableDescriptor to, TableDescriptor from) {
     return to.visibleColumns().stream()
         .filter(column -> from.findColumn(column.id()).isPresent())
