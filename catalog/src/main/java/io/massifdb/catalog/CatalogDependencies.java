@@ -84,7 +84,7 @@ public final class CatalogDependencies {
   }
 
   /// Records an enumeration, after which any change invalidates the plan.
-  public void noteEverything() {
+  public void dependOnWholeCatalog() {
     everything = true;
   }
 
@@ -100,7 +100,7 @@ public final class CatalogDependencies {
   }
 
   /// Whether a catalog of another version gives the same answers.
-  public boolean holdIn(CatalogSnapshot later) {
+  public boolean areValidIn(CatalogSnapshot later) {
     if (everything) {
       return false;
     }

@@ -48,7 +48,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   private final Contents contents;
   private final @Nullable CatalogDependencies asked;
   private final @Nullable CatalogReads reads;
-  private final Derivations derivations;
+  private final DerivedValueCache derivations;
 
   private record Contents(
       PersistentMap<Long, DatabaseDescriptor> databases,
@@ -114,7 +114,7 @@ public final class CatalogSnapshot implements Owner.Roles {
       Contents contents,
       @Nullable CatalogDependencies asked,
       @Nullable CatalogReads reads) {
-    this(version, contents, asked, reads, new Derivations());
+    this(version, contents, asked, reads, new DerivedValueCache());
   }
 
   private CatalogSnapshot(
@@ -122,7 +122,7 @@ public final class CatalogSnapshot implements Owner.Roles {
       Contents contents,
       @Nullable CatalogDependencies asked,
       @Nullable CatalogReads reads,
-      Derivations derivations) {
+      DerivedValueCache derivations) {
     this.derivations = derivations;
     this.version = version;
     this.contents = contents;
@@ -154,7 +154,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   }
 
   /// Returns the same catalog, recording the lookups that a plan depends on.
-  public CatalogSnapshot noting(CatalogDependencies dependencies) {
+  public CatalogSnapshot trackingDependencies(CatalogDependencies dependencies) {
     return new CatalogSnapshot(version, contents, dependencies, reads, derivations);
   }
 
@@ -175,7 +175,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   ///
   /// @param make gets a snapshot that records no reads or dependencies
   public <T> T derived(Class<T> kind, long databaseId, Function<CatalogSnapshot, T> make) {
-    noteEverything();
+    dependOnWholeCatalog();
     return derivations.get(
         kind,
         databaseId,
@@ -194,32 +194,32 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// No relation of the cluster has a higher id.
   public long highestRelationId() {
-    noteEverything();
+    dependOnWholeCatalog();
     return Objects.requireNonNullElse(contents.relations.lastKey(), 0L);
   }
 
   // ---- enumerations
 
   public Collection<DatabaseDescriptor> databases() {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.databases.values();
   }
 
   public Collection<SchemaDescriptor> schemas() {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.schemas.values();
   }
 
   /// The schemas of one database, without the system ones.
   public List<SchemaDescriptor> schemas(long databaseId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.lookups.ids(Kind.SCHEMA_NAME, databaseId).stream()
         .map(id -> requireNonNull(contents.schemas.get(id)))
         .toList();
   }
 
   public Collection<Relation> relations() {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.relations.values();
   }
 
@@ -244,13 +244,13 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The types that users defined in one database.
   public List<TypeDescriptor> types(long databaseId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.TYPE, databaseId, TypeDescriptor.class);
   }
 
   /// Returns only the stored roles.
   public Collection<RoleDescriptor> roles() {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.roles.values();
   }
 
@@ -276,18 +276,18 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The tables, views, sequences and types of one schema.
   public List<Relation> relationsIn(long schemaId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.RELATION_NAME, schemaId, Relation.class);
   }
 
   public List<RoutineDescriptor> routinesIn(long schemaId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.ROUTINE_NAME, schemaId, RoutineDescriptor.class);
   }
 
   /// The sequences that columns of the table own.
   public List<SequenceDescriptor> ownedSequences(long tableId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.OWNED_SEQUENCE, tableId, SequenceDescriptor.class);
   }
 
@@ -306,13 +306,13 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The tables with a column that has the row type of this one, or is made of it.
   public List<TableDescriptor> usersOfRowType(long tableId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.ROW_TYPE_USER, tableId, TableDescriptor.class);
   }
 
   /// The users' types that are made of the row type of this table.
   public List<TypeDescriptor> typesOfRowType(long tableId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.ROW_TYPE_IN_TYPE, tableId, TypeDescriptor.class);
   }
 
@@ -326,40 +326,40 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The relations whose definitions refer to a relation or a type.
   public List<Relation> dependentRelations(long id) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.DEPENDENT, id, Relation.class);
   }
 
   /// The partitions of a table, including one whose detach is pending.
   public List<TableDescriptor> partitionsOf(long tableId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.PARTITION, tableId, TableDescriptor.class);
   }
 
   /// The table that has an index, a foreign key, a trigger or a policy of this oid, or the type
   /// whose arrays have it.
   public List<Relation> ownersOfPart(long oid) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.PART, oid, Relation.class);
   }
 
   /// The ids of the relations of a database that have this name, or an index, a constraint, a
   /// trigger or a policy of this name. Leading underscores are not compared.
   public List<Long> idsByName(long databaseId, String name) {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.lookups.ids(new LookupKey(Kind.ANY_NAME, databaseId, LookupKey.stem(name)));
   }
 
   /// As [#idsByName], for every name with this prefix. An id may come several times.
   public List<Long> idsByNamePrefix(long databaseId, String prefix) {
-    noteEverything();
+    dependOnWholeCatalog();
     return contents.lookups.idsByPrefix(
         new LookupKey(Kind.ANY_NAME, databaseId, LookupKey.stem(prefix)));
   }
 
   /// The relations of a schema whose names differ from this one in leading underscores at most.
   public List<Relation> namedAlike(long schemaId, String name) {
-    noteEverything();
+    dependOnWholeCatalog();
     return Stream.of(Kind.RELATION_NAME, Kind.UNDERSCORED)
         .map(kind -> new LookupKey(kind, schemaId, LookupKey.stem(name)))
         .flatMap(key -> contents.lookups.ids(key).stream())
@@ -370,7 +370,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// Returns the objects whose definitions an earlier release stored without id references.
   public List<Relation> unresolved(long databaseId) {
-    noteEverything();
+    dependOnWholeCatalog();
     return indexed(Kind.UNRESOLVED, databaseId, Relation.class);
   }
 
@@ -383,7 +383,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   // ---- lookups
 
   public ClusterDescriptor cluster() {
-    noteEverything();
+    dependOnWholeCatalog();
     if (reads != null) {
       reads.addObject(ClusterDescriptor.ID);
     }
@@ -413,7 +413,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   @Override
   public Optional<RoleDescriptor> role(String name) {
-    noteEverything();
+    dependOnWholeCatalog();
     Optional<RoleDescriptor> stored = named(contents.roles, Kind.ROLE_NAME, 0, name);
     return stored.isPresent() || !name.startsWith("pg_")
         ? stored
@@ -422,7 +422,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   @Override
   public Optional<RoleDescriptor> role(long id) {
-    noteEverything();
+    dependOnWholeCatalog();
     return recorded(contents.roles.get(id)).or(() -> unstoredRole(it -> it.id() == id));
   }
 
@@ -487,7 +487,7 @@ public final class CatalogSnapshot implements Owner.Roles {
 
   /// The table of this schema that has an index of this name.
   public Optional<TableDescriptor> tableOfIndex(long schemaId, String indexName) {
-    noteEverything();
+    dependOnWholeCatalog();
     return asTable(named(contents.relations, Kind.INDEX_NAME, schemaId, indexName));
   }
 
@@ -506,7 +506,7 @@ public final class CatalogSnapshot implements Owner.Roles {
   /// The relation of this schema that has the name, or an index of that name. DDL that asks relies
   /// on the name alone, not on the relation's definition.
   public Optional<Relation> holderOfName(long schemaId, String name) {
-    noteEverything();
+    dependOnWholeCatalog();
     if (reads != null) {
       reads.addNameInSchema(schemaId, name);
     }
@@ -538,9 +538,9 @@ public final class CatalogSnapshot implements Owner.Roles {
     return Optional.ofNullable(found);
   }
 
-  private void noteEverything() {
+  private void dependOnWholeCatalog() {
     if (asked != null) {
-      asked.noteEverything();
+      asked.dependOnWholeCatalog();
     }
   }
 

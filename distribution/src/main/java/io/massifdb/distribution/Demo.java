@@ -98,7 +98,7 @@ public final class Demo implements Callable<Integer> {
     }
     List<Locality> places;
     try {
-      places = Locality.dealt(localities, nodes);
+      places = Locality.parseRoundRobin(localities, nodes);
     } catch (IllegalArgumentException e) {
       System.err.println("massif: --locality: " + e.getMessage());
       return 2;

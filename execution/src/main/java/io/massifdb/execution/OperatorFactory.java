@@ -6,7 +6,7 @@ import io.massifdb.execution.operator.AppendOperator;
 import io.massifdb.execution.operator.ChosenPartitions;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.FunctionScanOperator;
-import io.massifdb.execution.operator.GivenRows;
+import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.operator.ScopedEvaluation;
@@ -163,7 +163,7 @@ public final class OperatorFactory implements OperatorBuilder {
   private Operator operator(PhysicalPlan plan) {
     EvaluationContext scope = evaluation;
     Values rows =
-        context.profile() == null && given.isEmpty() ? GivenRows.of(plan, context.parts()) : null;
+        context.profile() == null && given.isEmpty() ? ValuesRecognizer.of(plan, context.parts()) : null;
     if (rows != null) {
       return new ValuesOperator(rows, batchRows(plan), scope, context.parts());
     }
@@ -266,7 +266,7 @@ public final class OperatorFactory implements OperatorBuilder {
   private Operator apply(Apply plan) {
     Operator left = create(plan.left());
     OuterRow outer = new OuterRow(evaluation, plan.id());
-    if (plan.kind().showsRight() && context.isRowByRow(plan.right())) {
+    if (plan.kind().outputsBothSides() && context.isRowByRow(plan.right())) {
       return new StreamingApplyOperator(
           plan, left, nested(context, outer).create(plan.right()), outer);
     }

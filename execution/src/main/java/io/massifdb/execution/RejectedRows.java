@@ -93,7 +93,7 @@ public final class RejectedRows {
       }
       for (IndexLayout index : table.indexes()) {
         boolean known = index.keyOrdinals().stream().allMatch(ordinal -> row[ordinal] != null);
-        if (known && isShown(table, index, row, failure, EvaluationContext.NONE)) {
+        if (known && isReportedAsDuplicate(table, index, row, failure, EvaluationContext.NONE)) {
           return new Place(i, null);
         }
       }
@@ -123,11 +123,11 @@ public final class RejectedRows {
   private boolean hasDuplicateKey(Batch row, SqlException failure) {
     @Nullable Object[] values = row.datums(0);
     return table.indexes().stream()
-        .anyMatch(index -> isShown(table, index, values, failure, evaluation));
+        .anyMatch(index -> isReportedAsDuplicate(table, index, values, failure, evaluation));
   }
 
   /// Whether the failure reports the row's key in this index as a duplicate.
-  private static boolean isShown(
+  private static boolean isReportedAsDuplicate(
       TableLayout table,
       IndexLayout index,
       @Nullable Object[] row,

@@ -104,7 +104,7 @@ public final class ResultCursor implements AutoCloseable {
 
   /// Rows written, by a statement that writes; else rows delivered so far.
   public long rowCount() {
-    return MeasuredOperator.bare(root) instanceof MutationOperator mutation
+    return MeasuredOperator.unwrap(root) instanceof MutationOperator mutation
         ? mutation.affectedRows()
         : rows;
   }

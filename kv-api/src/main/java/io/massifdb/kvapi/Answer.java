@@ -39,9 +39,9 @@ public sealed interface Answer {
   ///
   /// @param rows all rows that match at S, in read order. They are locked unless they left their
   ///   key
-  record Outdated(List<Key> rows, List<Departure> departures, long visited, @Nullable Key resume)
+  record Outdated(List<Key> rows, List<DepartedRow> departures, long visited, @Nullable Key resume)
       implements Answer {
-    public Outdated(Departure departure) {
+    public Outdated(DepartedRow departure) {
       this(List.of(departure.key()), List.of(departure), 1, null);
     }
   }

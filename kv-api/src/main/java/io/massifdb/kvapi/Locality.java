@@ -58,7 +58,7 @@ public record Locality(String region, String zone) {
   /// Parses `zone=a:zone=b:zone=c` and assigns the localities to `nodes` nodes, round robin.
   ///
   /// @throws IllegalArgumentException with a message for the user
-  public static List<Locality> dealt(String text, int nodes) {
+  public static List<Locality> parseRoundRobin(String text, int nodes) {
     List<Locality> given = Stream.of(text.split(":", -1)).map(Locality::parse).toList();
     if (given.size() > nodes) {
       throw new IllegalArgumentException(

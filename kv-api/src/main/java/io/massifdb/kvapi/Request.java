@@ -177,7 +177,7 @@ public sealed interface Request {
       byte[] value,
       int sequence,
       @Nullable Timestamp readAt,
-      @Nullable RowFate fate,
+      @Nullable RowOutcome fate,
       @Nullable Timestamp lockedSince)
       implements Request {
     public Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) {
@@ -202,7 +202,7 @@ public sealed interface Request {
       Key key,
       int sequence,
       @Nullable Timestamp readAt,
-      @Nullable RowFate fate,
+      @Nullable RowOutcome fate,
       @Nullable Timestamp lockedSince)
       implements Request {
     public Delete(Key key, int sequence, @Nullable Timestamp readAt) {
@@ -265,10 +265,10 @@ public sealed interface Request {
       TransactionId pushee,
       Timestamp pushTo,
       boolean mayAbort,
-      CoordinatorStanding coordinator)
+      CoordinatorStatus coordinator)
       implements Request {
     public PushTransaction(Key anchor, TransactionId pushee, Timestamp pushTo, boolean mayAbort) {
-      this(anchor, pushee, pushTo, mayAbort, CoordinatorStanding.ALIVE);
+      this(anchor, pushee, pushTo, mayAbort, CoordinatorStatus.ALIVE);
     }
 
     @Override
@@ -475,7 +475,7 @@ public sealed interface Request {
     record MeasureSpan(KeySpan span) implements Upkeep {}
 
     /// Releases the manual split at `at`, so that the two ranges may be merged.
-    record ReleaseBorder(Key at) implements Upkeep {
+    record Unsplit(Key at) implements Upkeep {
       @Override
       public KeySpan span() {
         return KeySpan.of(at);

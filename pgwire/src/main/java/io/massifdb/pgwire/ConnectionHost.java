@@ -13,7 +13,7 @@ public interface ConnectionHost {
   boolean offersTls();
 
   /** Whether any user is let in without a password. */
-  boolean trusts();
+  boolean trustsAllUsers();
 
   /// Returns the reply to a client that only probes which server listens here, or null for any
   /// other client.

@@ -74,7 +74,7 @@ public final class PgConnection {
       while (true) {
         decoder.expect(writer.encoding());
         FrontendMessage message = decoder.next();
-        if (message == null && session != null && session.isUnsettled()) {
+        if (message == null && session != null && session.hasDeferredChecks()) {
           if (decoder.hasBytes()) {
             return Next.CONTINUE; // the rest of a message has yet to arrive
           }
@@ -104,7 +104,7 @@ public final class PgConnection {
       host.loginFailed(parameters, error);
     } else {
       host.statementFailed(error);
-      if (session.isUnsettled()) {
+      if (session.hasDeferredChecks()) {
         session.failed();
       }
     }
@@ -133,7 +133,7 @@ public final class PgConnection {
   }
 
   /// Delivers notifications at once if the client is idle; otherwise they are delivered later.
-  public void notificationsCame() {
+  public void onNotifications() {
     SessionPort open = session;
     if (open != null && resting && open.transactionStatus() == 'I') {
       open.deliverNotifications();
@@ -192,7 +192,7 @@ public final class PgConnection {
     List<String> unknown = all.keySet().stream().filter(name -> name.startsWith("_pq_.")).toList();
     unknown.forEach(all::remove);
     parameters = all;
-    if (host.offersTls() && !encrypted && !host.trusts()) {
+    if (host.offersTls() && !encrypted && !host.trustsAllUsers()) {
       throw new SqlException(
           SqlState.INVALID_AUTHORIZATION_SPECIFICATION, "this server requires TLS");
     }
@@ -204,8 +204,8 @@ public final class PgConnection {
     if (minor > 0 || !unknown.isEmpty()) {
       writer.negotiateProtocolVersion(unknown);
     }
-    if (host.trusts()) {
-      return welcome(new Authentication.Trust());
+    if (host.trustsAllUsers()) {
+      return completeLogin(new Authentication.Trust());
     }
     exchange = new PasswordExchange(user, host.authenticator(), host::random, writer);
     state = State.PASSWORD;
@@ -221,10 +221,10 @@ public final class PgConnection {
       throw unexpected(message);
     }
     Authentication proven = current.receive(content);
-    return proven == null ? Next.CONTINUE : welcome(proven);
+    return proven == null ? Next.CONTINUE : completeLogin(proven);
   }
 
-  private Next welcome(Authentication authentication) {
+  private Next completeLogin(Authentication authentication) {
     SessionPort opened = host.open(parameters, authentication, writer);
     session = opened;
     exchange = null;
@@ -255,7 +255,7 @@ public final class PgConnection {
     }
     resting = false;
     if (message instanceof FrontendMessage.Terminate) {
-      if (open.isUnsettled()) {
+      if (open.hasDeferredChecks()) {
         open.failed();
       }
       return Next.CLOSE;
@@ -274,7 +274,7 @@ public final class PgConnection {
       if (round == null) {
         round = new Round(open, writer);
       }
-      round.serve(message, (each, rest) -> serve(each, new Upcoming(rest, decoder), open));
+      round.serve(message, (each, rest) -> serve(each, new MessageLookahead(rest, decoder), open));
     } catch (SqlException e) {
       if (open.mustEnd()) {
         return fatal(e);
@@ -321,7 +321,7 @@ public final class PgConnection {
         || (message instanceof FrontendMessage.Malformed bad && bad.type() == 'f');
   }
 
-  private static boolean mayComeInCopy(FrontendMessage message) {
+  private static boolean isAllowedDuringCopy(FrontendMessage message) {
     return isCopyEnd(message)
         || message instanceof FrontendMessage.Sync
         || message instanceof FrontendMessage.Flush;
@@ -339,17 +339,17 @@ public final class PgConnection {
     resting = true;
   }
 
-  private void serve(FrontendMessage message, Upcoming upcoming, SessionPort open) {
-    settling = open.isUnsettled() && !mayComeUnsettled(message);
+  private void serve(FrontendMessage message, MessageLookahead upcoming, SessionPort open) {
+    settling = open.hasDeferredChecks() && !mayPrecedeDeferredChecks(message);
     if (settling) {
-      open.settle();
+      open.runDeferredChecks();
       settling = false;
     }
     try {
       converse(message, upcoming, open);
     } catch (SqlException e) {
-      if (open.isUnsettled() && !e.state().equals(SqlState.QUERY_CANCELED) && !open.mustEnd()) {
-        open.settle(); // the error of an earlier statement comes first
+      if (open.hasDeferredChecks() && !e.state().equals(SqlState.QUERY_CANCELED) && !open.mustEnd()) {
+        open.runDeferredChecks(); // the error of an earlier statement comes first
       }
       throw e;
     }
@@ -357,7 +357,7 @@ public final class PgConnection {
 
   /// Whether the message may be served before deferred checks have run, because it leaves no state
   /// behind if an earlier statement turns out to have failed.
-  private static boolean mayComeUnsettled(FrontendMessage message) {
+  private static boolean mayPrecedeDeferredChecks(FrontendMessage message) {
     return switch (message) {
       case FrontendMessage.Parse parse -> parse.name().isEmpty();
       case FrontendMessage.Bind bind -> bind.portal().isEmpty();
@@ -366,8 +366,8 @@ public final class PgConnection {
     };
   }
 
-  private void converse(FrontendMessage message, Upcoming upcoming, SessionPort open) {
-    if (open.isCopying() && !mayComeInCopy(message)) {
+  private void converse(FrontendMessage message, MessageLookahead upcoming, SessionPort open) {
+    if (open.isCopying() && !isAllowedDuringCopy(message)) {
       throw unexpected(message);
     }
     switch (message) {

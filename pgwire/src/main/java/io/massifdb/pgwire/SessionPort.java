@@ -50,15 +50,15 @@ public interface SessionPort extends AutoCloseable {
    * @param upcoming if Sync is next, the implicit transaction may be committed, and run again on a
    *     conflict, as part of this call. If a statement is next, the two may share round trips.
    */
-  void execute(FrontendMessage.Execute message, Upcoming upcoming);
+  void execute(FrontendMessage.Execute message, MessageLookahead upcoming);
 
   /// Whether some statements have buffered responses but deferred checks that have not run yet.
   /// Those responses must not be sent.
-  boolean isUnsettled();
+  boolean hasDeferredChecks();
 
   /// Runs the deferred checks. If one fails, the responses from its statement on are discarded.
   /// [#execute] and [#sync] do this themselves.
-  void settle();
+  void runDeferredChecks();
 
   void closeStatement(String name);
 

@@ -48,7 +48,7 @@ public final class FreedSpace {
         engine.compact(span.start().bytes(), span.end().bytes());
       }
     } catch (RuntimeException e) {
-      LOG.warn("the space of deleted data was not given back", e);
+      LOG.warn("could not reclaim the disk space of deleted data", e);
     } finally {
       running.set(false);
     }

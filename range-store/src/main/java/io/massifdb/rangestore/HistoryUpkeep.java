@@ -76,7 +76,7 @@ final class HistoryUpkeep {
 
   private void move(Replica replica) throws InterruptedException {
     Timestamp horizon =
-        services.timestamps().draw(DRAW_BUDGET).minusMillis(settings.age().toMillis());
+        services.timestamps().allocate(DRAW_BUDGET).minusMillis(settings.age().toMillis());
     long moved = replica.historyMove().run(horizon, settings.versionsPerCommand());
     LOG.debug("old versions moved: range={} versions={}", replica.range(), moved);
   }

@@ -40,7 +40,7 @@ final class MergeQueue {
 
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
-  private final CrossedBorders crossedBorders;
+  private final CrossedBoundaries crossedBorders;
   private final boolean merges;
   private final PeriodicTask recovery;
   private final PeriodicTask merging;
@@ -69,10 +69,10 @@ final class MergeQueue {
             () -> interval,
             this::mergeAll,
             e -> LOG.warn("merge check failed and will be retried", e));
-    crossedBorders = new CrossedBorders(services.settings(), services.clock());
+    crossedBorders = new CrossedBoundaries(services.settings(), services.clock());
   }
 
-  void keepBorders(Predicate<Key> borders) {
+  void keepBoundaries(Predicate<Key> borders) {
     isBorder = borders;
   }
 
@@ -125,8 +125,8 @@ final class MergeQueue {
         && pair.left().isLeaseholder()
         && !pair.left().isMerging()
         && !pair.right().isMerging()
-        && !pair.right().isKeptApart()
-        && !isBorder.test(pair.border());
+        && !pair.right().hasManualSplitPoint()
+        && !isBorder.test(pair.boundary());
   }
 
   private void consider(Neighbours pair) throws InterruptedException {
@@ -149,7 +149,7 @@ final class MergeQueue {
   /// round finds the same boundary between smaller ranges.
   private void join(Neighbours pair, KeySpan wanted) throws InterruptedException {
     LOG.info(
-        "most commits cross a border: left={} right={}", pair.left().range(), pair.right().range());
+        "most commits span two ranges, trying to merge them: left={} right={}", pair.left().range(), pair.right().range());
     if (!cut(pair.right(), pair.rightRange(), wanted.end())
         || !cut(pair.left(), pair.leftRange(), wanted.start())) {
       return;

@@ -20,7 +20,7 @@ record Neighbours(
         : null;
   }
 
-  Key border() {
+  Key boundary() {
     return leftRange.span().end();
   }
 

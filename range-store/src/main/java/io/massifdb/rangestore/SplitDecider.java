@@ -72,7 +72,7 @@ final class SplitDecider {
         if (before > bytes - side) {
           break;
         }
-        Key border = tableBorder(previous, row);
+        Key border = tableBoundary(previous, row);
         long step = before * STEPS / bytes;
         if (before >= side && (border != null || step > consideredStep)) {
           consideredStep = step;
@@ -91,7 +91,7 @@ final class SplitDecider {
   }
 
   /// The start of the row's table, if the previous row lies in another.
-  private static @Nullable Key tableBorder(Key previous, Key row) {
+  private static @Nullable Key tableBoundary(Key previous, Key row) {
     if (previous.compareTo(Keys.TABLES_START) < 0) {
       return null;
     }

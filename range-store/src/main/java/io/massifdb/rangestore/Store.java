@@ -138,8 +138,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   }
 
   /// Prevents merges across the keys that match the predicate. Call it before [#start].
-  public void keepBorders(Predicate<Key> borders) {
-    merges.keepBorders(borders);
+  public void keepBoundaries(Predicate<Key> borders) {
+    merges.keepBoundaries(borders);
   }
 
   public void start() {

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.port.GarbageHorizon;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.task.PeriodicTask;
-import io.massifdb.rangestore.replica.GarbageWishes;
+import io.massifdb.rangestore.replica.GcThresholds;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
 import java.time.Duration;
@@ -74,13 +74,13 @@ final class StoreUpkeep {
 
   private void closing() {
     if (services.closing().takeActivity()) {
-      services.scheduler().spawn("closed timestamps", this::drawTarget);
+      services.scheduler().spawn("closed timestamps", this::advanceTarget);
     }
   }
 
-  private void drawTarget() {
+  private void advanceTarget() {
     try {
-      services.closing().draw(DRAW_BUDGET);
+      services.closing().advance(DRAW_BUDGET);
     } catch (TimestampUnavailableException _) {
       // Closed timestamps stall meanwhile, and followers redirect readers to the leaseholders.
     }
@@ -119,7 +119,7 @@ final class StoreUpkeep {
       return;
     }
     // Allocated after the horizon query, so that later transactions begin above it.
-    Timestamp now = services.timestamps().draw(DRAW_BUDGET);
+    Timestamp now = services.timestamps().allocate(DRAW_BUDGET);
     // Strictly below: a transaction that began at the threshold cannot commit.
     Timestamp unneeded = new Timestamp(oldest.value() - 1);
     KeptHistory kept = services.history().keepers().kept(now, DRAW_BUDGET);
@@ -131,8 +131,8 @@ final class StoreUpkeep {
         return;
       }
       KeySpan span = replica.descriptor().orElseThrow().span();
-      GarbageWishes wishes =
-          new GarbageWishes(
+      GcThresholds wishes =
+          new GcThresholds(
               Timestamp.min(unneeded, kept.oldest(span, gcTtl())),
               Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
               now.minusMillis(settings.abandonedAge().toMillis()),

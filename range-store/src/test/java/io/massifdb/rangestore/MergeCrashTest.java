@@ -204,7 +204,7 @@ class MergeCrashTest {
     world.timeline.runFor(Duration.ofSeconds(10));
     assertThat(starts(world.nodes.getFirst()))
         .containsExactly(Keys.TABLES_START, StoreWorld.key("g"));
-    ask(world, new Request.Upkeep.ReleaseBorder(StoreWorld.key("g")));
+    ask(world, new Request.Upkeep.Unsplit(StoreWorld.key("g")));
     world.timeline.runFor(Duration.ofSeconds(10));
     assertThat(starts(world.nodes.getFirst())).containsExactly(Keys.TABLES_START);
     serves(world, "2");

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -106,7 +106,7 @@ class StoreWorld {
                     StoreWorld.this::sendTo,
                     _ -> new Timestamp(oracle.incrementAndGet()),
                     _ -> Set.of(),
-                    (_, _) -> CoordinatorStanding.ALIVE,
+                    (_, _) -> CoordinatorStatus.ALIVE,
                     new NoPrograms(),
                     _ -> Timestamp.MAX,
                     HistoryKeepers.NONE),

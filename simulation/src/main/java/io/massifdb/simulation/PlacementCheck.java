@@ -91,7 +91,7 @@ final class PlacementCheck {
     Key covered = Key.MIN;
     for (ReplicaStatus lease : leases()) {
       RangeDescriptor range = lease.descriptor();
-      if (!range.span().start().equals(covered) || !placements.bordersIn(range.span()).isEmpty()) {
+      if (!range.span().start().equals(covered) || !placements.boundariesIn(range.span()).isEmpty()) {
         return range.id() + " has the wrong borders, or the range before it no lease";
       }
       Placement placement = placements.at(covered);

@@ -60,7 +60,7 @@ final class ServerConnection implements ConnectionHost {
   }
 
   @Override
-  public boolean trusts() {
+  public boolean trustsAllUsers() {
     return true;
   }
 

@@ -17,7 +17,7 @@ class HealthTest {
 
   @Test
   void troubleAndRecoveryAreReportedOnce() {
-    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.Episode");
+    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.TroubleLog");
     episodes.setFilter(record -> log.add(record.getMessage()));
     try {
       world.play(this::script);

@@ -25,7 +25,7 @@ class ResourceLimitsTest {
 
   @Test
   void overloadIsRefusedWithItsSqlStateAndLoggedOnce() {
-    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.Episode");
+    Logger episodes = Logger.getLogger("io.massifdb.cluster.health.TroubleLog");
     episodes.setFilter(record -> log.add(record.getMessage()));
     try {
       world.play(this::overload);

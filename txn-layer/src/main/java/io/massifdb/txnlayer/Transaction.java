@@ -5,7 +5,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -236,7 +236,7 @@ public interface Transaction {
   void delete(Key key, @Nullable Timestamp readAt);
 
   /// Declares that the row which the running statement deleted at the key has moved elsewhere.
-  void moved(Key from, RowFate fate);
+  void moved(Key from, RowOutcome fate);
 
   /// Declares that an update left the locked row unchanged. Other transactions wait for it as for a
   /// written row.

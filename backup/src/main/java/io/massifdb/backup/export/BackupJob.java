@@ -65,7 +65,7 @@ final class BackupJob implements JobRunner {
         throw BackupHolds.explained(e, spec);
       }
       // From here on, incremental backups may build on this one, so nothing may delete it.
-      run.commitTo();
+      run.markCommitted();
       holds.shorten(spec);
       collection.publish(manifest, spec.seal(), backups.random());
       removeStrayFiles(collection, manifest);
@@ -133,7 +133,7 @@ final class BackupJob implements JobRunner {
     try {
       collection.removeStrayFiles(manifest);
     } catch (ArchiveException e) {
-      LOG.info("stray files of a backup stay: name={}", manifest.name(), e);
+      LOG.info("could not remove stray files of a backup: name={}", manifest.name(), e);
     }
   }
 
@@ -145,7 +145,7 @@ final class BackupJob implements JobRunner {
       backups.open(spec.uri()).deleteFolder(spec.folder());
     } catch (ArchiveException e) {
       // The storage may be why the job failed. Without an entry in the index the files do no harm.
-      LOG.info("files of an unfinished backup stay: name={}", spec.name(), e);
+      LOG.info("could not remove the files of an unfinished backup: name={}", spec.name(), e);
     }
   }
 }

@@ -144,7 +144,7 @@ final class ExportCalls {
 
   <T> T join(CompletableFuture<T> result) {
     while (!Pauses.await(services.clock(), result, EXPORT_TIMEOUT)) {
-      LOG.debug("a part of a backup takes long");
+      LOG.debug("still waiting for a part of a backup");
     }
     return result.join();
   }

@@ -100,7 +100,7 @@ final class Publishing {
         publications.applyTo(Restoration.of(selection, ids, draft.recording())).catalog();
     catalog.change(writer, draft, restored);
     publications.record(restored, writer);
-    run.commitTo(writer);
+    run.markCommitted(writer);
     return catalog.write(writer, draft);
   }
 

@@ -102,11 +102,11 @@ public final class RestoreRunner implements JobRunner {
     dispatch(run, progress.checks());
     for (RestoreTask task : progress.loads().open().values()) {
       run.check();
-      border(task).ifPresent(key -> changeBorders(() -> restore.ranges().splitAt(key)));
+      splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
     }
     dispatch(run, progress.loads());
-    if (Each.any(tasks.loads(), it -> border(it).isPresent())) {
-      releaseBorders(ids);
+    if (Each.any(tasks.loads(), it -> splitPoint(it).isPresent())) {
+      removeSplitPoints(ids);
     }
 
     Publishing publishing = new Publishing(services, selection, ids);
@@ -122,20 +122,20 @@ public final class RestoreRunner implements JobRunner {
     new TaskDispatch(services, scheduler, worker, self, run).run(phase.open(), phase::done);
   }
 
-  private static Optional<Key> border(RestoreTask task) {
+  private static Optional<Key> splitPoint(RestoreTask task) {
     return Optional.ofNullable(task.load()).map(RestoreTask.Load::border);
   }
 
   /// Removes the restore's split points. They were made as manual splits, so that the empty ranges
   /// were not merged again.
-  private void releaseBorders(IdMap ids) {
+  private void removeSplitPoints(IdMap ids) {
     Key start = new Key(KeyCodec.tablePrefix(ids.first()));
     Key end = new Key(KeyCodec.tablePrefix(ids.first() + ids.renumbered().size()));
-    changeBorders(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
+    changeSplitPoints(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
   }
 
   /** A range refuses only while it is busy or unavailable, so the job tries again. */
-  private static void changeBorders(Runnable change) {
+  private static void changeSplitPoints(Runnable change) {
     try {
       change.run();
     } catch (SqlException e) {
@@ -173,7 +173,7 @@ public final class RestoreRunner implements JobRunner {
     } finally {
       writer.rollback();
     }
-    releaseBorders(ids);
+    removeSplitPoints(ids);
     MetaEntries entries = services.catalog().entries();
     for (long id : details.sequenceIds()) {
       Key key = CatalogKeys.sequence(id);

@@ -29,7 +29,7 @@ final class DestinationCheck {
 
   /// Registers this node's handler. Call it once per node.
   void serve() {
-    questions.answer(TOPIC, this::look);
+    questions.answer(TOPIC, this::findTestFile);
   }
 
   /// @param unique makes the test file's name unique
@@ -70,7 +70,7 @@ final class DestinationCheck {
     }
   }
 
-  private byte[] look(byte[] question) {
+  private byte[] findTestFile(byte[] question) {
     String[] folderAndUri = new String(question, UTF_8).split("\n", 2);
     String name = folderAndUri[0] + "/test" + FileNames.SUFFIX;
     try {

@@ -70,7 +70,7 @@ interface Recurrence {
         times
             .nextExecution(
                 Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).atZone(ZoneOffset.UTC))
-            .orElseThrow(() -> invalidParameter("it names no day that exists"))
+            .orElseThrow(() -> invalidParameter("it matches no existing date"))
             .toInstant()
             .toEpochMilli();
   }

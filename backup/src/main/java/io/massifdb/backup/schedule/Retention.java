@@ -90,7 +90,7 @@ final class Retention {
       if (e.kind() != ArchiveException.Kind.MISSING && e.kind() != ArchiveException.Kind.DAMAGED) {
         throw e;
       }
-      LOG.warn("a backup is damaged, so older ones stay: schedule={}", schedule.id(), e);
+      LOG.warn("a backup is damaged, so older ones are kept: schedule={}", schedule.id(), e);
       return false;
     }
   }

@@ -98,7 +98,7 @@ public final class ScheduleCommands {
     if (name.matches("[0-9]*") || name.length() > NAME_LENGTH_MAX) {
       throw new SqlException(
           SqlState.INVALID_NAME,
-          "the name of a schedule has 1 to " + NAME_LENGTH_MAX + " characters, and is no number");
+          "the name of a schedule has 1 to " + NAME_LENGTH_MAX + " characters, and must not be a number");
     }
     return name;
   }

@@ -205,7 +205,7 @@ final class ScheduleRunner {
           .apply(nowMillis());
       return "";
     } catch (ArchiveException e) {
-      LOG.warn("old backups stay: schedule={}", schedule.id(), e);
+      LOG.warn("could not delete old backups: schedule={}", schedule.id(), e);
       return e.message();
     }
   }

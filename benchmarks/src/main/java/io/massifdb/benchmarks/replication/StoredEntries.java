@@ -3,7 +3,7 @@ package io.massifdb.benchmarks.replication;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.replication.Application;
+import io.massifdb.rangestore.replication.ApplyResult;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import java.util.Arrays;
@@ -15,9 +15,9 @@ record StoredEntries(RangeDescriptor range) implements RangeStateMachine {
   static final int KEY_BYTES = 16;
 
   @Override
-  public Application apply(long index, long term, byte[] command, WriteBatch into) {
+  public ApplyResult apply(long index, long term, byte[] command, WriteBatch into) {
     into.put(Family.DATA, Arrays.copyOf(command, KEY_BYTES), command);
-    return Application.accepted(null);
+    return ApplyResult.accepted(null);
   }
 
   @Override

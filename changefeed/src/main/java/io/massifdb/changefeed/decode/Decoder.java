@@ -136,7 +136,7 @@ public final class Decoder implements AutoCloseable {
       published = schemaAt(begin.commit());
       for (String name : options.publications()) {
         if (exists(name, before.catalog()) && !exists(name, published.catalog())) {
-          listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more");
+          listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more changes");
         }
       }
     }

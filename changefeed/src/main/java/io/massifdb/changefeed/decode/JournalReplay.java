@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns the journal of one transaction into messages, in the same order.
 final class JournalReplay implements AutoCloseable {
-  private final ShapesWithin shapes;
+  private final IntermediateShapes shapes;
   private final MessageList out;
   private final Supplier<NetChanges> unordered;
   private final Runnable tend;
@@ -35,7 +35,7 @@ final class JournalReplay implements AutoCloseable {
   private int step;
 
   JournalReplay(
-      ShapesWithin shapes, MessageList out, Supplier<NetChanges> unordered, Runnable tend) {
+      IntermediateShapes shapes, MessageList out, Supplier<NetChanges> unordered, Runnable tend) {
     this.shapes = shapes;
     this.out = out;
     this.unordered = unordered;

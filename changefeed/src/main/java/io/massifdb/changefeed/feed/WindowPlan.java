@@ -35,7 +35,7 @@ record WindowPlan(
   private static final int TRIGGERS_MAX = 1_000;
 
   /// The time during which a span is in scope.
-  private record Stretch(Timestamp from, Timestamp to, ChangeMode mode) {}
+  private record ScopeInterval(Timestamp from, Timestamp to, ChangeMode mode) {}
 
   /// The plan ends before `wanted` if there are too many triggers.
   static WindowPlan of(
@@ -43,7 +43,7 @@ record WindowPlan(
     List<Timestamp> triggers = triggers(reader, scope.trigger(), from, wanted);
     Timestamp to = triggers.size() == TRIGGERS_MAX ? triggers.getLast() : wanted;
     NavigableMap<Timestamp, List<KeySpan>> spans = new TreeMap<>(Map.of(from, first));
-    Map<Stretch, List<KeySpan>> stretches = new LinkedHashMap<>();
+    Map<ScopeInterval, List<KeySpan>> stretches = new LinkedHashMap<>();
     Map<KeySpan, Timestamp> since = new LinkedHashMap<>();
     first.forEach(span -> since.put(span, from));
     for (Timestamp commit : triggers) {
@@ -59,18 +59,18 @@ record WindowPlan(
           add(
               stretches,
               span,
-              new Stretch(Objects.requireNonNull(since.remove(span)), commit, ChangeMode.ALL));
+              new ScopeInterval(Objects.requireNonNull(since.remove(span)), commit, ChangeMode.ALL));
         }
       }
       Set<KeySpan> filled = new HashSet<>(scope.filledAt(commit));
       for (KeySpan span : after) {
         Timestamp start = filled.contains(span) ? commit : new Timestamp(commit.value() - 1);
         if (since.putIfAbsent(span, start) == null && filled.contains(span)) {
-          add(stretches, span, new Stretch(Timestamp.ZERO, commit, ChangeMode.LIVE));
+          add(stretches, span, new ScopeInterval(Timestamp.ZERO, commit, ChangeMode.LIVE));
         }
       }
     }
-    since.forEach((span, start) -> add(stretches, span, new Stretch(start, to, ChangeMode.ALL)));
+    since.forEach((span, start) -> add(stretches, span, new ScopeInterval(start, to, ChangeMode.ALL)));
     List<ChangeQuery> queries = new ArrayList<>();
     stretches.forEach((stretch, all) -> queries.add(query(stretch, all)));
     return new WindowPlan(to, triggers, spans, queries);
@@ -93,13 +93,13 @@ record WindowPlan(
     return List.copyOf(oldest);
   }
 
-  private static void add(Map<Stretch, List<KeySpan>> stretches, KeySpan span, Stretch stretch) {
+  private static void add(Map<ScopeInterval, List<KeySpan>> stretches, KeySpan span, ScopeInterval stretch) {
     if (stretch.from().isBefore(stretch.to())) {
       stretches.computeIfAbsent(stretch, _ -> new ArrayList<>()).add(span);
     }
   }
 
-  private static ChangeQuery query(Stretch stretch, List<KeySpan> spans) {
+  private static ChangeQuery query(ScopeInterval stretch, List<KeySpan> spans) {
     boolean changes = stretch.mode() == ChangeMode.ALL;
     return new ChangeQuery(
         new KeySpans(SpanUnion.of(spans)),

@@ -84,7 +84,7 @@ final class Sender {
   void run(long requestedLsn) {
     sentLsn = Math.max(requestedLsn, lease.position().resumeLsn(options.key()));
     awaitedLsn = requestedLsn;
-    try (Decoder decoder = slots.decoder(options, sentLsn, lease, this::tend)) {
+    try (Decoder decoder = slots.decoder(options, sentLsn, lease, this::serveIfDue)) {
       heardNanos = clock.monotonicNanos();
       servedNanos = heardNanos - SERVICE_NANOS;
       keepaliveNanos = heardNanos - KEEPALIVE_NANOS;
@@ -121,7 +121,7 @@ final class Sender {
 
   private void send(long lsn, byte[] message, boolean describes) {
     slots.check(lease);
-    tend();
+    serveIfDue();
     while (!client.isWritable() || !lease.isCurrent()) {
       if (!WRITE_WAIT.tryPause(clock)) {
         throw new SqlException(SqlState.QUERY_CANCELED, "canceling statement due to user request");
@@ -133,7 +133,7 @@ final class Sender {
     writer.copyData(data.putLong(shown).putLong(shown).putLong(now()).put(message).array());
   }
 
-  private void tend() {
+  private void serveIfDue() {
     if (clock.monotonicNanos() - servedNanos >= SERVICE_NANOS) {
       serve();
     }

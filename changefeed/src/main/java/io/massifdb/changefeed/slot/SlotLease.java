@@ -101,7 +101,7 @@ public final class SlotLease implements AutoCloseable {
   /** Makes the position durable now. */
   public void store() {
     store(true);
-    followWithHold();
+    advanceHold();
     requireIntact();
   }
 
@@ -156,10 +156,10 @@ public final class SlotLease implements AutoCloseable {
         drop();
       } else {
         store(false);
-        followWithHold();
+        advanceHold();
       }
     } catch (RuntimeException e) {
-      LOG.debug("the lease of a replication slot is left to run out", e);
+      LOG.debug("could not release a replication slot; its lease will expire", e);
     }
   }
 
@@ -167,7 +167,7 @@ public final class SlotLease implements AutoCloseable {
     try {
       if (!slots.isClosed()) {
         store(true);
-        followWithHold();
+        advanceHold();
       }
     } catch (RuntimeException e) {
       if (broken != null) {
@@ -213,7 +213,7 @@ public final class SlotLease implements AutoCloseable {
     return true;
   }
 
-  private void followWithHold() {
+  private void advanceHold() {
     try {
       var _ =
           slots.holds.advance(

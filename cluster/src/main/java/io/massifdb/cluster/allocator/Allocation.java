@@ -11,7 +11,7 @@ final class Allocation {
 
   /// @param underWay moves in flight, by range
   static List<Move> decide(ClusterView view, AllocatorSettings settings, Map<Long, Move> underWay) {
-    Draft draft = new Draft(view, settings, underWay);
+    AllocationDraft draft = new AllocationDraft(view, settings, underWay);
     Repair.decide(draft);
     Leases.place(draft);
     DiskBalance.decide(draft);

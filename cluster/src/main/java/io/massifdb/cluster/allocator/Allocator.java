@@ -14,7 +14,7 @@ import io.massifdb.kvapi.port.KvSender;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.txnlayer.oracle.DrawnTimestamps;
+import io.massifdb.txnlayer.oracle.IssuedTimestamps;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,10 +48,10 @@ public final class Allocator implements AutoCloseable {
   private final Clock clock;
   private final Scheduler scheduler;
   private final LeaderTask rounds;
-  private final Silences silences;
+  private final SilenceTracker silences;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
-  private final Supplier<DrawnTimestamps> drawn;
-  private final Surroundings surroundings;
+  private final Supplier<IssuedTimestamps> drawn;
+  private final AllocatorInputs surroundings;
   private final Survey survey;
   private final OracleDemand demand = new OracleDemand();
   private final Homes homes = new Homes();
@@ -72,8 +72,8 @@ public final class Allocator implements AutoCloseable {
       AllocatorSettings settings,
       Supplier<StatusReport> status,
       Supplier<Map<NodeId, NodeStanding>> standings,
-      Supplier<DrawnTimestamps> drawn,
-      Surroundings surroundings,
+      Supplier<IssuedTimestamps> drawn,
+      AllocatorInputs surroundings,
       KvSender sender,
       LeaseView lease,
       Clock clock,
@@ -91,7 +91,7 @@ public final class Allocator implements AutoCloseable {
     this.quietPause = often.compareTo(QUIET_PAUSE) < 0 ? often : QUIET_PAUSE;
     Duration longest =
         quietPause.compareTo(settings.interval()) < 0 ? settings.interval() : quietPause;
-    this.silences = new Silences(longest.multipliedBy(LOOKS_LEFT_OUT));
+    this.silences = new SilenceTracker(longest.multipliedBy(LOOKS_LEFT_OUT));
     this.rounds = new LeaderTask("allocator", clock, lease, settings.interval(), this::round);
   }
 
@@ -115,7 +115,7 @@ public final class Allocator implements AutoCloseable {
 
   private void round() {
     long now = clock.monotonicNanos();
-    NodeId drawsMost = demand.look(drawn.get(), now);
+    NodeId drawsMost = demand.sample(drawn.get(), now);
     SpanPlacements placements = surroundings.placements().get();
     if (placements == null) {
       return;

@@ -23,7 +23,7 @@ final class Balance {
 
   private Balance() {}
 
-  static void decide(Draft draft) {
+  static void decide(AllocationDraft draft) {
     if (draft.hasChanges()
         || draft.view().nodes().values().stream().anyMatch(Health::isInTrouble)) {
       return;
@@ -44,7 +44,7 @@ final class Balance {
   }
 
   /// Finds a move from `giver` to a node with fewer than `below` replicas.
-  private static @Nullable Move from(Draft draft, NodeId giver, int below) {
+  private static @Nullable Move from(AllocationDraft draft, NodeId giver, int below) {
     List<NodeId> takers = takers(draft, below);
     if (takers.isEmpty()) {
       return null;
@@ -73,7 +73,7 @@ final class Balance {
     return null;
   }
 
-  private static List<NodeId> takers(Draft draft, int below) {
+  private static List<NodeId> takers(AllocationDraft draft, int below) {
     List<NodeId> emptiestFirst =
         draft.live().stream()
             .filter(node -> draft.replicasOn(node) < below && draft.mayGetMore(node))

@@ -58,7 +58,7 @@ record ClusterView(
       return this == SILENT || this == STALLED;
     }
 
-    boolean isToBeLeft() {
+    boolean mustLoseReplicas() {
       return this == LEAVING || this == DEAD;
     }
   }

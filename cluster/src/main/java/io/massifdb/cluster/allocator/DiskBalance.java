@@ -14,7 +14,7 @@ import java.util.Set;
 final class DiskBalance {
   private DiskBalance() {}
 
-  static void decide(Draft draft) {
+  static void decide(AllocationDraft draft) {
     if (draft.hasChanges()) {
       return;
     }
@@ -30,7 +30,7 @@ final class DiskBalance {
     }
   }
 
-  private static void relieve(Draft draft, NodeId giver, List<NodeId> takers) {
+  private static void relieve(AllocationDraft draft, NodeId giver, List<NodeId> takers) {
     List<Range> largestFirst =
         draft.freeOn(giver).stream()
             .filter(range -> range.bytes() >= Disks.LARGE_BYTES)

@@ -23,13 +23,13 @@ import java.util.function.Predicate;
 final class Leases {
   private Leases() {}
 
-  static void place(Draft draft) {
+  static void place(AllocationDraft draft) {
     for (Range range : draft.free()) {
       NodeId holder = Objects.requireNonNull(range.leaseholder());
       Health health = draft.view().health(holder);
       boolean leaves = health == Health.LEAVING || health == Health.DRAINING;
-      if ((leaves || draft.leaseRank(holder, range) > 0) && draft.mayTransferInHaste()) {
-        heir(
+      if ((leaves || draft.leaseRank(holder, range) > 0) && draft.mayTransferUrgently()) {
+        leaseTarget(
                 draft,
                 range,
                 node -> leaves || draft.leaseRank(node, range) < draft.leaseRank(holder, range))
@@ -55,9 +55,9 @@ final class Leases {
   }
 
   /// A database's leases move in one round, because moving only some of them gains little.
-  private static void bring(Draft draft, Range range, NodeId to) {
+  private static void bring(AllocationDraft draft, Range range, NodeId to) {
     Homes.Home home = draft.view().homes().get(range.id());
-    if (home == null ? !draft.mayTransfer() : !draft.mayTransferInHaste()) {
+    if (home == null ? !draft.mayTransfer() : !draft.mayTransferUrgently()) {
       return;
     }
     String why = home == null ? "nearly all requests come from " + to : to + " is the home node";
@@ -73,7 +73,7 @@ final class Leases {
   }
 
   /// Picks another live voter: by lease preference, then by fewest leases.
-  private static Optional<NodeId> heir(Draft draft, Range range, Predicate<NodeId> fits) {
+  private static Optional<NodeId> leaseTarget(AllocationDraft draft, Range range, Predicate<NodeId> fits) {
     return range.voters().stream()
         .filter(
             node -> !node.equals(range.leaseholder()) && draft.view().health(node) == Health.LIVE)
@@ -84,7 +84,7 @@ final class Leases {
                 .thenComparing(Comparator.naturalOrder()));
   }
 
-  static void balance(Draft draft) {
+  static void balance(AllocationDraft draft) {
     Map<NodeId, Integer> counts = draft.leases();
     int sum = counts.values().stream().mapToInt(Integer::intValue).sum();
     int slack = Math.max(draft.settings().leaseSlack(), sum / Math.max(1, counts.size()) / 10);
@@ -93,7 +93,7 @@ final class Leases {
       if (draft.mayTransfer()
           && range.id() != RangeId.SYSTEM.value()
           && !holder.equals(draft.view().nearest(range))) {
-        heir(draft, range, node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
+        leaseTarget(draft, range, node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
             .filter(heir -> counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack)
             .ifPresent(
                 heir -> transfer(draft, range, heir, holder + " has more leases than " + heir));
@@ -101,7 +101,7 @@ final class Leases {
     }
   }
 
-  private static void transfer(Draft draft, Range range, NodeId to, String why) {
+  private static void transfer(AllocationDraft draft, Range range, NodeId to, String why) {
     draft.add(new Move.Transfer(range.id(), range.start(), to, why));
   }
 }

@@ -30,19 +30,19 @@ final class LoadBalance {
   /// load.
   private static final int TIMES_WHEN_WANTED = 10;
 
-  private final Draft draft;
+  private final AllocationDraft draft;
   private final Loads loads;
   private final NodeId giver;
   private final List<Range> ranges;
 
-  private LoadBalance(Draft draft, NodeId giver, List<Range> ranges) {
+  private LoadBalance(AllocationDraft draft, NodeId giver, List<Range> ranges) {
     this.draft = draft;
     this.loads = draft.loads();
     this.giver = giver;
     this.ranges = ranges;
   }
 
-  static void decide(Draft draft) {
+  static void decide(AllocationDraft draft) {
     if (draft.movesWarmRange()) {
       return; // the loads that were measured say little about those after the move
     }

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class LoadMemory {
   private static final long WANTED_NANOS = Duration.ofSeconds(30).toNanos();
 
-  private record Wish(NodeId gateway, long nanos) {}
+  private record MainGateway(NodeId gateway, long nanos) {}
 
-  private final Map<Long, Wish> wishes = new HashMap<>();
+  private final Map<Long, MainGateway> wishes = new HashMap<>();
   private final Map<NodeId, Long> overloadedSince = new TreeMap<>();
 
   /// Returns the range's main gateway. If it has none now, returns the leaseholder if that recently
@@ -29,10 +29,10 @@ final class LoadMemory {
   @Nullable NodeId wantedBy(RangeReport range, long nowNanos) {
     NodeId gateway = range.wantedBy();
     if (gateway != null) {
-      wishes.put(range.id(), new Wish(gateway, nowNanos));
+      wishes.put(range.id(), new MainGateway(gateway, nowNanos));
       return gateway;
     }
-    Wish wish = wishes.get(range.id());
+    MainGateway wish = wishes.get(range.id());
     return wish != null
             && wish.gateway.equals(range.leaseholder())
             && !isOutnumbered(wish.gateway, range.load())

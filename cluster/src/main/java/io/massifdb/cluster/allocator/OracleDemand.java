@@ -1,7 +1,7 @@
 package io.massifdb.cluster.allocator;
 
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.txnlayer.oracle.DrawnTimestamps;
+import io.massifdb.txnlayer.oracle.IssuedTimestamps;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,14 +26,14 @@ final class OracleDemand {
   private static final long IN_USE_PER_SECOND = 10;
 
   private boolean isInUse;
-  private DrawnTimestamps before = new DrawnTimestamps(0, Map.of());
+  private IssuedTimestamps before = new IssuedTimestamps(0, Map.of());
   private long beforeNanos;
   private @Nullable NodeId seen;
 
   /// Returns the node that the oracle should move to, or null if it should stay.
   ///
   /// @param drawn totals since the node started
-  @Nullable NodeId look(DrawnTimestamps drawn, long nowNanos) {
+  @Nullable NodeId sample(IssuedTimestamps drawn, long nowNanos) {
     long seconds = Math.max(1, (nowNanos - beforeNanos) / 1_000_000_000);
     Map<NodeId, Long> draws = new TreeMap<>();
     drawn

@@ -22,16 +22,16 @@ final class Repair {
   /** Ranges of one shape have the same choices, as long as all their voters are live. */
   private record Shape(Placement placement, Map<Locality, Long> voters) {}
 
-  private final Draft draft;
+  private final AllocationDraft draft;
   private final ClusterView view;
   private final Set<Shape> settled = new HashSet<>();
 
-  private Repair(Draft draft) {
+  private Repair(AllocationDraft draft) {
     this.draft = draft;
     this.view = draft.view();
   }
 
-  static void decide(Draft draft) {
+  static void decide(AllocationDraft draft) {
     Repair repair = new Repair(draft);
     Map<Boolean, List<Range>> byUrgency =
         draft.free().stream().collect(Collectors.partitioningBy(repair::lacksVoter));
@@ -100,13 +100,13 @@ final class Repair {
   }
 
   private boolean isFragile(Range range, Set<NodeId> voters) {
-    return Fit.of(view, range.placement(), voters).spread().fragile();
+    return VoterScore.of(view, range.placement(), voters).spread().fragile();
   }
 
   private String why(Range range, Set<NodeId> wanted) {
     for (NodeId node : new TreeSet<>(range.voters())) {
       Health health = view.health(node);
-      if (!wanted.contains(node) && (health.isToBeLeft() || health == Health.FULL)) {
+      if (!wanted.contains(node) && (health.mustLoseReplicas() || health == Health.FULL)) {
         return node + " is " + health.name().toLowerCase(Locale.ROOT);
       }
     }

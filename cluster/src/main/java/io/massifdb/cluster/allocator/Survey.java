@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * seen. Confined to the allocator's thread.
  */
 final class Survey {
-  private final Surroundings surroundings;
+  private final AllocatorInputs surroundings;
   private final LoadMemory memory = new LoadMemory();
 
-  Survey(Surroundings surroundings) {
+  Survey(AllocatorInputs surroundings) {
     this.surroundings = surroundings;
   }
 
@@ -123,7 +123,7 @@ final class Survey {
         memory.wantedBy(report, nowNanos),
         report.sizeBytes(),
         placements.at(report.start()),
-        placements.bordersIn(span),
+        placements.boundariesIn(span),
         load.requests(),
         splitKey != null && span.contains(splitKey) && !splitKey.equals(span.start())
             ? splitKey

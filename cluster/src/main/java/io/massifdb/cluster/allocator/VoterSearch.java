@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// exchanges one voter at a time while that improves the [VoterScore]. The range reaches the result
 /// in one joint change and skips the intermediate steps.
 final class VoterSearch {
-  private final Draft draft;
+  private final AllocationDraft draft;
   private final ClusterView view;
   private final Range range;
   private final List<NodeId> candidates;
@@ -28,7 +28,7 @@ final class VoterSearch {
   /** While a voter is in trouble, only what cannot wait is done. */
   private final boolean urgentOnly;
 
-  VoterSearch(Draft draft, Range range, Collection<NodeId> nodes) {
+  VoterSearch(AllocationDraft draft, Range range, Collection<NodeId> nodes) {
     this.draft = draft;
     this.view = draft.view();
     this.range = range;
@@ -78,7 +78,7 @@ final class VoterSearch {
 
   private Stream<Set<NodeId>> exchanges(Set<NodeId> voters) {
     List<NodeId> leavers =
-        leavers(voters).filter(node -> !urgentOnly || view.health(node).isToBeLeft()).toList();
+        leavers(voters).filter(node -> !urgentOnly || view.health(node).mustLoseReplicas()).toList();
     return newcomers(voters)
         .flatMap(in -> leavers.stream().map(out -> with(without(voters, out), in)));
   }
@@ -120,8 +120,8 @@ final class VoterSearch {
     return choices.min(Comparator.comparing(this::fit)).orElse(null);
   }
 
-  private Fit fit(Set<NodeId> voters) {
-    return Fit.of(view, range.placement(), voters);
+  private VoterScore fit(Set<NodeId> voters) {
+    return VoterScore.of(view, range.placement(), voters);
   }
 
   static Set<NodeId> with(Set<NodeId> nodes, NodeId node) {

@@ -44,8 +44,8 @@ public final class HealthMonitor implements AutoCloseable {
   private final Supplier<Load> load;
   private final Peers peers;
   private final Replication replication;
-  private final Episode unavailable = new Episode("this node can serve SQL again", Duration.ZERO);
-  private final Episode overload = new Episode("this node is no longer overloaded", CALM);
+  private final TroubleLog unavailable = new TroubleLog("this node can serve SQL again", Duration.ZERO);
+  private final TroubleLog overload = new TroubleLog("this node is no longer overloaded", CALM);
   private final AtomicInteger failures = new AtomicInteger();
   private final PeriodicTask probes;
   private final PeriodicTask watches;

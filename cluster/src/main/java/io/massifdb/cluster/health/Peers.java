@@ -20,13 +20,13 @@ final class Peers {
   private static final int FIRST_MISSES_MAX = 60;
 
   private static final class Peer {
-    final Episode episode;
+    final TroubleLog episode;
     CompletableFuture<byte[]> ping;
     int missesLeft = FIRST_MISSES_MAX;
     String cause = "";
 
     Peer(NodeId id, CompletableFuture<byte[]> ping) {
-      this.episode = new Episode("peer " + id + " is back", Duration.ZERO);
+      this.episode = new TroubleLog("peer " + id + " is back", Duration.ZERO);
       this.ping = ping;
     }
   }

@@ -15,11 +15,11 @@ final class Replication {
   /** Time for the allocator to add voters after nodes have joined. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
-  private final Episode underReplicated =
-      new Episode(
+  private final TroubleLog underReplicated =
+      new TroubleLog(
           "all ranges of this node have all their replicas on live nodes again", Duration.ZERO);
-  private final Episode quorumLost =
-      new Episode("all ranges of this node have a quorum again", Duration.ZERO);
+  private final TroubleLog quorumLost =
+      new TroubleLog("all ranges of this node have a quorum again", Duration.ZERO);
 
   private final int replicas;
   private final Supplier<SpanPlacements> placements;

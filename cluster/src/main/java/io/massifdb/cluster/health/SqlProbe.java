@@ -23,7 +23,7 @@ public record SqlProbe(KvSender sender, TimestampSource timestamps) {
     if (trouble == null) {
       trouble = read(Keys.CATALOG_START, "the catalog");
     }
-    return trouble == null ? draw() : trouble;
+    return trouble == null ? allocateTimestamp() : trouble;
   }
 
   private @Nullable String read(Key key, String name) {
@@ -37,9 +37,9 @@ public record SqlProbe(KvSender sender, TimestampSource timestamps) {
         + (answer instanceof Answer.Refused it ? it.message() : answer);
   }
 
-  private @Nullable String draw() {
+  private @Nullable String allocateTimestamp() {
     try {
-      var _ = timestamps.draw(BUDGET);
+      var _ = timestamps.allocate(BUDGET);
       return null;
     } catch (TimestampUnavailableException e) {
       return "no timestamps: " + e.getMessage();

@@ -119,7 +119,7 @@ public final class Holds implements HistoryKeepers {
     Key key = HoldCodec.key(name);
     while (true) {
       byte[] stored = entries.get(key);
-      Hold hold = good(stored, name, owner);
+      Hold hold = requireValid(stored, name, owner);
       Hold moved =
           new Hold(
               name,
@@ -137,10 +137,10 @@ public final class Holds implements HistoryKeepers {
   ///
   /// @throws HoldLostException if it is lost or missing
   public Hold check(String name, String owner) {
-    return good(entries.get(HoldCodec.key(name)), name, owner);
+    return requireValid(entries.get(HoldCodec.key(name)), name, owner);
   }
 
-  private static Hold good(byte @Nullable [] stored, String name, String owner) {
+  private static Hold requireValid(byte @Nullable [] stored, String name, String owner) {
     Hold hold = stored == null ? null : HoldCodec.decode(stored);
     if (hold == null || !hold.owner().equals(owner)) {
       throw new HoldLostException("hold \"" + name + "\" does not exist");

@@ -84,12 +84,12 @@ public final class JobRun {
 
   /// Passes the point of no return. The job can no longer be paused or cancelled, and is not
   /// cleaned up if it fails.
-  public void commitTo() {
-    store.change(this::commitTo);
+  public void markCommitted() {
+    store.change(this::markCommitted);
   }
 
   /// Passes the point of no return when the transaction commits. It includes [#fence].
-  public void commitTo(Transaction transaction) {
+  public void markCommitted(Transaction transaction) {
     update(transaction, Job::asCommitted);
   }
 

@@ -125,7 +125,7 @@ public final class NodeDirectory {
   }
 
   /// Polls the other nodes now and waits at most half a second for their answers.
-  public void awaitNews() throws InterruptedException {
+  public void refreshAndWait() throws InterruptedException {
     askedNanos.set(clock.monotonicNanos());
     var _ = clock.await(askAll(), INTERVAL);
   }

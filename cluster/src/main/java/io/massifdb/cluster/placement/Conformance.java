@@ -46,7 +46,7 @@ public final class Conformance {
 
   public List<Violation> violations(
       KeySpan span, List<NodeId> voters, @Nullable NodeId leaseholder) {
-    if (!placements.bordersIn(span).isEmpty()) {
+    if (!placements.boundariesIn(span).isEmpty()) {
       return List.of(new Violation(Kind.NOT_SPLIT, "holds keys of several zone configurations"));
     }
     Placement placement = placements.at(span.start());

@@ -30,7 +30,7 @@ final class AdmittedRanges implements RangeService {
     Thread thread = Thread.currentThread();
     try (var _ =
         Work.stoppedOnlyBy(() -> thread.isInterrupted() ? new CancellationException() : null)) {
-      return isSmall(batch) ? store.execute(batch) : executeInTurn(batch);
+      return isSmall(batch) ? store.execute(batch) : executeAdmitted(batch);
     } catch (CancellationException _) {
       Answer cancelled = new Answer.Refused(Answer.Reason.CANCELLED, "cancelled");
       return batch.isReadOnly()
@@ -39,7 +39,7 @@ final class AdmittedRanges implements RangeService {
     }
   }
 
-  private BatchResult executeInTurn(BatchRequest batch) {
+  private BatchResult executeAdmitted(BatchRequest batch) {
     if (batch.requests().size() >= BULK_REQUESTS) {
       Work.takeSlot();
     } else {

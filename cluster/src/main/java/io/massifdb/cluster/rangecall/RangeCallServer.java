@@ -103,7 +103,7 @@ public final class RangeCallServer {
         Bundle.leave();
         var _ = earlier.ended.join();
       }
-      reply.ok(fitting(answer(call, payload), payload));
+      reply.ok(limitAnswerSize(answer(call, payload), payload));
     } catch (RuntimeException e) {
       if (!call.isCancelled()) {
         LOG.warn("batch from {} failed", new NodeId(batch.sender()), e);
@@ -117,7 +117,7 @@ public final class RangeCallServer {
 
   /// Replaces an oversized answer by a refusal. Only reads need this; the answers to writes are
   /// bounded before they apply.
-  private static byte[] fitting(byte[] answer, byte[] payload) {
+  private static byte[] limitAnswerSize(byte[] answer, byte[] payload) {
     if (answer.length <= Transport.PAYLOAD_BYTES_MAX) {
       return answer;
     }

@@ -146,7 +146,7 @@ public final class TransportRangeClient implements RangeClient {
       throws InterruptedException {
     AtomicLong giveUpNanos = new AtomicLong(clock.monotonicNanos() + timeout.toNanos());
     long leftNanos = timeout.toNanos();
-    Successors successors = null;
+    LeaseMoveProbe successors = null;
     long stepNanos = PeerWatch.STEP.toNanos();
     for (int steps = 1;
         !clock.await(answer, Duration.ofNanos(Math.min(leftNanos, stepNanos)));
@@ -158,7 +158,7 @@ public final class TransportRangeClient implements RangeClient {
       if (range != null && peers.isSilent(node)) {
         if (successors == null) {
           successors =
-              new Successors(
+              new LeaseMoveProbe(
                   transport, local, () -> new CallId(batchIds.incrementAndGet(), 0), range, node);
         }
         if (successors.ask()) {

@@ -95,7 +95,7 @@ final class RangeCheck {
 
   private Comparison compare(RangeReport range) throws InterruptedException {
     RangeId id = new RangeId(range.id());
-    long marker = drawMarker();
+    long marker = newMarker();
     long rate = node.settings().get(RepairSettings.CHECK_RATE);
     List<NodeId> voters = RepairParts.voters(range);
     Map<NodeId, CompletableFuture<byte[]>> calls = new TreeMap<>();
@@ -132,7 +132,7 @@ final class RangeCheck {
     return false;
   }
 
-  private long drawMarker() {
+  private long newMarker() {
     drawing.lock();
     try {
       return random.nextLong();

@@ -169,7 +169,7 @@ public final class StoreRepair {
         keepsFiles =
             keepsFiles
                 && !isDone(() -> folder.kept().isEmpty() || finishRebuilding(repairs, asksOthers));
-        if (clock.await(damage, LOOK) && !closed && isDone(() -> giveWay(repairs))) {
+        if (clock.await(damage, LOOK) && !closed && isDone(() -> prepareForRestart(repairs))) {
           stop.accept("a file is corrupt: " + damage.join());
           return;
         }
@@ -198,7 +198,7 @@ public final class StoreRepair {
 
   /// Hands over leases and returns whether the node may stop. Until then it still votes, and serves
   /// the data that only it has.
-  private boolean giveWay(Repairs repairs) throws InterruptedException {
+  private boolean prepareForRestart(Repairs repairs) throws InterruptedException {
     RepairParts node = repairs.parts();
     repairs.setDamaged();
     Set<NodeId> down = node.health().liveness().down();

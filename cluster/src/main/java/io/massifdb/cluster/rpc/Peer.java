@@ -235,9 +235,9 @@ final class Peer {
                 FramePipeline.install(channel, configuration.clientTls(), target);
                 ChannelPipeline pipeline = channel.pipeline();
                 ChannelHandlerContext tls = pipeline.context(SslHandler.class);
-                pipeline.addFirst(new FirstAnswer(tls != null, Peer.this::diagnose));
+                pipeline.addFirst(new PortMismatchDetector(tls != null, Peer.this::diagnose));
                 if (tls != null) {
-                  pipeline.addAfter(tls.name(), null, new FirstAnswer(false, Peer.this::diagnose));
+                  pipeline.addAfter(tls.name(), null, new PortMismatchDetector(false, Peer.this::diagnose));
                 }
                 pipeline.addLast(new Answers());
               }

@@ -28,7 +28,7 @@ final class GeneratedCluster {
   static final Thresholds THRESHOLDS = Thresholds.of(ClusterSettings.standalone(), 2);
   private static final long CAPACITY = 4L << 30;
   private static final List<Locality> ZONES =
-      Locality.dealt(
+      Locality.parseRoundRobin(
           "region=x,zone=a:region=y,zone=b:region=x,zone=c:region=z,zone=d:region=y,zone=e", 5);
   private static final List<String> CONSTRAINTS =
       List.of(

@@ -3,7 +3,7 @@ package io.massifdb.cluster.allocator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.NodeId;
-import io.massifdb.txnlayer.oracle.DrawnTimestamps;
+import io.massifdb.txnlayer.oracle.IssuedTimestamps;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +25,7 @@ class OracleDemandTest {
     here += drawnHere;
     elsewhere.merge(SECOND, bySecond, Long::sum);
     elsewhere.merge(THIRD, byThird, Long::sum);
-    return demand.look(new DrawnTimestamps(here, elsewhere), seconds * 1_000_000_000);
+    return demand.sample(new IssuedTimestamps(here, elsewhere), seconds * 1_000_000_000);
   }
 
   @Test

@@ -64,7 +64,7 @@ class PlacementDecisionsTest {
       boolean free =
           before.unmet() == 0
               && change.wanted().size() == range.voters().size()
-              && range.voters().stream().noneMatch(node -> cluster.nodes.get(node).isToBeLeft());
+              && range.voters().stream().noneMatch(node -> cluster.nodes.get(node).mustLoseReplicas());
       if (free && !before.fragile()) {
         assertThat(spread(cluster, range, change.wanted()).fragile()).as("%s", change).isFalse();
       }

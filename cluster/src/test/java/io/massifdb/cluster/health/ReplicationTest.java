@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ReplicationTest {
-  private final Logger episodes = Logger.getLogger(Episode.class.getName());
+  private final Logger episodes = Logger.getLogger(TroubleLog.class.getName());
   private final List<String> log = new ArrayList<>();
   private final Replication replication = new Replication(3, () -> SpanPlacements.DEFAULT);
 

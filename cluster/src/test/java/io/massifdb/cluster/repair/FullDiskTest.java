@@ -97,7 +97,7 @@ class FullDiskTest {
         List.of(new KeySpan(Key.of(5), Key.of(9)), new KeySpan(Key.of(6), Key.of(7))), "full");
     assertThat(IntStream.range(4, 11).filter(it -> !gate.isOpen(Key.of(it))))
         .containsExactly(5, 6, 7, 8);
-    assertThatThrownBy(() -> gate.pass(Key.of(8))).isInstanceOf(DiskFullException.class);
+    assertThatThrownBy(() -> gate.requireOpen(Key.of(8))).isInstanceOf(DiskFullException.class);
     gate.close(List.of(), "");
     assertThat(gate.isOpen(Key.of(8))).isTrue();
   }

@@ -37,7 +37,7 @@ public final class Cascades {
   ///
   /// @param asked the ids of the relations that the statement names
   /// @param context the context before the change
-  public static SchemaChange told(SchemaChange change, Set<Long> asked, DdlContext context) {
+  public static SchemaChange withNotice(SchemaChange change, Set<Long> asked, DdlContext context) {
     Cascades cascades = new Cascades(context);
     change.catalog().changesSince(context.catalog()).stream()
         .flatMap(

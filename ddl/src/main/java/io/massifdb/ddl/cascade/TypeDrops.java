@@ -43,7 +43,7 @@ public final class TypeDrops {
             .map(TypeDescriptor::id)
             .collect(toSet());
     CompositeCascades.requireHarmless(change.catalog(), it -> asked.contains(it.id()), context);
-    return drop.cascade() ? Cascades.told(change, asked, context) : change;
+    return drop.cascade() ? Cascades.withNotice(change, asked, context) : change;
   }
 
   /** Moves each domain before its bases, so that one statement may name them in any order. */

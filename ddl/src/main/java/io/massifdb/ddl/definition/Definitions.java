@@ -35,7 +35,7 @@ public final class Definitions {
   /// Resolves the expressions that a DDL step has stored in tables as the user wrote them.
   ///
   /// @param context the context before the step
-  public static SchemaChange settled(SchemaChange change, DdlContext context) {
+  public static SchemaChange resolveChanged(SchemaChange change, DdlContext context) {
     CatalogSnapshot catalog = change.catalog();
     Deparser deparser = context.with(catalog).deparser();
     for (TableDescriptor table : change.catalog().tablesChangedSince(context.catalog())) {
@@ -116,7 +116,7 @@ public final class Definitions {
   }
 
   /// Updates the definitions that refer to a sequence whose id has changed.
-  public static CatalogSnapshot following(long from, long to, CatalogSnapshot catalog) {
+  public static CatalogSnapshot withSequenceRenumbered(long from, long to, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     for (Definition dependent : catalog.dependents(from)) {
       Relation owner = result.relation(dependent.owner().id()).orElseThrow();

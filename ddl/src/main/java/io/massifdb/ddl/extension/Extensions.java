@@ -221,7 +221,7 @@ public final class Extensions {
       change = change.then(drop(name, drop, context.with(change.catalog())));
     }
     CompositeCascades.requireHarmless(change.catalog(), _ -> false, context);
-    return drop.cascade() ? Cascades.told(change, Set.of(), context) : change;
+    return drop.cascade() ? Cascades.withNotice(change, Set.of(), context) : change;
   }
 
   private static SchemaChange drop(String name, ExtensionChange.Drop drop, DdlContext context) {

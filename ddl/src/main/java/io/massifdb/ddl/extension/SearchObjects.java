@@ -186,6 +186,6 @@ public final class SearchObjects {
                   : ExtensionDrops.without(
                       owned(drop.kind(), name, context), drop.cascade(), context));
     }
-    return drop.cascade() ? Cascades.told(change, Set.of(), given) : change;
+    return drop.cascade() ? Cascades.withNotice(change, Set.of(), given) : change;
   }
 }

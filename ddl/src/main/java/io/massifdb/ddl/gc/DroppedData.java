@@ -146,7 +146,7 @@ public final class DroppedData implements AutoCloseable {
     if (done) {
       change(writer -> writer.delete(entry, null));
       LOG.info(
-          "space of dropped data given back: table_id={}", KeyCodec.tableId(span.start().bytes()));
+          "reclaimed the space of dropped data: table_id={}", KeyCodec.tableId(span.start().bytes()));
     }
     return done;
   }

@@ -11,7 +11,7 @@ import java.util.Set;
 /// The lease is held from the first statement to the end of the transaction. It is extended with
 /// the node's lease, until a change of a table that the transaction has touched caps it.
 public final class CatalogLease implements AutoCloseable {
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private volatile CatalogSnapshot snapshot;
   private final NodeLease node;
 
@@ -21,7 +21,7 @@ public final class CatalogLease implements AutoCloseable {
   private volatile Timestamp cap = Timestamp.MAX;
   private boolean released;
 
-  CatalogLease(LeaseBook book, CatalogSnapshot snapshot, NodeLease node) {
+  CatalogLease(CatalogLeaseRegistry book, CatalogSnapshot snapshot, NodeLease node) {
     this.book = book;
     this.snapshot = snapshot;
     this.node = node;

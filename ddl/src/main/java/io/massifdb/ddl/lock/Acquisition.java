@@ -18,12 +18,12 @@ import java.util.concurrent.CompletableFuture;
 final class Acquisition {
   private final LockServices services;
   private final LockManager manager;
-  private final Tickets tickets;
-  private final Holder holder;
+  private final LocalClaims tickets;
+  private final OwnerLocks holder;
   private final NodeLease lease;
   private final long sinceNanos;
 
-  Acquisition(LockManager manager, Holder holder, NodeLease lease) {
+  Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease) {
     this.services = manager.services;
     this.manager = manager;
     this.tickets = manager.tickets;
@@ -33,12 +33,12 @@ final class Acquisition {
   }
 
   /// Enqueues the claims in one command, and returns how many leading ones are granted at once.
-  int enter(List<Ticket> batch, boolean waits) {
+  int enter(List<LocalClaim> batch, boolean waits) {
     List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));
     await(tickets.writer().submit(entries));
-    List<Ticket> strong = new ArrayList<>();
+    List<LocalClaim> strong = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
-      Ticket ticket = batch.get(i);
+      LocalClaim ticket = batch.get(i);
       LockQueue queue = entries.get(i).done().join();
       if (queue.find(ticket.claim.id()) == null) {
         if (removeDead(ticket.name(), queue.claims())) {
@@ -64,7 +64,7 @@ final class Acquisition {
     return (int) batch.stream().takeWhile(it -> it.granted.isDone()).count();
   }
 
-  private QueueWriter.Change entry(Ticket ticket, boolean waits) {
+  private QueueWriter.Change entry(LocalClaim ticket, boolean waits) {
     Set<LockMode> held = holder.modes(ticket.name());
     return new QueueWriter.Change(
         ticket.name(),
@@ -72,8 +72,8 @@ final class Acquisition {
   }
 
   /// Waits for the grant. Returns false if this owner must give up to break a deadlock.
-  boolean awaitGrant(Ticket ticket, boolean givesWay) {
-    List<Ticket> one = List.of(ticket);
+  boolean awaitGrant(LocalClaim ticket, boolean givesWay) {
+    List<LocalClaim> one = List.of(ticket);
     Drain drain =
         ticket.request.needsBarrier() ? Drain.of(one, manager.gateways, services.waits()) : null;
     if (drain != null) {
@@ -115,7 +115,7 @@ final class Acquisition {
   }
 
   private LockWait.Verdict report(
-      Ticket ticket,
+      LocalClaim ticket,
       LockWait wait,
       List<LockAnswer.Owner> onFastPath,
       boolean givesWay,

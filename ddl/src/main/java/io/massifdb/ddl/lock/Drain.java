@@ -30,7 +30,7 @@ final class Drain {
   }
 
   /// Creates a drain whose calls raise the barriers of the claims.
-  static Drain of(List<Ticket> tickets, Gateways gateways, Waits waits) {
+  static Drain of(List<LocalClaim> tickets, Gateways gateways, Waits waits) {
     Drain drain =
         new Drain(
             gateways,

@@ -86,9 +86,9 @@ final class Gateways {
 
   /// Lifts the claims' barriers. A node that misses the call takes its weak locks through the queue
   /// until its next sweep.
-  void lift(List<Ticket> tickets) {
+  void lift(List<LocalClaim> tickets) {
     Map<NodeId, List<LockCall.Named>> lifts = new TreeMap<>();
-    for (Ticket ticket : tickets) {
+    for (LocalClaim ticket : tickets) {
       ticket.barred.forEach(node ->
           lifts
               .computeIfAbsent(node, _ -> new ArrayList<>())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalLocks {
   private final NodeId self;
   private final ReentrantLock mutex = new ReentrantLock();
-  private final Map<Integer, Holder> holders = new LinkedHashMap<>();
+  private final Map<Integer, OwnerLocks> holders = new LinkedHashMap<>();
   private final Map<LockName, Map<Claim.Id, Claim>> barriers = new LinkedHashMap<>();
 
   /// For each table, the catalog version below which this node has reported that it has no users.
@@ -33,7 +33,7 @@ final class LocalLocks {
   }
 
   /// Returns false if the request must go through the queue.
-  boolean tryFastPath(Holder holder, Hold hold, boolean waits) {
+  boolean tryFastPath(OwnerLocks holder, GrantedLock hold, boolean waits) {
     mutex.lock();
     try {
       if (!barriers.isEmpty() && isBarred(holder, hold.request(), waits)) {
@@ -48,19 +48,19 @@ final class LocalLocks {
 
   /// As in PostgreSQL, an owner may pass a barrier whose claim already waits for it, except with
   /// NOWAIT.
-  private boolean isBarred(Holder holder, LockRequest request, boolean waits) {
+  private boolean isBarred(OwnerLocks holder, LockRequest request, boolean waits) {
     return barriers.getOrDefault(request.name(), Map.of()).values().stream()
         .anyMatch(it ->
             it.mode().conflictsWith(request.mode())
                 && !owns(holder, it.node(), it.owner())
-                && !(waits && holder.holdsUp(request.name(), it)));
+                && !(waits && holder.blocks(request.name(), it)));
   }
 
-  private boolean owns(Holder holder, NodeId node, int owner) {
+  private boolean owns(OwnerLocks holder, NodeId node, int owner) {
     return holder.number == owner && node.equals(self);
   }
 
-  void add(Holder holder, Hold hold, boolean ofSession) {
+  void add(OwnerLocks holder, GrantedLock hold, boolean ofSession) {
     mutex.lock();
     try {
       register(holder);
@@ -70,14 +70,14 @@ final class LocalLocks {
     }
   }
 
-  void register(Holder holder) {
+  void register(OwnerLocks holder) {
     if (!holder.registered) {
       holder.registered = true;
       run(() -> holders.put(holder.number, holder));
     }
   }
 
-  void deregister(Holder holder) {
+  void deregister(OwnerLocks holder) {
     holder.registered = false;
     release(() -> holders.remove(holder.number));
   }
@@ -112,8 +112,8 @@ final class LocalLocks {
   }
 
   /// The owners whose fast-path locks conflict with the claim.
-  List<Holder> inTheWay(LockName name, Claim claim) {
-    return holders(it -> !owns(it, claim.node(), claim.owner()) && it.holdsUp(name, claim));
+  List<OwnerLocks> blockers(LockName name, Claim claim) {
+    return holders(it -> !owns(it, claim.node(), claim.owner()) && it.blocks(name, claim));
   }
 
   void lift(LockName name, Claim.Id id) {
@@ -133,9 +133,9 @@ final class LocalLocks {
 
   /// Returns the owners that use the table under an older catalog. If there are none, it records
   /// the version as the table's minimum.
-  List<Holder> olderUsers(LockCall.Older asked) {
+  List<OwnerLocks> olderUsers(LockCall.Older asked) {
     return get(() -> {
-      List<Holder> users =
+      List<OwnerLocks> users =
           holders(it -> !owns(it, asked.node(), asked.owner()) && isOlder(it, asked));
       if (users.isEmpty()) {
         settled.merge(asked.table(), asked.catalogVersion(), Math::max);
@@ -144,8 +144,8 @@ final class LocalLocks {
     });
   }
 
-  private static boolean isOlder(Holder holder, LockCall.Older asked) {
-    Holder.Pin pin = holder.pin;
+  private static boolean isOlder(OwnerLocks holder, LockCall.Older asked) {
+    OwnerLocks.Pin pin = holder.pin;
     return (pin != null
             && pin.databaseId() == asked.database()
             && pin.catalogVersion() < asked.catalogVersion()
@@ -161,11 +161,11 @@ final class LocalLocks {
     return settled.getOrDefault(tableId, 0L);
   }
 
-  List<Holder> numbered(int number) {
+  List<OwnerLocks> numbered(int number) {
     return get(() -> Stream.ofNullable(holders.get(number)).toList());
   }
 
-  List<Holder> holders(Predicate<Holder> test) {
+  List<OwnerLocks> holders(Predicate<OwnerLocks> test) {
     return get(() -> holders.values().stream().filter(test).toList());
   }
 

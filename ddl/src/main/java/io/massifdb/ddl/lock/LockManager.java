@@ -31,7 +31,7 @@ public final class LockManager implements AutoCloseable {
   final LockServices services;
   final LocalLocks local;
   final Gateways gateways;
-  final Tickets tickets;
+  final LocalClaims tickets;
   final LockSweeper sweeper;
 
   /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
@@ -45,7 +45,7 @@ public final class LockManager implements AutoCloseable {
     this.services = services;
     this.local = new LocalLocks(services.self());
     this.gateways = new Gateways(services, this::answer);
-    this.tickets = new Tickets(services, gateways);
+    this.tickets = new LocalClaims(services, gateways);
     this.sweeper = new LockSweeper(this);
   }
 
@@ -76,7 +76,7 @@ public final class LockManager implements AutoCloseable {
 
   /// Withdraws the claims, and waits briefly for the release, because the client may at once tell
   /// another to try the lock.
-  void withdraw(List<Ticket> withdrawn) {
+  void withdraw(List<LocalClaim> withdrawn) {
     if (withdrawn.isEmpty()) {
       return;
     }
@@ -113,8 +113,8 @@ public final class LockManager implements AutoCloseable {
 
   /// Declares that no message of this node's previous process can be in flight, because it has no
   /// peers or they all run in this process.
-  public void nothingEarlierArrives() {
-    sweeper.nothingEarlierArrives();
+  public void ruleOutEarlierCommits() {
+    sweeper.ruleOutEarlierCommits();
   }
 
   /// Must be called when the node has written a lease after a gap, before it loads the catalog.
@@ -164,7 +164,7 @@ public final class LockManager implements AutoCloseable {
   }
 
   private void tellHolders(Predicate<NodeLease> lost) {
-    for (Holder holder :
+    for (OwnerLocks holder :
         local.holders(it ->
             it.number >= 0
                 && it.all()
@@ -195,6 +195,6 @@ public final class LockManager implements AutoCloseable {
   }
 
   private LockAnswer answer(LockCall call) {
-    return new LockCalls(this).answer(call);
+    return new LockCallHandler(this).answer(call);
   }
 }

@@ -29,7 +29,7 @@ public final class LockOwner implements AutoCloseable {
 
   private final LockManager manager;
   private final LocalLocks local;
-  private final Holder holder;
+  private final OwnerLocks holder;
 
   /// How many of the held locks were taken through a queue.
   private int queued;
@@ -45,7 +45,7 @@ public final class LockOwner implements AutoCloseable {
   LockOwner(LockManager manager, int number, LockClient client) {
     this.manager = manager;
     this.local = manager.local;
-    this.holder = new Holder(number, client);
+    this.holder = new OwnerLocks(number, client);
   }
 
   public boolean holds(LockRequest request) {
@@ -118,14 +118,14 @@ public final class LockOwner implements AutoCloseable {
     manager.requireRoom(batch.getFirst());
     local.register(holder);
     Acquisition acquisition = new Acquisition(manager, holder, lease.node());
-    Deque<Ticket> open =
+    Deque<LocalClaim> open =
         new ArrayDeque<>(
             Each.map(batch, it -> manager.tickets.issue(it, holder.number, lease.node())));
     try {
       for (int granted = acquisition.enter(List.copyOf(open), waits); granted > 0; granted--) {
         keep(open.removeFirst(), lease, ofSession);
       }
-      Ticket blocked = open.peekFirst();
+      LocalClaim blocked = open.peekFirst();
       if (blocked != null) {
         if (!waits) {
           return blocked.request;
@@ -147,7 +147,7 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  private void keep(Ticket ticket, CatalogLease lease, boolean ofSession) {
+  private void keep(LocalClaim ticket, CatalogLease lease, boolean ofSession) {
     local.add(holder, hold(ticket.request, lease, ticket), ofSession);
     if (ofSession && sessionLease == null) {
       sessionLease = ticket.lease;
@@ -161,8 +161,8 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  private static Hold hold(LockRequest request, CatalogLease lease, @Nullable Ticket ticket) {
-    return new Hold(request, lease.node(), lease.snapshot().version(), ticket);
+  private static GrantedLock hold(LockRequest request, CatalogLease lease, @Nullable LocalClaim ticket) {
+    return new GrantedLock(request, lease.node(), lease.snapshot().version(), ticket);
   }
 
   /// Returns a position for [#releaseTo].
@@ -213,16 +213,16 @@ public final class LockOwner implements AutoCloseable {
     var _ = remove(holder.ofTransaction, since(0));
   }
 
-  private List<Hold> remove(Map<LockRequest, Hold> holds, List<LockRequest> requests) {
-    List<Hold> removed = new ArrayList<>();
+  private List<GrantedLock> remove(Map<LockRequest, GrantedLock> holds, List<LockRequest> requests) {
+    List<GrantedLock> removed = new ArrayList<>();
     local.release(() -> requests.forEach(it -> removed.add(requireNonNull(holds.remove(it)))));
-    queued -= Hold.tickets(removed).size();
+    queued -= GrantedLock.tickets(removed).size();
     return removed;
   }
 
-  private void giveBack(List<Hold> holds, Timestamp notBefore) {
+  private void giveBack(List<GrantedLock> holds, Timestamp notBefore) {
     if (manager.sweeper.hasPassed(notBefore)) {
-      manager.withdraw(Hold.tickets(holds));
+      manager.withdraw(GrantedLock.tickets(holds));
     } else {
       manager.sweeper.keepUntil(holds, notBefore);
     }
@@ -236,7 +236,7 @@ public final class LockOwner implements AutoCloseable {
   }
 
   /// Sets the job transaction whose waits for row locks count as this owner's; null clears it.
-  public void actsThrough(@Nullable TransactionId transaction) {
+  public void setJobTransaction(@Nullable TransactionId transaction) {
     holder.aside = transaction;
   }
 
@@ -244,7 +244,7 @@ public final class LockOwner implements AutoCloseable {
   /// wait for it.
   public void pin(long databaseId, CatalogLease lease) {
     local.register(holder);
-    holder.pin = new Holder.Pin(databaseId, lease.snapshot().version(), lease.node());
+    holder.pin = new OwnerLocks.Pin(databaseId, lease.snapshot().version(), lease.node());
   }
 
   public void unpin() {
@@ -295,7 +295,7 @@ public final class LockOwner implements AutoCloseable {
   public LockReport report(int advisoryMax) {
     // A grant ends the wait before it adds the lock, so this order never shows a wait for a held
     // lock.
-    List<LockRequest> all = local.get(() -> holder.all().map(Hold::request).toList());
+    List<LockRequest> all = local.get(() -> holder.all().map(GrantedLock::request).toList());
     LockWait wait = holder.wait;
     return new LockReport(
         Stream.concat(

@@ -32,7 +32,7 @@ final class LockSweeper {
 
   private long seenActivity;
 
-  private record Kept(Holder holder, List<Ticket> tickets, Timestamp until) {}
+  private record Kept(OwnerLocks holder, List<LocalClaim> tickets, Timestamp until) {}
 
   LockSweeper(LockManager manager) {
     this.manager = manager;
@@ -43,7 +43,7 @@ final class LockSweeper {
     earlierLeaseEnd = end;
   }
 
-  void nothingEarlierArrives() {
+  void ruleOutEarlierCommits() {
     earlierMayArrive = false;
   }
 
@@ -87,10 +87,10 @@ final class LockSweeper {
     return !present.isBefore(time);
   }
 
-  void keepUntil(List<Hold> holds, Timestamp until) {
-    Holder holder = new Holder(manager.newOwnerNumber(), () -> {});
+  void keepUntil(List<GrantedLock> holds, Timestamp until) {
+    OwnerLocks holder = new OwnerLocks(manager.newOwnerNumber(), () -> {});
     holds.forEach(it -> manager.local.add(holder, it, false));
-    kept.add(new Kept(holder, Hold.tickets(holds), until));
+    kept.add(new Kept(holder, GrantedLock.tickets(holds), until));
   }
 
   /// Only one thread may call this at a time. A node that takes no strong or advisory locks sends

@@ -24,9 +24,9 @@ final class LockWait implements AutoCloseable {
   private static final Duration LONGEST_ROUND = Duration.ofMillis(200);
 
   private final LockServices services;
-  private final Holder holder;
+  private final OwnerLocks holder;
   private final LockRequest request;
-  private final @Nullable Ticket ticket;
+  private final @Nullable LocalClaim ticket;
   private final long sinceMillis;
   private final long sinceNanos;
   private final Work.Scope shown;
@@ -42,7 +42,7 @@ final class LockWait implements AutoCloseable {
   }
 
   /// @param ticket null for a wait for the older users of a table
-  LockWait(LockServices services, Holder holder, LockRequest request, @Nullable Ticket ticket) {
+  LockWait(LockServices services, OwnerLocks holder, LockRequest request, @Nullable LocalClaim ticket) {
     this.services = services;
     this.holder = holder;
     this.request = request;

@@ -121,7 +121,7 @@ final class Attachments {
             context
                 .with(change.catalog())
                 .store(
-                    PartitionTriggers.following(
+                    PartitionTriggers.synchronize(
                         change.catalog().table(table.id()).orElseThrow(),
                         TableTriggers.NONE,
                         parent,

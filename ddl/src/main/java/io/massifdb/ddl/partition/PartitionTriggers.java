@@ -20,7 +20,7 @@ final class PartitionTriggers {
   ///
   /// @param old the ancestor's triggers before the change
   /// @param only whether the clones keep their mode
-  static TableDescriptor following(
+  static TableDescriptor synchronize(
       TableDescriptor table,
       TableTriggers old,
       TableDescriptor ancestor,

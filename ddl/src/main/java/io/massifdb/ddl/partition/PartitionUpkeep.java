@@ -27,7 +27,7 @@ public final class PartitionUpkeep {
   private PartitionUpkeep() {}
 
   /// @param context the context before the change
-  public static SchemaChange settled(SchemaChange given, Statement statement, DdlContext context) {
+  public static SchemaChange propagate(SchemaChange given, Statement statement, DdlContext context) {
     List<TableDescriptor> tables =
         Each.filter(
             given.catalog().tablesChangedSince(context.catalog()),
@@ -114,7 +114,7 @@ public final class PartitionUpkeep {
             SqlState.INVALID_TABLE_DEFINITION, "constraint must be added to child tables too");
       }
       TableDescriptor followed =
-          PartitionTriggers.following(constrained, old.triggers(), table, only, context);
+          PartitionTriggers.synchronize(constrained, old.triggers(), table, only, context);
       if (!old.foreignKeys().containsAll(table.foreignKeys())) {
         followed = Attachments.withoutRepeatedKeys(followed, change.catalog());
       }

@@ -214,7 +214,7 @@ public final class Policies {
   /// a view, but released versions took it.
   public static SchemaChange warnedOfCheckOption(SchemaChange change, TableDescriptor view) {
     if (view.properties().checkOption() == TableProperties.CheckOption.NONE
-        || SimpleView.isOne(view, change.catalog())) {
+        || SimpleView.isUpdatable(view, change.catalog())) {
       return change;
     }
     Ignored ignored = Ignored.CHECK_OPTION;

@@ -68,7 +68,7 @@ public final class ReplicatedTables {
 
   /// Updates replica identities and publication memberships after a statement has changed the
   /// indexes or columns that they refer to.
-  public static SchemaChange settled(
+  public static SchemaChange followChanges(
       SchemaChange change, Statement statement, CatalogSnapshot before) {
     CatalogSnapshot catalog = change.catalog();
     for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {

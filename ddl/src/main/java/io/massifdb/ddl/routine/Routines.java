@@ -151,7 +151,7 @@ public final class Routines {
                     Dependencies.withoutRelation(routine, drop.cascade(), leaving, next)));
       }
     }
-    return drop.cascade() ? Cascades.told(change, leaving, context) : change;
+    return drop.cascade() ? Cascades.withNotice(change, leaving, context) : change;
   }
 
   /// Whether the error says that the routine, or a type in its signature, does not exist.

@@ -68,7 +68,7 @@ public final class Drops {
     if (statement.cascade()) {
       CompositeCascades.requireHarmless(change.catalog(), _ -> false, context);
     }
-    return statement.cascade() ? Cascades.told(change, leaving, context) : change;
+    return statement.cascade() ? Cascades.withNotice(change, leaving, context) : change;
   }
 
   /// Empties all named schemas first, because the tables of one may need the extensions and

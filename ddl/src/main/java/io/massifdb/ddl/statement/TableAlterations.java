@@ -53,7 +53,7 @@ public final class TableAlterations {
     SqlIdentifier name = statement.name();
     for (AlterAction action : statement.actions()) {
       DdlContext next = context.with(change.catalog());
-      change = change.then(Definitions.settled(alter(statement, name, action, next), next));
+      change = change.then(Definitions.resolveChanged(alter(statement, name, action, next), next));
       if (action instanceof AlterAction.SetType(_, _, var using)
           && using != null
           && next.findRelation(name).orElse(null) instanceof TableDescriptor table) {
@@ -68,7 +68,7 @@ public final class TableAlterations {
     Set<Long> asked =
         context.findRelation(statement.name()).stream().map(Relation::id).collect(toSet());
     return statement.actions().stream().anyMatch(TableAlterations::cascades)
-        ? Cascades.told(change, asked, context)
+        ? Cascades.withNotice(change, asked, context)
         : change;
   }
 

@@ -3,8 +3,8 @@ package io.massifdb.ddl.store;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogPeers;
-import io.massifdb.ddl.lease.LeaseBook;
-import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
@@ -28,7 +28,7 @@ final class CatalogBroadcast {
   private final NodeLeases leases;
   private final CatalogPeers peers;
   private final Waits waits;
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
 
@@ -38,7 +38,7 @@ final class CatalogBroadcast {
       MetaEntries entries,
       CatalogPeers peers,
       Clock clock,
-      LeaseBook book,
+      CatalogLeaseRegistry book,
       CatalogCache cache,
       LeaseRenewal renewal) {
     this.self = self;

@@ -1,7 +1,7 @@
 package io.massifdb.ddl.store;
 
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lock.LockServices;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
@@ -16,14 +16,14 @@ import java.util.concurrent.locks.ReentrantLock;
 /// [CatalogLog], and as a last resort reads every descriptor. Thread-safe.
 final class CatalogCache implements LockServices.Catalog {
   private final TransactionCoordinator transactions;
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private final CommittedReads reads = new CommittedReads();
   private final PastCatalogs past = new PastCatalogs();
 
   /** Held while every descriptor is read, so that concurrent callers do not all read them. */
   private final ReentrantLock loading = new ReentrantLock();
 
-  CatalogCache(TransactionCoordinator transactions, LeaseBook book) {
+  CatalogCache(TransactionCoordinator transactions, CatalogLeaseRegistry book) {
     this.transactions = transactions;
     this.book = book;
   }

@@ -5,7 +5,7 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.CatalogPeers;
-import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
@@ -65,7 +65,7 @@ public final class CatalogStore implements AutoCloseable {
   private final Scheduler scheduler;
   private final Waits waits;
   private final Supplier<ClusterVersion> formats;
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
   private final CatalogBroadcast broadcast;
@@ -91,7 +91,7 @@ public final class CatalogStore implements AutoCloseable {
     this.scheduler = scheduler;
     this.waits = new Waits(clock);
     this.formats = formats;
-    this.book = new LeaseBook(clock);
+    this.book = new CatalogLeaseRegistry(clock);
     this.cache = new CatalogCache(transactions, book);
     this.locks =
         new LockManager(
@@ -144,7 +144,7 @@ public final class CatalogStore implements AutoCloseable {
   /// Allocates an id for a new database, schema, relation, index or role. It is not reused after a
   /// rollback, because non-transactional data, such as a sequence's value, may be stored under it.
   public long newId() {
-    return FirstCatalog.FIRST_ID - 1 + ids.next();
+    return InitialCatalog.FIRST_ID - 1 + ids.next();
   }
 
   // ---- reading
@@ -207,8 +207,8 @@ public final class CatalogStore implements AutoCloseable {
   }
 
   /// Stops renewing the fence of a change whose outcome is unknown. It stays until its deadline.
-  public void forsake(TableFence fence) {
-    fences.forsake(fence);
+  public void stopRenewing(TableFence fence) {
+    fences.stopRenewing(fence);
   }
 
   // ---- changes

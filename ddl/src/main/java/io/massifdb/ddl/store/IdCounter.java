@@ -14,7 +14,7 @@ public final class IdCounter {
     for (KeyValue entry : systemEntries) {
       byte[] value = entry.value();
       if (value != null && entry.key().equals(CatalogKeys.LAST_ID)) {
-        return FirstCatalog.FIRST_ID - 1 + CatalogKeys.longValue(value);
+        return InitialCatalog.FIRST_ID - 1 + CatalogKeys.longValue(value);
       }
     }
     return 0;
@@ -27,10 +27,10 @@ public final class IdCounter {
       long taken =
           Math.max(
               present == null ? 0 : CatalogKeys.longValue(present),
-              floor - FirstCatalog.FIRST_ID + 1);
+              floor - InitialCatalog.FIRST_ID + 1);
       byte[] raised = CatalogKeys.longBytes(taken + count);
       if (entries.compareAndSetOnce(CatalogKeys.LAST_ID, present, raised)) {
-        return FirstCatalog.FIRST_ID + taken;
+        return InitialCatalog.FIRST_ID + taken;
       }
     }
   }

@@ -3,8 +3,8 @@ package io.massifdb.ddl.store;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.FenceEntries;
-import io.massifdb.ddl.lease.LeaseBook;
-import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.SharedRefresh;
 import io.massifdb.ddl.lease.Waits;
@@ -40,7 +40,7 @@ final class LeaseRenewal {
   private final Duration leaseLength;
   private final Clock clock;
   private final Waits waits;
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LockManager locks;
   private final SharedRefresh sharedRefresh;
@@ -67,7 +67,7 @@ final class LeaseRenewal {
       Duration leaseLength,
       Clock clock,
       Scheduler scheduler,
-      LeaseBook book,
+      CatalogLeaseRegistry book,
       CatalogCache cache,
       LockManager locks) {
     this.locks = locks;
@@ -134,7 +134,7 @@ final class LeaseRenewal {
         Map<NodeId, NodeLeases.Entry> all = leases.all();
         NodeLeases.Entry earlier = all.get(self);
         if (all.keySet().equals(Set.of(self))) {
-          locks.nothingEarlierArrives();
+          locks.ruleOutEarlierCommits();
         }
         locks.start(transactions.now(), earlier == null ? Timestamp.ZERO : earlier.expiry());
       }

@@ -4,8 +4,8 @@ import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lease.FenceEntries;
 import io.massifdb.ddl.lease.FenceEntries.FenceEntry;
-import io.massifdb.ddl.lease.LeaseBook;
-import io.massifdb.ddl.lease.LeaseBook.Fence;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
@@ -46,7 +46,7 @@ final class TableFences {
   private final Clock clock;
   private final Waits waits;
   private final Scheduler scheduler;
-  private final LeaseBook book;
+  private final CatalogLeaseRegistry book;
   private final CatalogCache cache;
   private final LeaseRenewal renewal;
   private final CatalogBroadcast broadcast;
@@ -58,7 +58,7 @@ final class TableFences {
       MetaEntries entries,
       Clock clock,
       Scheduler scheduler,
-      LeaseBook book,
+      CatalogLeaseRegistry book,
       CatalogCache cache,
       LeaseRenewal renewal,
       CatalogBroadcast broadcast) {
@@ -76,11 +76,11 @@ final class TableFences {
   void touch(CatalogLease lease, Set<Long> tables, Runnable cancelled) {
     while (true) {
       switch (book.touch(lease, tables)) {
-        case LeaseBook.Touch.Done _ -> {
+        case CatalogLeaseRegistry.Touch.Done _ -> {
           return;
         }
-        case LeaseBook.Touch.Lapsed _ -> renewal.awaitRefresh(cancelled);
-        case LeaseBook.Touch.Fenced fenced ->
+        case CatalogLeaseRegistry.Touch.Lapsed _ -> renewal.awaitRefresh(cancelled);
+        case CatalogLeaseRegistry.Touch.Fenced fenced ->
             waitOutside(fenced.tableId(), lease, tables, cancelled);
       }
     }
@@ -91,17 +91,17 @@ final class TableFences {
     long started = clock.monotonicNanos();
     long lastLook = started;
     try (var _ = Work.waits().forTables(TableWait.Kind.USE, Set.of(table), 0, clock)) {
-      while (book.touch(lease, tables) instanceof LeaseBook.Touch.Fenced fenced
+      while (book.touch(lease, tables) instanceof CatalogLeaseRegistry.Touch.Fenced fenced
           && fenced.tableId() == table) {
         var _ = waits.await(fenced.change(), Waits.SLICE);
         cancelled.run();
         long waited = clock.monotonicNanos() - started;
         if ((waited >= YOUNGER_WAIT.toNanos() && book.hasFenceAfter(lease, fenced.nonce()))
-            || (waited >= HOLDER_WAIT.toNanos() && book.holdsUpChange(lease))) {
+            || (waited >= HOLDER_WAIT.toNanos() && book.blocksChange(lease))) {
           throw new StaleCatalogException("a table is being changed by another transaction", table);
         }
         if (clock.monotonicNanos() - lastLook >= Waits.PATIENCE.toNanos()) {
-          lookAfter(table, fenced.nonce());
+          recheck(table, fenced.nonce());
           lastLook = clock.monotonicNanos();
         }
       }
@@ -110,7 +110,7 @@ final class TableFences {
 
   /// Checks a long-standing fence against the system range. This node may have missed its removal,
   /// or its owner may have died.
-  private void lookAfter(long tableId, long nonce) {
+  private void recheck(long tableId, long nonce) {
     FenceEntry entry = fences.get(tableId);
     boolean gone = entry == null || entry.nonce() != nonce;
     if (entry != null && !gone && !transactions.now().isBefore(entry.deadline())) {
@@ -159,14 +159,14 @@ final class TableFences {
       }
       if (clock.monotonicNanos() - started > FENCE_WAIT.toNanos()) {
         throw new SqlException(
-            SqlState.LOCK_NOT_AVAILABLE, "another change of the table does not come to its end");
+            SqlState.LOCK_NOT_AVAILABLE, "timed out waiting for another change of the table");
       }
       waits.pause();
     }
   }
 
   void release(TableFence fence) {
-    forsake(fence);
+    stopRenewing(fence);
     book.lift(fence.nonce());
     try {
       remove(fence);
@@ -176,7 +176,7 @@ final class TableFences {
     }
   }
 
-  void forsake(TableFence fence) {
+  void stopRenewing(TableFence fence) {
     ownFences.remove(fence);
   }
 
@@ -215,7 +215,7 @@ final class TableFences {
   /** Lifts the fences of a committed change here, and removes their entries in the background. */
   CompletableFuture<Void> removeAll(List<TableFence> held) {
     for (TableFence fence : held) {
-      forsake(fence);
+      stopRenewing(fence);
       book.lift(fence.nonce());
     }
     CompletableFuture<Void> removed = new CompletableFuture<>();

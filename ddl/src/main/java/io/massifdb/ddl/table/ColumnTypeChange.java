@@ -163,7 +163,7 @@ public final class ColumnTypeChange {
     }
     return change.then(
         SchemaChange.of(
-            ForeignKeyDefinition.following(
+            ForeignKeyDefinition.withColumnReplaced(
                 change.catalog(), changed, column.id(), column(changed, set.column()).id())));
   }
 
@@ -207,7 +207,7 @@ public final class ColumnTypeChange {
     SchemaChange change =
         key
             ? KeyChange.type(old, byName(table, column, context), column, set, context)
-            : succeeded(byName(table, column, context), column, set.type(), context)
+            : withReplacementColumn(byName(table, column, context), column, set.type(), context)
                 .with(
                     new SchemaChange.NewValue(
                         table.id(),
@@ -240,13 +240,13 @@ public final class ColumnTypeChange {
     }
     return expression.isVirtual()
         ? reindexed(retyped, expression.id(), expression.id(), context)
-        : succeeded(table, expression, type, context)
+        : withReplacementColumn(table, expression, type, context)
             .with(new SchemaChange.NewDefault(table.id(), expression.name(), ""));
   }
 
   /// Replaces the column by one with the next id and the same name and place, also in grants,
   /// checks and indexes.
-  private static SchemaChange succeeded(
+  private static SchemaChange withReplacementColumn(
       TableDescriptor table, ColumnDescriptor old, SqlType type, DdlContext context) {
     int newId = table.nextColumnId();
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
@@ -341,7 +341,7 @@ public final class ColumnTypeChange {
         change = change.with(IndexDefinition.duplicates(table, index, change.catalog()));
       }
     }
-    return change.then(ForeignKeyDefinition.checkedAnew(change.catalog(), table, columnId));
+    return change.then(ForeignKeyDefinition.revalidate(change.catalog(), table, columnId));
   }
 
   private static IndexDescriptor moved(IndexDescriptor index, int newId, int from, int to) {

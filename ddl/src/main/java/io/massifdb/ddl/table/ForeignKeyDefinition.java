@@ -219,7 +219,7 @@ public final class ForeignKeyDefinition {
   // ---- existing rows
 
   /// Updates the foreign keys from and to a column whose type, and perhaps id, has changed.
-  static CatalogSnapshot following(
+  static CatalogSnapshot withColumnReplaced(
       CatalogSnapshot before, TableDescriptor table, int from, int to) {
     CatalogSnapshot catalog = before;
     IntUnaryOperator moved = id -> id == from ? to : id;
@@ -238,7 +238,7 @@ public final class ForeignKeyDefinition {
   }
 
   /// Revalidates the foreign keys from and to a column whose values have changed.
-  static SchemaChange checkedAnew(CatalogSnapshot catalog, TableDescriptor table, int columnId) {
+  static SchemaChange revalidate(CatalogSnapshot catalog, TableDescriptor table, int columnId) {
     SchemaChange change = SchemaChange.of(catalog);
     for (TableDescriptor child : withChildren(table, catalog)) {
       for (ForeignKey key : keysWith(table, columnId, child)) {

@@ -81,11 +81,11 @@ public final class KeyChange {
       indexes.addFirst(table.primary().withId(table.nextIndexId()).asConstraint(true));
       catalog = catalog.with(Truncation.renumbered(numbered(table, context).withIndexes(indexes)));
     }
-    return settled(SchemaChange.of(catalog), context.catalog());
+    return withRewrites(SchemaChange.of(catalog), context.catalog());
   }
 
   /// Adds the rewrites of the tables that have lost their primary key, including by a cascade.
-  public static SchemaChange settled(SchemaChange change, CatalogSnapshot before) {
+  public static SchemaChange withRewrites(SchemaChange change, CatalogSnapshot before) {
     SchemaChange result = change;
     for (TableDescriptor old : dropped(before, change.catalog())) {
       result = result.with(new SchemaChange.Rewrite(old, Map.of()));

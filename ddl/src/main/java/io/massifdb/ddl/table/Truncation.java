@@ -130,7 +130,7 @@ public final class Truncation {
                           ? column.withOwnedSequence(id)
                           : column);
       result =
-          Definitions.following(
+          Definitions.withSequenceRenumbered(
               sequence.id(),
               id,
               result.withoutRelation(sequence.id()).with(sequence.withId(id)).with(table));

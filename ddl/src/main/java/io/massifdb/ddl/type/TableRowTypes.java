@@ -27,7 +27,7 @@ public final class TableRowTypes {
   ///
   /// @param named whether a column may refer to a table as its type. A node of the previous format
   ///   version would change the table without updating the column.
-  public static SchemaChange settled(SchemaChange change, boolean named, DdlContext context) {
+  public static SchemaChange followChanges(SchemaChange change, boolean named, DdlContext context) {
     SchemaChange result = change;
     for (TableDescriptor changed : change.catalog().tablesChangedSince(context.catalog())) {
       TableDescriptor table = result.catalog().table(changed.id()).orElseThrow();

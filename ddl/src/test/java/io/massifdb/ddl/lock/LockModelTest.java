@@ -204,7 +204,7 @@ class LockModelTest {
                 mode.isWeak()
                         && local.tryFastPath(
                             local.numbered(index).getFirst(),
-                            new Hold(TABLE.in(mode), LEASE, 0, null),
+                            new GrantedLock(TABLE.in(mode), LEASE, 0, null),
                             true)
                     ? granted(owner, true)
                     : new Owner(Phase.ENTERING, readsEarly ? live : Set.of(), owner.fast())));
@@ -247,7 +247,7 @@ class LockModelTest {
       Barrier barrier = new Barrier(node, claim);
       if (live.contains(node) && !state.barriers().contains(barrier)) {
         next.add(state.with(Stream.of(barrier)));
-      } else if (!live.contains(node) || local(state, node).inTheWay(TABLE, claim).isEmpty()) {
+      } else if (!live.contains(node) || local(state, node).blockers(TABLE, claim).isEmpty()) {
         next.add(
             state.with(
                 claim.owner(),
@@ -271,14 +271,14 @@ class LockModelTest {
         .filter(it -> it.node() == node)
         .forEach(it -> local.raise(TABLE, it.claim()));
     for (int index = node - 1; index < 3; index += 2) {
-      Holder holder = new Holder(index, () -> {});
+      OwnerLocks holder = new OwnerLocks(index, () -> {});
       local.register(holder);
       List<Boolean> fast = state.owners().get(index).fast();
       for (int i = 0; i < fast.size(); i++) {
         LockRequest request = TABLE.in(programs.get(index).get(i));
         local.add(
             holder,
-            new Hold(request, LEASE, 0, fast.get(i) ? null : new Ticket(request, null, LEASE)),
+            new GrantedLock(request, LEASE, 0, fast.get(i) ? null : new LocalClaim(request, null, LEASE)),
             false);
       }
     }

@@ -34,7 +34,7 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
   /** Takes the arguments of {@link EmbeddedCluster#start}. */
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(Locality.dealt("", nodes), sqlPort, httpPort, data, memory);
+    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, data, memory);
   }
 
   /** The same with a locality for each node. */

@@ -51,7 +51,7 @@ class DroppedSpaceIT {
     return cluster
         .logs()
         .lines()
-        .filter(it -> it.contains("space of dropped data given back"))
+        .filter(it -> it.contains("reclaimed the space of dropped data"))
         .count();
   }
 }

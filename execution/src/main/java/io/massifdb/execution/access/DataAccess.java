@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.PartOfRow;
@@ -163,7 +163,7 @@ public interface DataAccess {
   void delete(Key key);
 
   /// See [Transaction#moved]. An access that wraps another must pass it on.
-  default void moved(Key from, RowFate fate) {}
+  default void moved(Key from, RowOutcome fate) {}
 
   /// See [Transaction#touched].
   default void touched(Key key) {}

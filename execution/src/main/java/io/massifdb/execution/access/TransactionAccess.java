@@ -9,7 +9,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.txnlayer.ConditionFailedException;
@@ -258,7 +258,7 @@ public record TransactionAccess(
   }
 
   @Override
-  public void moved(Key from, RowFate fate) {
+  public void moved(Key from, RowOutcome fate) {
     transaction.moved(from, fate);
   }
 

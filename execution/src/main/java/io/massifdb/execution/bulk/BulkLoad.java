@@ -131,7 +131,7 @@ public final class BulkLoad extends LoadAccess implements AutoCloseable {
 
     private Ingester ingester(int pass) {
       return services.ingester(
-          begin, BulkServices.beneath(begin, pass), entry -> duplicate(entry.key()));
+          begin, BulkServices.ingestTimestamp(begin, pass), entry -> duplicate(entry.key()));
     }
 
     void add(Key key, byte[] value) {

@@ -37,7 +37,7 @@ public record BulkServices(
 
   /// A timestamp that a transaction which began at `begin` can read and that the oracle never
   /// issues. Each pass over an index has its own, so a range can tell a retry from a duplicate.
-  static Timestamp beneath(Timestamp begin, int pass) {
+  static Timestamp ingestTimestamp(Timestamp begin, int pass) {
     return Timestamp.endOfMillis(begin.millis() - pass);
   }
 

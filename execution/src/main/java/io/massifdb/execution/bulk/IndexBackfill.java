@@ -4,7 +4,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.write.row.DuplicateKeys;
-import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
@@ -55,7 +55,7 @@ public final class IndexBackfill {
     IndexLayout target = layout.index(indexId);
     IndexValues values = new IndexValues(layout, List.of(target), context);
     List<KeyValue> unique = new ArrayList<>();
-    Exclusion exclusion = target.excludes() ? new Exclusion(layout, target, data, context) : null;
+    ExclusionCheck exclusion = target.excludes() ? new ExclusionCheck(layout, target, data, context) : null;
     long rows = 0;
     Key last = null;
     try (DataAccess.Chunks chunks =

@@ -85,7 +85,7 @@ public final class IndexBuild implements AutoCloseable {
   /// Ingests into an index that nobody else can see.
   public void load(PrivateSpans spans) {
     Timestamp begin = spans.beginIngestion(List.of(index));
-    load(begin, BulkServices.beneath(begin, 1), entry -> duplicate(entry.key()));
+    load(begin, BulkServices.ingestTimestamp(begin, 1), entry -> duplicate(entry.key()));
     spans.endIngestion();
   }
 

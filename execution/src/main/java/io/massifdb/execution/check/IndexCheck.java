@@ -8,7 +8,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.check.Problem.Kind;
 import io.massifdb.execution.spill.EntrySorter;
-import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.execution.write.row.RowText;
 import io.massifdb.expression.vector.Batch;
@@ -72,7 +72,7 @@ public final class IndexCheck {
 
   private void checkExclusion(IndexLayout index) {
     IndexValues values = new IndexValues(table, List.of(index), services.evaluation());
-    Exclusion exclusion = new Exclusion(table, index, data, services.evaluation());
+    ExclusionCheck exclusion = new ExclusionCheck(table, index, data, services.evaluation());
     BiConsumer<@Nullable Object[], @Nullable Object[]> conflicts =
         (row, rival) ->
             report.accept(

@@ -41,7 +41,7 @@ final class FlowCodec {
     var out =
         FlowProto.Frame.newBuilder().setLast(frame.last()).setLockWaitNanos(frame.lockWaitNanos());
     frame.batches().forEach(batch -> out.addBatches(ByteString.copyFrom(batch)));
-    for (FlowFrame.Effort effort : frame.efforts()) {
+    for (FlowFrame.StageStats effort : frame.efforts()) {
       out.addEfforts(
           FlowProto.Effort.newBuilder()
               .setRows(effort.rows())
@@ -146,7 +146,7 @@ final class FlowCodec {
           in.getLast(),
           in.getEffortsList().stream()
               .map(it ->
-                  new FlowFrame.Effort(
+                  new FlowFrame.StageStats(
                       it.getRows(), it.getNanosToFirst(), it.getNanos(), it.getSpilledBytes()))
               .toList(),
           in.getLockWaitNanos());

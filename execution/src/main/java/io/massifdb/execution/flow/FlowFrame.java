@@ -8,8 +8,8 @@ import java.util.List;
 ///   frame of a profiled flow
 
 public record FlowFrame(
-    List<byte[]> batches, boolean last, List<Effort> efforts, long lockWaitNanos) {
-  public record Effort(long rows, long nanosToFirst, long nanos, long spilledBytes) {}
+    List<byte[]> batches, boolean last, List<StageStats> efforts, long lockWaitNanos) {
+  public record StageStats(long rows, long nanosToFirst, long nanos, long spilledBytes) {}
 
   public long bytes() {
     return batches.stream().mapToLong(batch -> batch.length).sum();

@@ -143,7 +143,7 @@ public final class Flows implements AutoCloseable {
   }
 
   /// Sends any request other than a pull, without waiting. It may be lost.
-  public void tell(NodeId node, FlowRequest request) {
+  public void send(NodeId node, FlowRequest request) {
     // Use a call: a one-way message would be dropped when queued behind a large one.
     var _ = call(node, request);
   }
@@ -151,7 +151,7 @@ public final class Flows implements AutoCloseable {
   /// Like [#send], but the future completes normally once the node has received the request.
   public CompletableFuture<?> call(NodeId node, FlowRequest request) {
     if (node.equals(self())) {
-      hear(node, request);
+      handleRequest(node, request);
       return CompletableFuture.completedFuture(true);
     }
     return transport.call(node, Transport.Channel.FLOW, FlowCodec.encode(request), ANSWER_TIMEOUT);
@@ -191,7 +191,7 @@ public final class Flows implements AutoCloseable {
         reply.error(String.valueOf(e.getMessage()));
         return;
       }
-      hear(from, request);
+      handleRequest(from, request);
       if (request.action() instanceof FlowRequest.Pull pull) {
         var _ = pullHere(request.flow(), pull).whenComplete((frame, _) -> answer(reply, frame));
       } else {
@@ -215,7 +215,7 @@ public final class Flows implements AutoCloseable {
         : flow.pull(pull);
   }
 
-  private void hear(NodeId gateway, FlowRequest request) {
+  private void handleRequest(NodeId gateway, FlowRequest request) {
     switch (request.action()) {
       case FlowRequest.Open task -> open(gateway, request.flow(), task);
       case FlowRequest.Close _ -> stop(request.flow());

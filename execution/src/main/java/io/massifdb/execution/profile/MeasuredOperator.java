@@ -68,7 +68,7 @@ public final class MeasuredOperator implements Operator {
   }
 
   /// Unwraps the operator if it is measured.
-  public static Operator bare(Operator operator) {
+  public static Operator unwrap(Operator operator) {
     return operator instanceof MeasuredOperator measured ? measured.operator() : operator;
   }
 }

@@ -47,12 +47,12 @@ public final class NodeMeasure {
     return new NodeRun(loops, rows, nanosToFirst, nanos, spilledBytes, traffic);
   }
 
-  public FlowFrame.Effort toEffort() {
-    return new FlowFrame.Effort(rows, nanosToFirst, nanos, spilledBytes);
+  public FlowFrame.StageStats toStageStats() {
+    return new FlowFrame.StageStats(rows, nanosToFirst, nanos, spilledBytes);
   }
 
   /// Adds the statistics of one run in a flow.
-  public void addRun(FlowFrame.Effort effort) {
+  public void addRun(FlowFrame.StageStats effort) {
     loops++;
     rows += effort.rows();
     nanosToFirst += effort.nanosToFirst();

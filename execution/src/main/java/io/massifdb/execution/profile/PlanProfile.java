@@ -70,11 +70,11 @@ public final class PlanProfile {
 
   private void settle() {
     for (RequestCost cost = arrived.poll(); cost != null; cost = arrived.poll()) {
-      measure(payer(cost)).add(cost);
+      measure(nodeChargedFor(cost)).add(cost);
     }
   }
 
-  private PhysicalPlan payer(RequestCost cost) {
+  private PhysicalPlan nodeChargedFor(RequestCost cost) {
     PhysicalPlan now = Objects.requireNonNull(running.isEmpty() ? root : running.peek());
     if (!(cost instanceof RequestCost.OfRange request)
         || !request.scans()

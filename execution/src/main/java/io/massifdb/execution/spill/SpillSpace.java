@@ -48,7 +48,7 @@ public final class SpillSpace {
   }
 
   /// Returns a view of the same space that reports its use to another listener.
-  public SpillSpace heardBy(Listener other) {
+  public SpillSpace withListener(Listener other) {
     return new SpillSpace(disk, limitBytes, names, usedBytes, other);
   }
 

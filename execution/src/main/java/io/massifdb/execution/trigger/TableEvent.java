@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class TableEvent implements AutoCloseable {
   final long tableId;
   final Trigger.Event event;
-  private final List<ArmedTrigger> statementTriggers = new ArrayList<>();
+  private final List<ActiveTrigger> statementTriggers = new ArrayList<>();
   private @Nullable TransitionRows oldRows;
   private @Nullable TransitionRows newRows;
   boolean begun;
@@ -31,7 +31,7 @@ final class TableEvent implements AutoCloseable {
     this.event = event;
   }
 
-  void add(ArmedTrigger armed, Workspace workspace) {
+  void add(ActiveTrigger armed, Workspace workspace) {
     Trigger trigger = armed.site.trigger();
     if (!trigger.forEachRow()
         && statementTriggers.stream().noneMatch(it -> it.site.trigger().oid() == trigger.oid())) {
@@ -80,7 +80,7 @@ final class TableEvent implements AutoCloseable {
   }
 
   void fire(Trigger.Time time, TriggerSession session) {
-    for (ArmedTrigger armed : statementTriggers) {
+    for (ActiveTrigger armed : statementTriggers) {
       if (armed.is(time, false) && armed.holds(null, null)) {
         var _ = session.call(new TriggerCall(armed.site, null, null, tables(armed.site.trigger())));
       }

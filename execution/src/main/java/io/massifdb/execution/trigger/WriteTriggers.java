@@ -23,7 +23,7 @@ public final class WriteTriggers {
   private final TriggerSession session;
   private final Supplier<StatementTriggers> statement;
   private final Workspace workspace;
-  private final List<ArmedTrigger> armed = new ArrayList<>();
+  private final List<ActiveTrigger> armed = new ArrayList<>();
   private final List<Integer> visible = new ArrayList<>();
   private final List<SqlType> types;
 
@@ -42,7 +42,7 @@ public final class WriteTriggers {
     this.workspace = workspace;
     for (PlannedTrigger planned : duties.triggers()) {
       if (planned.trigger().mode().firesIn(session.isReplica())) {
-        armed.add(new ArmedTrigger(planned, table, duties.rowType(), workspace.evaluation()));
+        armed.add(new ActiveTrigger(planned, table, duties.rowType(), workspace.evaluation()));
         statement.get().event(table.tableId(), planned.event()).add(armed.getLast(), workspace);
       }
     }
@@ -82,7 +82,7 @@ public final class WriteTriggers {
       Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
     boolean deletes = event == Trigger.Event.DELETE;
     @Nullable Object[] present = row;
-    for (ArmedTrigger each : armed) {
+    for (ActiveTrigger each : armed) {
       Trigger trigger = each.site.trigger();
       if (each.site.event() == event
           && trigger.forEachRow()
@@ -114,7 +114,7 @@ public final class WriteTriggers {
     if (all.keepsRows()) {
       all.keep(record(oldRow), record(newRow));
     }
-    for (ArmedTrigger each : armed) {
+    for (ActiveTrigger each : armed) {
       if (each.site.event() == event
           && each.is(Trigger.Time.AFTER, true)
           && each.holds(oldRow, newRow)) {

@@ -8,10 +8,10 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.trigger.WriteTriggers;
 import io.massifdb.execution.usage.TableUsage.Change;
-import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.execution.write.row.GeneratedColumns;
 import io.massifdb.execution.write.row.IndexValues;
-import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
 import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.SqlException;
@@ -37,15 +37,15 @@ final class ConflictResolver {
   private final RowWriter writer;
   private final IndexValues indexValues;
   private final IndexValues arbiterValues;
-  private final LeavingKeys leaving;
+  private final RemovedKeyLocks leaving;
   private final RowConstraints constraints;
 
   /// The check options of views, which hold for a proposed row only if it is inserted.
   private final @Nullable RowConstraints checkOptions;
 
-  private final List<Exclusion> exclusions;
+  private final List<ExclusionCheck> exclusions;
   private final @Nullable ConflictUpdate update;
-  private final ReferenceWatch references;
+  private final ForeignKeyChecker references;
   private final GeneratedColumns generated;
   private final ChangedRows changed;
   private final WriteTriggers triggers;
@@ -53,14 +53,14 @@ final class ConflictResolver {
   private final boolean rowByRow;
   private final boolean meetsDeferrableKey;
 
-  private final ConflictHolders holders;
+  private final ConflictingRows holders;
 
   ConflictResolver(
       Insert plan,
       List<RowCheck> checks,
       Conflict conflict,
       @Nullable ConflictUpdate update,
-      ReferenceWatch references,
+      ForeignKeyChecker references,
       ChangedRows changed,
       WriteTriggers triggers,
       RowConstraints.Queries queries,
@@ -73,7 +73,7 @@ final class ConflictResolver {
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.table = plan.table();
     this.context = context;
-    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.leaving = new RemovedKeyLocks(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.constraints = RowConstraints.afterConflict(table, checks, queries, context);
@@ -87,14 +87,14 @@ final class ConflictResolver {
             .toList();
     this.update = update;
     this.holders =
-        new ConflictHolders(
-            table, arbiters, update != null, ConflictHolders.strength(plan), context.data());
+        new ConflictingRows(
+            table, arbiters, update != null, ConflictingRows.strength(plan), context.data());
     this.meetsDeferrableKey = conflict.meetsDeferrableKey();
     this.exclusions =
         table.secondaries().stream()
             .filter(index -> index.excludes() && index.state().isPublic())
             .filter(index -> conflict.isArbiter(index.indexId()))
-            .map(index -> new Exclusion(table, index, context.data(), context.evaluation()))
+            .map(index -> new ExclusionCheck(table, index, context.data(), context.evaluation()))
             .toList();
     List<IndexLayout> deciding = new ArrayList<>(Each.filter(arbiters, it -> !it.primary()));
     exclusions.forEach(it -> deciding.add(it.index()));

@@ -6,7 +6,7 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.IndexValues;
-import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
 import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.PhysicalPlan.Delete;
@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class DeleteOperator extends WritingOperator {
   private final RowWriter writer;
   private final IndexValues indexValues;
-  private final LeavingKeys leaving;
-  private final ReferenceWatch references;
+  private final RemovedKeyLocks leaving;
+  private final ForeignKeyChecker references;
   private final TargetRows targets;
   private final StaleRows stale;
 
@@ -25,11 +25,11 @@ public final class DeleteOperator extends WritingOperator {
     super(plan, input, plan.returning(), context);
     this.stale = new StaleRows(table, context);
     this.targets = targets;
-    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.leaving = new RemovedKeyLocks(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, context.data(), context.evaluation());
     this.references =
-        new ReferenceWatch(
+        new ForeignKeyChecker(
             table, java.util.List.of(), plan.referenced(), plan.duties().keys(), context);
   }
 

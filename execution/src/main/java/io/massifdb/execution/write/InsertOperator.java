@@ -10,7 +10,7 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.GeneratedColumns;
 import io.massifdb.execution.write.row.IndexValues;
-import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
 import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.collect.Each;
@@ -40,7 +40,7 @@ public final class InsertOperator extends WritingOperator {
   private final RowConstraints constraints;
   private final RowWriter writer;
   private final IndexValues indexValues;
-  private final ReferenceWatch references;
+  private final ForeignKeyChecker references;
   private final @Nullable ConflictUpdate update;
   private final ChangedRows changed;
   private final GeneratedColumns generated;
@@ -83,7 +83,7 @@ public final class InsertOperator extends WritingOperator {
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.references =
-        new ReferenceWatch(
+        new ForeignKeyChecker(
             table, plan.references(), plan.referenced(), plan.duties().keys(), context);
   }
 

@@ -27,7 +27,7 @@ public final class KeyChanges {
 
   /// The visible columns of the unique keys that a foreign key could refer to.
   private static List<Integer> keyColumns(TableLayout table) {
-    return LeavingKeys.referable(table).stream()
+    return RemovedKeyLocks.referable(table).stream()
         .flatMap(it -> it.keyOrdinals().stream())
         .filter(i -> !table.columns().get(i).hidden())
         .toList();

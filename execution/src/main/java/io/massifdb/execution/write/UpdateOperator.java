@@ -9,7 +9,7 @@ import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.usage.TableUsage.Change;
 import io.massifdb.execution.write.row.GeneratedColumns;
 import io.massifdb.execution.write.row.IndexValues;
-import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
 import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.execution.write.row.RowWriter;
 import io.massifdb.expression.collect.Each;
@@ -31,9 +31,9 @@ public final class UpdateOperator extends WritingOperator {
   private final RowConstraints constraints;
   private final RowWriter writer;
   private final IndexValues indexValues;
-  private final LeavingKeys leaving;
+  private final RemovedKeyLocks leaving;
   private final GeneratedColumns generated;
-  private final ReferenceWatch references;
+  private final ForeignKeyChecker references;
   private final TargetRows targets;
   private final StaleRows stale;
   private final boolean findsKeyChanges;
@@ -51,12 +51,12 @@ public final class UpdateOperator extends WritingOperator {
     this.row = new Expressions(plan.row(), context.parts());
     this.constraints =
         new RowConstraints(table, postponeViewChecks(plan.checks(), queries), queries, context);
-    this.leaving = new LeavingKeys(table, plan.referenced(), context.data());
+    this.leaving = new RemovedKeyLocks(table, plan.referenced(), context.data());
     this.indexValues = new IndexValues(table, context.evaluation());
     this.writer = new RowWriter(table, this.context.data(), context.evaluation());
     this.generated = new GeneratedColumns(plan.generated(), context.evaluation());
     this.references =
-        new ReferenceWatch(
+        new ForeignKeyChecker(
             table, plan.references(), plan.referenced(), plan.duties().keys(), context);
     boolean readCommitted = context.data().isReadCommitted();
     this.findsKeyChanges =

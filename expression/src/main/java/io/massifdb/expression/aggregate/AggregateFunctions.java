@@ -75,11 +75,11 @@ public final class AggregateFunctions {
   }
 
   private static void registerPairs(FunctionRegistry registry) {
-    for (PairAccumulator.Kind kind : PairAccumulator.Kind.values()) {
-      String result = kind == PairAccumulator.Kind.REGR_COUNT ? "int8" : "float8";
+    for (RegressionAccumulator.Kind kind : RegressionAccumulator.Kind.values()) {
+      String result = kind == RegressionAccumulator.Kind.REGR_COUNT ? "int8" : "float8";
       registry.aggregate(
           kind.name().toLowerCase(Locale.ROOT) + "(float8,float8) " + result,
-          (_, _) -> new PairAccumulator(kind));
+          (_, _) -> new RegressionAccumulator(kind));
     }
   }
 
@@ -163,15 +163,15 @@ public final class AggregateFunctions {
   }
 
   private static void registerSpread(FunctionRegistry registry) {
-    for (SpreadAccumulator.Kind kind : SpreadAccumulator.Kind.values()) {
+    for (VarianceAccumulator.Kind kind : VarianceAccumulator.Kind.values()) {
       for (String name : kind.names()) {
         for (String type : List.of("int2", "int4", "int8", "numeric")) {
           registry.mergeable(
-              name + "(" + type + ") numeric", (_, _) -> new SpreadAccumulator(kind, false));
+              name + "(" + type + ") numeric", (_, _) -> new VarianceAccumulator(kind, false));
         }
         for (String type : List.of("float4", "float8")) {
           registry.aggregate(
-              name + "(" + type + ") float8", (_, _) -> new SpreadAccumulator(kind, true));
+              name + "(" + type + ") float8", (_, _) -> new VarianceAccumulator(kind, true));
         }
       }
     }

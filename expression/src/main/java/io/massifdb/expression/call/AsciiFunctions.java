@@ -3,7 +3,7 @@ package io.massifdb.expression.call;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.EnumSet;
@@ -81,7 +81,7 @@ public final class AsciiFunctions {
   private static Function.CallSite with(Collation collation, Function.CallSite site) {
     return new Function.CallSite(
         site.context(),
-        Each.map(site.arguments(), type -> Derivation.apply(collation, type)),
+        Each.map(site.arguments(), type -> CollationDerivation.apply(collation, type)),
         site.result(),
         site.rows());
   }

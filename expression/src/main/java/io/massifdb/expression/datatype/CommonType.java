@@ -1,7 +1,7 @@
 package io.massifdb.expression.datatype;
 
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
@@ -16,9 +16,9 @@ public final class CommonType {
   /// types that convert into each other, as varchar and text do, the first stays. Modifiers stay
   /// when all alternatives have them; a NULL or a string has none.
   public static @Nullable SqlType of(List<SqlType> types) {
-    if (Derivation.isNeeded(types)) {
+    if (CollationDerivation.isNeeded(types)) {
       SqlType common = of(Each.map(types, type -> type.withCollation(null)));
-      return common == null ? null : Derivation.apply(Derivation.of(types, false), common).plain();
+      return common == null ? null : CollationDerivation.apply(CollationDerivation.of(types, false), common).plain();
     }
     SqlType chosen = null;
     for (SqlType type : types) {

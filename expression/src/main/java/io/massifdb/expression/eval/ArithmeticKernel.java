@@ -134,7 +134,7 @@ final class ArithmeticKernel extends CompiledExpression {
   private void numerics(Rows rows, NumericVector a, NumericVector b, NumericVector result) {
     for (int i = 0; i < rows.count(); i++) {
       int row = rows.row(i);
-      if (!result.isNull(row) && !isCompact(a, b, row, result)) {
+      if (!result.isNull(row) && !tryCompact(a, b, row, result)) {
         Numeric x = a.getNumeric(row);
         Numeric y = b.getNumeric(row);
         result.setNumeric(
@@ -149,7 +149,7 @@ final class ArithmeticKernel extends CompiledExpression {
   }
 
   /// Tries to compute the row in longs. Returns false if an operand or the result does not fit.
-  private boolean isCompact(NumericVector a, NumericVector b, int row, NumericVector result) {
+  private boolean tryCompact(NumericVector a, NumericVector b, int row, NumericVector result) {
     if (!a.isCompact(row) || !b.isCompact(row)) {
       return false;
     }

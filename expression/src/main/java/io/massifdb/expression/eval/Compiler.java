@@ -65,7 +65,7 @@ final class Compiler {
   }
 
   private CompiledExpression once(Expression source, CompiledExpression node) {
-    return OnceNode.isSteady(source)
+    return OnceNode.isConstantPerBatch(source)
             && !(callsRoutinesPerRow && Evaluator.callsMutableRoutine(source))
         ? new OnceNode(node)
         : node;

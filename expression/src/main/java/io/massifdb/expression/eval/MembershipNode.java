@@ -41,7 +41,7 @@ final class MembershipNode extends CompiledExpression {
     boolean hashes =
         isScalar(operand.type())
             && in.list().stream()
-                .allMatch(it -> OnceNode.isSteady(it) && it.type().sameKind(operand.type()));
+                .allMatch(it -> OnceNode.isConstantPerBatch(it) && it.type().sameKind(operand.type()));
     return hashes
         ? new MembershipNode(
             operand, new ListNodes.ArrayNode(list, SqlType.array(operand.type())), rowByRow)
@@ -56,7 +56,7 @@ final class MembershipNode extends CompiledExpression {
             && any.operator().name().equals("=")
             && isScalar(operand.type())
             && array.type().elementType().sameKind(operand.type())
-            && OnceNode.isSteady(any.array());
+            && OnceNode.isConstantPerBatch(any.array());
     return hashes ? new MembershipNode(operand, array, rowByRow) : rowByRow;
   }
 

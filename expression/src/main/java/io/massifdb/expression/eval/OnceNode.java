@@ -17,13 +17,13 @@ final class OnceNode extends CompiledExpression {
   }
 
   /// Returns false if the expression reads columns or is volatile.
-  static boolean isSteady(Expression source) {
+  static boolean isConstantPerBatch(Expression source) {
     return switch (source) {
       case Expression.Column _, Expression.Bound _ -> false;
       case Expression.Call call when call.function().isVolatile() -> false;
       default -> {
         for (Expression child : source.children()) {
-          if (!isSteady(child)) {
+          if (!isConstantPerBatch(child)) {
             yield false;
           }
         }

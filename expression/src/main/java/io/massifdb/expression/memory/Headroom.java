@@ -43,11 +43,11 @@ public final class Headroom {
     if (bytes >= LARGE_BYTES
         || (bytes >= MEDIUM_BYTES
             && MEDIUM_REQUESTS.incrementAndGet() % (LARGE_BYTES / MEDIUM_BYTES) == 0)) {
-      look(bytes);
+      checkHeap(bytes);
     }
   }
 
-  private static void look(long bytes) {
+  private static void checkHeap(long bytes) {
     if (bytes + RESERVE_BYTES <= free()) {
       return;
     }
@@ -86,7 +86,7 @@ public final class Headroom {
   /// @param steps how many there were so far
   public static void requireForEffect(int steps) {
     if ((steps + 1) % EFFECTS_PER_LOOK == 0) {
-      look(LARGE_BYTES);
+      checkHeap(LARGE_BYTES);
     }
   }
 

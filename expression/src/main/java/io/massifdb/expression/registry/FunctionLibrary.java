@@ -50,7 +50,7 @@ import io.massifdb.expression.function.system.SessionFunctions;
 import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.function.trigram.TrigramFunctions;
 import io.massifdb.expression.tree.RoutineFunctions;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
@@ -182,7 +182,7 @@ public final class FunctionLibrary {
 
   /// Chooses the entry for a call. Null when none fits; an ambiguous call throws 42725.
   public static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
-    return Derivation.isNeeded(arguments)
+    return CollationDerivation.isNeeded(arguments)
         ? Resolutions.collated(name, arguments)
         : Resolutions.of(name, arguments);
   }

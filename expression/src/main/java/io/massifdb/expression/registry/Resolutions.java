@@ -8,7 +8,7 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.UserCasts;
 import io.massifdb.expression.text.Texts;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
@@ -96,7 +96,7 @@ final class Resolutions {
 
   /// Resolves a call as if there were no collations; then all strings in it get the call's.
   static @Nullable ResolvedFunction collated(String name, List<SqlType> arguments) {
-    Collation stated = Derivation.of(arguments, DEPENDENT.contains(name));
+    Collation stated = CollationDerivation.of(arguments, DEPENDENT.contains(name));
     Collation collation =
         stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
     ResolvedFunction plain =
@@ -114,8 +114,8 @@ final class Resolutions {
     requireSearchable(plain.function(), collation);
     return new ResolvedFunction(
         plain.function(),
-        Each.map(plain.arguments(), type -> Derivation.apply(collation, type)),
-        Derivation.apply(collation, plain.result()));
+        Each.map(plain.arguments(), type -> CollationDerivation.apply(collation, type)),
+        CollationDerivation.apply(collation, plain.result()));
   }
 
   private static void requireSearchable(Function function, Collation collation) {

@@ -45,7 +45,7 @@ public final class WaitAccount {
   private volatile @Nullable LongWait longWait;
 
   /// Null until the statement conflicts with another transaction.
-  private volatile @Nullable Met met;
+  private volatile @Nullable Conflicts met;
 
   /// A lock wait that outlasted one request and continues in the next.
   ///
@@ -57,13 +57,13 @@ public final class WaitAccount {
   /// @param waits the longest few waits, one per key
   /// @param refused the last wait that ended without the lock
   /// @param changed the last row that was found changed
-  public record Met(
+  public record Conflicts(
       List<Contention> waits, @Nullable Contention refused, @Nullable Contention changed) {
-    private static final Met NOBODY = new Met(List.of(), null, null);
+    private static final Conflicts NOBODY = new Conflicts(List.of(), null, null);
 
-    private Met with(Contention next) {
+    private Conflicts with(Contention next) {
       if (next.kind() == Contention.Kind.CHANGED) {
-        return new Met(waits, refused, next);
+        return new Conflicts(waits, refused, next);
       }
       List<Contention> all = new ArrayList<>(waits);
       Contention whole = next;
@@ -80,9 +80,9 @@ public final class WaitAccount {
         all.remove(Collections.min(all, BY_TIME));
       }
       if (next.kind() == Contention.Kind.GAVE_UP) {
-        return new Met(all, next.lasting(whole.nanos()), changed);
+        return new Conflicts(all, next.lasting(whole.nanos()), changed);
       }
-      return new Met(
+      return new Conflicts(
           all, refused != null && refused.key().equals(next.key()) ? null : refused, changed);
     }
 
@@ -207,7 +207,7 @@ public final class WaitAccount {
   }
 
   /// Records that a request has waited at a range for the maximum time and is being resent.
-  public void waitsOn(Contention contention, long nowMillis) {
+  public void continueLongWait(Contention contention, long nowMillis) {
     LongWait before = longWait;
     if (keeps) {
       longWait =
@@ -225,13 +225,13 @@ public final class WaitAccount {
 
   // ---- blocking transactions
 
-  public void met(Contention contention) {
+  public void recordConflict(Contention contention) {
     if (!keeps) {
       return;
     }
     lock.lock();
     try {
-      met = Objects.requireNonNullElse(met, Met.NOBODY).with(contention);
+      met = Objects.requireNonNullElse(met, Conflicts.NOBODY).with(contention);
     } finally {
       lock.unlock();
     }
@@ -239,18 +239,18 @@ public final class WaitAccount {
 
   /// Whether the session has waited for a row lock since the last [#takeConflicts].
   public boolean hasWaitedForRow() {
-    Met known = met;
+    Conflicts known = met;
     return known != null && !known.waits().isEmpty();
   }
 
   /// Returns and clears the conflicts since the last call, or null if there were none.
-  public @Nullable Met takeMet() {
+  public @Nullable Conflicts takeConflicts() {
     if (met == null) {
       return null;
     }
     lock.lock();
     try {
-      Met taken = met;
+      Conflicts taken = met;
       met = null;
       longWait = null;
       return taken;

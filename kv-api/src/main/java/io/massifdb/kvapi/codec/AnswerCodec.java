@@ -56,7 +56,7 @@ final class AnswerCodec {
                   .setReason(reason(refused.reason()))
                   .setTooLarge(refused.reason() == Answer.Reason.TOO_LARGE)
                   .setMessage(refused.message()));
-      case Answer.Outdated outdated -> builder.setOutdated(RowFateCodec.outdated(outdated));
+      case Answer.Outdated outdated -> builder.setOutdated(RowOutcomeCodec.outdated(outdated));
       case Answer.Unknown unknown -> builder.setUnknown(unknown.message());
       case Answer.Committed committed -> builder.setCommitted(committed.at().value());
       case Answer.Staged() -> builder.setStaged(EMPTY);
@@ -123,7 +123,7 @@ final class AnswerCodec {
                   ? Answer.Reason.TOO_LARGE
                   : reason(answer.getRefused().getReason()),
               answer.getRefused().getMessage());
-      case OUTDATED -> RowFateCodec.outdated(answer.getOutdated());
+      case OUTDATED -> RowOutcomeCodec.outdated(answer.getOutdated());
       case UNKNOWN -> new Answer.Unknown(answer.getUnknown());
       case COMMITTED -> new Answer.Committed(new Timestamp(answer.getCommitted()));
       case STAGED -> new Answer.Staged();

@@ -1,7 +1,7 @@
 package io.massifdb.kvapi.codec;
 
 import io.massifdb.kvapi.CommitForm;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
@@ -58,7 +58,7 @@ final class RequestCodec {
                   .setPushee(push.pushee().begin().value())
                   .setPushTo(push.pushTo().value())
                   .setMayAbort(push.mayAbort())
-                  .setCoordinator(standing(push.coordinator())));
+                  .setCoordinator(coordinatorStatus(push.coordinator())));
       case Request.QueryIntent query ->
           builder.setQueryIntent(
               KvProto.QueryIntent.newBuilder()
@@ -161,7 +161,7 @@ final class RequestCodec {
             PartsCodec.transaction(push.getPushee()),
             new Timestamp(push.getPushTo()),
             push.getMayAbort(),
-            standing(push.getCoordinator()));
+            coordinatorStatus(push.getCoordinator()));
       }
       case QUERY_INTENT -> {
         KvProto.QueryIntent query = request.getQueryIntent();
@@ -245,12 +245,12 @@ final class RequestCodec {
       case MERGING -> UpkeepCodec.of(request.getMerging());
       case CHANGE_VOTERS -> UpkeepCodec.of(request.getChangeVoters());
       case RELEASE_BORDER ->
-          new Request.Upkeep.ReleaseBorder(PartsCodec.key(request.getReleaseBorder()));
+          new Request.Upkeep.Unsplit(PartsCodec.key(request.getReleaseBorder()));
       case KIND_NOT_SET -> throw new MalformedMessageException("request of unknown kind");
     };
   }
 
-  private static int standing(CoordinatorStanding standing) {
+  private static int coordinatorStatus(CoordinatorStatus standing) {
     return switch (standing) {
       case ALIVE -> 0;
       case UNREACHABLE -> 1;
@@ -259,12 +259,12 @@ final class RequestCodec {
     };
   }
 
-  private static CoordinatorStanding standing(int number) {
+  private static CoordinatorStatus coordinatorStatus(int number) {
     return switch (number) {
-      case 0 -> CoordinatorStanding.ALIVE;
-      case 1 -> CoordinatorStanding.UNREACHABLE;
-      case 2 -> CoordinatorStanding.ENDED;
-      case 3 -> CoordinatorStanding.SILENT;
+      case 0 -> CoordinatorStatus.ALIVE;
+      case 1 -> CoordinatorStatus.UNREACHABLE;
+      case 2 -> CoordinatorStatus.ENDED;
+      case 3 -> CoordinatorStatus.SILENT;
       default -> throw new MalformedMessageException("unknown standing of a coordinator");
     };
   }

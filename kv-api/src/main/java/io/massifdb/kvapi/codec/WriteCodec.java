@@ -18,7 +18,7 @@ final class WriteCodec {
             .setSequence(put.sequence());
     set(put.readAt(), builder::setReadAt);
     set(put.lockedSince(), builder::setLockedSince);
-    return put.fate() == null ? builder : builder.setFate(RowFateCodec.fate(put.fate()));
+    return put.fate() == null ? builder : builder.setFate(RowOutcomeCodec.outcome(put.fate()));
   }
 
   static Request.Put put(KvProto.Put put) {
@@ -27,7 +27,7 @@ final class WriteCodec {
         put.getValue().toByteArray(),
         put.getSequence(),
         put.hasReadAt() ? new Timestamp(put.getReadAt()) : null,
-        put.hasFate() ? RowFateCodec.fate(put.getFate()) : null,
+        put.hasFate() ? RowOutcomeCodec.outcome(put.getFate()) : null,
         put.hasLockedSince() ? new Timestamp(put.getLockedSince()) : null);
   }
 
@@ -38,7 +38,7 @@ final class WriteCodec {
             .setSequence(delete.sequence());
     set(delete.readAt(), builder::setReadAt);
     set(delete.lockedSince(), builder::setLockedSince);
-    return delete.fate() == null ? builder : builder.setFate(RowFateCodec.fate(delete.fate()));
+    return delete.fate() == null ? builder : builder.setFate(RowOutcomeCodec.outcome(delete.fate()));
   }
 
   static Request.Delete delete(KvProto.Delete delete) {
@@ -46,7 +46,7 @@ final class WriteCodec {
         PartsCodec.key(delete.getKey()),
         delete.getSequence(),
         delete.hasReadAt() ? new Timestamp(delete.getReadAt()) : null,
-        delete.hasFate() ? RowFateCodec.fate(delete.getFate()) : null,
+        delete.hasFate() ? RowOutcomeCodec.outcome(delete.getFate()) : null,
         delete.hasLockedSince() ? new Timestamp(delete.getLockedSince()) : null);
   }
 

@@ -38,19 +38,19 @@ public final class SpanPlacements {
     return Objects.requireNonNull(byStart.floorEntry(key)).getValue();
   }
 
-  public boolean isBorder(Key key) {
+  public boolean isBoundary(Key key) {
     return !key.equals(Key.MIN) && byStart.containsKey(key);
   }
 
   /// Returns the boundaries strictly inside the span, in order.
-  public List<Key> bordersIn(KeySpan span) {
+  public List<Key> boundariesIn(KeySpan span) {
     return List.copyOf(byStart.subMap(span.start(), false, span.end(), false).keySet());
   }
 
   /// Returns the longest retention of any key in the span. `usual` applies where none is set.
   public Duration gcTtl(KeySpan span, Duration usual) {
     Duration longest = Objects.requireNonNullElse(at(span.start()).gcTtl(), usual);
-    for (Key border : bordersIn(span)) {
+    for (Key border : boundariesIn(span)) {
       Duration ttl = Objects.requireNonNullElse(at(border).gcTtl(), usual);
       longest = ttl.compareTo(longest) > 0 ? ttl : longest;
     }

@@ -8,5 +8,5 @@ public interface TimestampSource {
   /// Returns a unique timestamp that was requested from the oracle after this call began. Blocks.
   ///
   /// @throws TimestampUnavailableException if the oracle did not answer within `budget`
-  Timestamp draw(Duration budget);
+  Timestamp allocate(Duration budget);
 }

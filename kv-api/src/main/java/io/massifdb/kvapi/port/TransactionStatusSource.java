@@ -1,6 +1,6 @@
 package io.massifdb.kvapi.port;
 
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -12,7 +12,7 @@ import java.util.List;
 @FunctionalInterface
 public interface TransactionStatusSource {
   /// Returns the transaction's status. When in doubt, it counts as alive.
-  CoordinatorStanding standing(NodeId gateway, TransactionId transaction);
+  CoordinatorStatus status(NodeId gateway, TransactionId transaction);
 
   /// Whether the gateway is known to be unresponsive. Does not block.
   default boolean isLost(NodeId gateway) {

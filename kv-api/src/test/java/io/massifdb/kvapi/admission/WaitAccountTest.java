@@ -36,12 +36,12 @@ class WaitAccountTest {
   @Test
   void aLongWaitKeepsItsHolderAndOutlastsShortOnes() {
     for (int key = 2; key < 20; key++) {
-      account.met(waited(key, 1, 5));
+      account.recordConflict(waited(key, 1, 5));
     }
-    account.met(waited(1, 7, 3_000));
-    account.met(waited(1, 7, 3_000));
-    account.met(waited(1, 8, 20));
-    assertThat(account.takeMet().longest()).isEqualTo(waited(1, 7, 6_020));
+    account.recordConflict(waited(1, 7, 3_000));
+    account.recordConflict(waited(1, 7, 3_000));
+    account.recordConflict(waited(1, 8, 20));
+    assertThat(account.takeConflicts().longest()).isEqualTo(waited(1, 7, 6_020));
   }
 
   @Test

@@ -9,8 +9,8 @@ import io.massifdb.kvapi.ChangePage;
 import io.massifdb.kvapi.ChangePosition;
 import io.massifdb.kvapi.ChangeQuery;
 import io.massifdb.kvapi.CommitForm;
-import io.massifdb.kvapi.CoordinatorStanding;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.CoordinatorStatus;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -26,7 +26,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
@@ -172,7 +172,7 @@ final class Samples {
               transaction(),
               timestamp(),
               random.nextBoolean(),
-              oneOf(List.of(CoordinatorStanding.values())));
+              oneOf(List.of(CoordinatorStatus.values())));
       case 8 -> new Request.QueryIntent(key(), transaction(), sequence, timestamp());
       case 9 ->
           new Request.RecoverTransaction(key(), transaction(), timestamp(), random.nextBoolean());
@@ -214,7 +214,7 @@ final class Samples {
               list(() ->
                   new Request.Upkeep.AnnounceCommit.Part(
                       new RangeId(random.nextInt(99)), random.nextInt(9))));
-      case 24 -> new Request.Upkeep.ReleaseBorder(key());
+      case 24 -> new Request.Upkeep.Unsplit(key());
       case 28 -> new Request.Upkeep.KeepHistory(span(), timestamp(), timestamp());
       case 29 -> {
         ChangeMode mode = oneOf(List.of(ChangeMode.values()));
@@ -284,7 +284,7 @@ final class Samples {
               ? new Answer.Done()
               : random.nextBoolean()
                   ? new Answer.Partial(key())
-                  : new Answer.Outdated(new Departure(key(), timestamp(), fate()));
+                  : new Answer.Outdated(new DepartedRow(key(), timestamp(), fate()));
       case 16 -> new Answer.MetaConflict(maybeBytes());
       case 18 ->
           new Answer.Changes(
@@ -349,7 +349,7 @@ final class Samples {
     };
   }
 
-  private RowFate fate() {
-    return random.nextBoolean() ? new RowFate.Moved(key()) : oneOf(List.of(RowFate.Gone.values()));
+  private RowOutcome fate() {
+    return random.nextBoolean() ? new RowOutcome.Moved(key()) : oneOf(List.of(RowOutcome.Gone.values()));
   }
 }

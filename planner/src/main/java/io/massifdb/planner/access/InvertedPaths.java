@@ -202,7 +202,7 @@ public final class InvertedPaths {
     parts.sort(Comparator.comparingDouble(Found::share));
     return new Found(
         new TermCondition.And(Each.map(parts, Found::condition)),
-        CardinalityEstimator.together(Each.map(parts, Found::share)));
+        CardinalityEstimator.combinedSelectivity(Each.map(parts, Found::share)));
   }
 
   private @Nullable Found any(List<Expression> conditions) {

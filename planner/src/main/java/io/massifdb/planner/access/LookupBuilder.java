@@ -66,7 +66,7 @@ public final class LookupBuilder {
     List<Expression> conditions = new ArrayList<>(ExpressionTree.conjuncts(condition));
     late.forEach(conjunct -> conditions.add(ExpressionTree.mapColumns(conjunct, this::place)));
     List<OutputColumn> columns = new ArrayList<>(input.columns());
-    if (kind.showsRight()) {
+    if (kind.outputsBothSides()) {
       columns.addAll(entries.columns());
     }
     List<Integer> found =

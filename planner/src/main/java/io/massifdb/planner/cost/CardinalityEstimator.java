@@ -113,7 +113,7 @@ public final class CardinalityEstimator {
                   / (append.single() ? Math.max(1, append.inputs().size()) : 1));
       case Apply apply ->
           rows(apply.left())
-              * (apply.kind().showsRight() ? Math.max(1, rows(apply.right())) : UNKNOWN_SHARE);
+              * (apply.kind().outputsBothSides() ? Math.max(1, rows(apply.right())) : UNKNOWN_SHARE);
       case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
           operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
       case SetOperation operation when operation.kind() == SetOperation.Kind.EXCEPT ->
@@ -362,7 +362,7 @@ public final class CardinalityEstimator {
     double share =
         equalShare(new Keys(join.left(), leftKeys, left), new Keys(join.right(), rightKeys, right))
             * share(condition, bothColumns(join));
-    return kind.marksRight()
+    return kind.outputsRightOnly()
         ? joinRows(kind, partners(kind, join.left(), leftKeys, left), right, share)
         : joinRows(kind, left, partners(kind, join.right(), rightKeys, right), share);
   }
@@ -381,7 +381,7 @@ public final class CardinalityEstimator {
     }
     int width = lookup.input().columns().size();
     IndexLayout index = lookup.entries().index();
-    double equal = together(shares);
+    double equal = combinedSelectivity(shares);
     boolean fetches =
         lookup.input() instanceof IndexScan scan && scan.index().tableId() == index.tableId();
     if (index.unique()
@@ -416,7 +416,7 @@ public final class CardinalityEstimator {
   /// Returns the effective rows of a join's right side. For a semi or anti join, rows with equal
   /// keys count once.
   public double partners(JoinKind kind, PhysicalPlan right, List<Expression> keys, double rows) {
-    if (kind.showsRight() || keys.isEmpty()) {
+    if (kind.outputsBothSides() || keys.isEmpty()) {
       return rows;
     }
     double combinations = 1;
@@ -447,20 +447,20 @@ public final class CardinalityEstimator {
               distinct(right.plan(), right.values().get(i), right.rows())));
     }
     if (shares.size() < 2) {
-      return together(shares);
+      return combinedSelectivity(shares);
     }
     OptionalDouble ofLeft = origins.combinationsInOneTable(left.plan(), left.values());
     OptionalDouble ofRight = origins.combinationsInOneTable(right.plan(), right.values());
     if (ofLeft.isEmpty() || ofRight.isEmpty()) {
-      return together(shares);
+      return combinedSelectivity(shares);
     }
     double referred = 1 / Math.min(ofLeft.getAsDouble(), ofRight.getAsDouble());
-    return Math.clamp(referred, together(shares), Collections.min(shares));
+    return Math.clamp(referred, combinedSelectivity(shares), Collections.min(shares));
   }
 
   /// Combines selectivities with exponential backoff, because conditions are rarely independent:
   /// each further one gets half the exponent of the one before.
-  public static double together(List<Double> shares) {
+  public static double combinedSelectivity(List<Double> shares) {
     double together = 1;
     double exponent = 1;
     List<Double> ascending = new ArrayList<>(shares);

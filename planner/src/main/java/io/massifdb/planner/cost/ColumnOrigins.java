@@ -147,7 +147,7 @@ final class ColumnOrigins {
           origins(append.inputs().getFirst(), column);
       case PhysicalPlan.Append _ -> ofAllInputs(plan, column);
       case PhysicalPlan.SetOperation _ -> ofAllInputs(plan, column);
-      case HashJoin join when join.kind().marksRight() -> origins(join.right(), column);
+      case HashJoin join when join.kind().outputsRightOnly() -> origins(join.right(), column);
       case Binary join -> {
         int width = join.left().columns().size();
         yield column < width ? origins(join.left(), column) : origins(join.right(), column - width);

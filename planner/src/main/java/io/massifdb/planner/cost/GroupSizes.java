@@ -29,6 +29,6 @@ public record GroupSizes(double mean, IntPredicate countsRows) {
       double exceeded = Math.max(0, call.function().name().equals(">") ? bound : bound - 1);
       return Math.max(SHARE_MIN, Math.pow(1 - 1 / Math.max(MEAN_MIN, mean), exceeded));
     }
-    return Selectivity.blind(condition);
+    return Selectivity.withoutStatistics(condition);
   }
 }

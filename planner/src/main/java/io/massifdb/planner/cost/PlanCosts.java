@@ -143,7 +143,7 @@ public final class PlanCosts {
   private Cost builtOnRight(PhysicalPlan.Binary join, double pairing) {
     double build = Math.min(pairing, rows(join.right()) * JoinCosts.BUILD);
     Cost cost = of(join.left()).plus(total(join.right()) + build, pairing - build);
-    return join instanceof HashJoin hash && hash.kind().marksRight()
+    return join instanceof HashJoin hash && hash.kind().outputsRightOnly()
         ? Cost.blocking(cost.total())
         : cost;
   }
@@ -151,7 +151,7 @@ public final class PlanCosts {
   private Cost apply(Apply apply) {
     Cost right = of(apply.right());
     double run =
-        apply.kind().showsRight() ? right.total() : right.until(CAUTION / rows(apply.right()));
+        apply.kind().outputsBothSides() ? right.total() : right.until(CAUTION / rows(apply.right()));
     return of(apply.left()).plus(right.startup(), rows(apply.left()) * run - right.startup());
   }
 

@@ -47,7 +47,7 @@ public final class Selectivity {
   }
 
   /// Estimates without statistics.
-  public static double blind(@Nullable Expression condition) {
+  public static double withoutStatistics(@Nullable Expression condition) {
     return new Selectivity(_ -> null).of(condition);
   }
 

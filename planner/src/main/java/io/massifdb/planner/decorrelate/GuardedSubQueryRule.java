@@ -60,11 +60,11 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     return Trees.hasSubQuery(node)
         && switch (node) {
           case LogicalProject project ->
-              Each.any(project.getProjects(), it -> needsCare(it, false));
+              Each.any(project.getProjects(), it -> needsLowering(it, false));
           case LogicalFilter filter -> {
             List<RexNode> conjuncts = conjuncts(filter);
             boolean others = hasPlainConjunct(conjuncts);
-            yield Each.any(conjuncts, it -> needsCare(it, others && isTestedLast(it, filter)));
+            yield Each.any(conjuncts, it -> needsLowering(it, others && isTestedLast(it, filter)));
           }
           default -> false;
         };
@@ -104,7 +104,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
             && Collections.disjoint(Trees.variables(query.rel), filter.getVariablesSet());
   }
 
-  private static boolean needsCare(RexNode expression, boolean guarded) {
+  private static boolean needsLowering(RexNode expression, boolean guarded) {
     if (!(expression instanceof RexCall call)) {
       return false;
     }
@@ -116,7 +116,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
     }
     for (int i = 0; i < call.operands.size(); i++) {
       boolean behind = !(call instanceof RexOver) && (guarded || (i > 0 && guards(call)));
-      if (needsCare(call.operands.get(i), behind)) {
+      if (needsLowering(call.operands.get(i), behind)) {
         return true;
       }
     }
@@ -195,7 +195,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
 
     /// @param guard null for all rows
     RexNode lower(RexNode expression, @Nullable Guard guard) {
-      if (!needsCare(expression, guard != null)) {
+      if (!needsLowering(expression, guard != null)) {
         return expression;
       }
       RexCall call = (RexCall) expression;
@@ -266,7 +266,7 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
 
     private RexNode choice(RexCall call, @Nullable Guard around) {
       int last = call.operands.size() - 1;
-      while (last > 0 && !needsCare(call.operands.get(last), true)) {
+      while (last > 0 && !needsLowering(call.operands.get(last), true)) {
         last--;
       }
       List<RexNode> operands = new ArrayList<>(call.operands);

@@ -58,7 +58,7 @@ public final class Exchanges {
           new Compute(
               compute.columns(), sorted(compute.input()), compute.filter(), compute.projections());
       case Sort sort when sort.presorted().isEmpty() -> {
-        PhysicalPlan rows = anywhere(sort.input());
+        PhysicalPlan rows = distributed(sort.input());
         yield rows == null || estimator.rows(rows) < settings.flowRowsMin()
             ? sort
             : new Gather(new Sort(rows, sort.keys()));
@@ -69,7 +69,7 @@ public final class Exchanges {
   }
 
   private PhysicalPlan first(TopN top) {
-    PhysicalPlan rows = anywhere(top.input());
+    PhysicalPlan rows = distributed(top.input());
     if (rows == null) {
       return top;
     }
@@ -84,7 +84,7 @@ public final class Exchanges {
   }
 
   /// Returns the best distributed form of the plan, or null if it stays at the gateway.
-  @Nullable PhysicalPlan anywhere(PhysicalPlan plan) {
+  @Nullable PhysicalPlan distributed(PhysicalPlan plan) {
     PhysicalPlan spread = spread(plan);
     if (!shuffles.mayPay() || (spread != null && !shuffles.areForced())) {
       return spread;
@@ -110,11 +110,11 @@ public final class Exchanges {
   }
 
   private @Nullable PhysicalPlan shuffledJoin(HashJoin join) {
-    PhysicalPlan left = join.ordered() ? null : anywhere(join.left());
+    PhysicalPlan left = join.ordered() ? null : distributed(join.left());
     if (left == null) {
       return null;
     }
-    PhysicalPlan right = shuffles.pays(join) ? anywhere(join.right()) : null;
+    PhysicalPlan right = shuffles.pays(join) ? distributed(join.right()) : null;
     if (right != null) {
       return with(join, new Shuffle(left, join.leftKeys()), new Shuffle(right, join.rightKeys()));
     }

@@ -58,10 +58,10 @@ public final class PartialAggregates {
     if (plan.groups().isEmpty()
         || Each.any(plan.calls(), it -> it.function().isGatewayOnly())
         || !plan.groupSets().equals(List.of(places(plan)))
-        || !RowOrderEffects.areHidden(plan)) {
+        || !RowOrderEffects.isOrderInsensitive(plan)) {
       return null;
     }
-    PhysicalPlan rows = exchanges.anywhere(plan.input());
+    PhysicalPlan rows = exchanges.distributed(plan.input());
     if (rows == null) {
       return null;
     }
@@ -94,8 +94,8 @@ public final class PartialAggregates {
   /// Runs the first phase in flows, because a scan program cannot do the joins below it.
   private PhysicalPlan inFlows(Aggregate plan) {
     PhysicalPlan rows =
-        exchanges.shuffles().mayPay() && RowOrderEffects.areHidden(plan)
-            ? exchanges.anywhere(plan.input())
+        exchanges.shuffles().mayPay() && RowOrderEffects.isOrderInsensitive(plan)
+            ? exchanges.distributed(plan.input())
             : exchanges.spread(plan.input());
     return rows != null
             && (exchanges.areForced()

@@ -13,13 +13,13 @@ import java.util.List;
 final class RowOrderEffects {
   private RowOrderEffects() {}
 
-  static boolean areHidden(Aggregate plan) {
+  static boolean isOrderInsensitive(Aggregate plan) {
     List<SqlType> types = plan.input().types();
     return hasOneForm(plan.groups(), types)
-        && Each.all(plan.calls(), call -> areHidden(call, types));
+        && Each.all(plan.calls(), call -> isOrderInsensitive(call, types));
   }
 
-  private static boolean areHidden(AggregateCall call, List<SqlType> types) {
+  private static boolean isOrderInsensitive(AggregateCall call, List<SqlType> types) {
     return call.function().isMergeable()
         && call.order().isEmpty()
         && switch (call.function().name()) {

@@ -89,7 +89,7 @@ final class OrderAnalysis {
       total = total.and(input.total());
     }
     if (node instanceof PhysicalPlan.Limit
-        || (node instanceof PhysicalPlan.Apply apply && !apply.kind().showsRight())) {
+        || (node instanceof PhysicalPlan.Apply apply && !apply.kind().outputsBothSides())) {
       mayStopEarly(inputs.getLast());
     }
     Effect perRow =

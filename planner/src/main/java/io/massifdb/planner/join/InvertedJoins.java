@@ -63,7 +63,7 @@ final class InvertedJoins {
 
     int[] positions = left.positions().clone();
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
-    if (kind.showsRight()) {
+    if (kind.outputsBothSides()) {
       columns.addAll(found);
       target
           .ordinals()

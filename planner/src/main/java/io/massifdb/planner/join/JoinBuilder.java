@@ -87,7 +87,7 @@ public final class JoinBuilder {
       }
     }
     if (kind == JoinKind.SEMI && right.rows() * JoinCosts.SEEK < parameterized.wholeCost(left)) {
-      Piece led = ledByRight(left, right, conditions, best.rows());
+      Piece led = drivenByRight(left, right, conditions, best.rows());
       if (led != null && cautiousCost(led, right) < cost) {
         cheapest = led;
       }
@@ -107,7 +107,7 @@ public final class JoinBuilder {
   /// Plans a semi join as an inner join driven by the distinct keys of its right side, so that they
   /// can probe an index of the left side. Returns null unless the conditions are equalities with
   /// columns.
-  private @Nullable Piece ledByRight(Piece left, Piece right, Conditions conditions, double rows) {
+  private @Nullable Piece drivenByRight(Piece left, Piece right, Conditions conditions, double rows) {
     if (!conditions.rest().isEmpty()
         || !Each.all(conditions.equalities(), it -> it.right() instanceof Expression.Column)) {
       return null;
@@ -179,7 +179,7 @@ public final class JoinBuilder {
     Piece lookup = lookup(kind, left, right, conditions, mayRepeat, /* always= */ true);
     // Only a join that stops at the first partner can beat lookups.
     if (lookup != null
-        && (kind.showsRight()
+        && (kind.outputsBothSides()
             || costs.total(lookup.plan()) - costs.total(left.plan())
                 < left.rows() * PlanCosts.READ)) {
       return lookup;
@@ -285,7 +285,7 @@ public final class JoinBuilder {
     if (equalities.isEmpty() || right.rows() <= left.rows()) {
       return build(kind, left, right, equalities, rest);
     }
-    if (!kind.showsRight()) {
+    if (!kind.outputsBothSides()) {
       return marked(kind, left, right, equalities, rest);
     }
     JoinKind mirrored =
@@ -414,7 +414,7 @@ public final class JoinBuilder {
       List<Expression> rest,
       boolean ordered) {
     Piece shape = shape(kind, left, right);
-    Piece pairs = kind.showsRight() ? shape : shape(JoinKind.INNER, left, right);
+    Piece pairs = kind.outputsBothSides() ? shape : shape(JoinKind.INNER, left, right);
     Expression condition = ExpressionTree.and(pairs.map(rest));
     List<OutputColumn> columns = shape.plan().columns();
     PhysicalPlan join =
@@ -447,7 +447,7 @@ public final class JoinBuilder {
   public static Piece shape(JoinKind kind, Piece left, Piece right) {
     int[] positions = Arrays.copyOf(left.positions(), left.positions().length);
     List<OutputColumn> columns = new ArrayList<>(left.plan().columns());
-    if (kind.showsRight()) {
+    if (kind.outputsBothSides()) {
       columns.addAll(right.plan().columns());
       for (int i = 0; i < positions.length; i++) {
         if (right.has(i)) {

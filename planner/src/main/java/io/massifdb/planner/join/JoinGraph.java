@@ -44,7 +44,7 @@ final class JoinGraph {
         noteValue(sides.get(0), sides.get(1));
         noteValue(sides.get(1), sides.get(0));
       } else {
-        edges.add(new Edge(relations, Selectivity.blind(conjunct)));
+        edges.add(new Edge(relations, Selectivity.withoutStatistics(conjunct)));
       }
     }
     equalities.forEach((relations, calls) -> {

@@ -41,7 +41,7 @@ public final class JoinOrder {
                 open)
             : greedily(leaves, open);
     if (!open.isEmpty()) {
-      throw new AssertionError("conditions without a home: " + open);
+      throw new AssertionError("join conditions that no join applied: " + open);
     }
     return ordered;
   }

@@ -146,7 +146,7 @@ final class LookupJoins {
     target.ordinals().forEach((column, ordinal) -> positions[column] = lookup.place(ordinal));
     Piece pairs = new Piece(left.plan(), positions, 0);
     PhysicalPlan plan = lookup.build(ExpressionTree.and(pairs.map(conditions)), partners);
-    return new Piece(plan, kind.showsRight() ? positions : left.positions(), 0);
+    return new Piece(plan, kind.outputsBothSides() ? positions : left.positions(), 0);
   }
 
   static @Nullable Equality keyEquality(

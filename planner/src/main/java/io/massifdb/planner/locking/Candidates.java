@@ -33,40 +33,40 @@ import org.apache.calcite.rex.RexShuttle;
 /// @param rows finds the rows without locking them, and also delivers the columns of the pins
 ///   @param shown the indexes of the part's own columns in `rows` @param retest the same part over
 ///   one row of each table
-record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> pins) {
+record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<PinnedRow> pins) {
   /// The context of a part.
   ///
   /// @param padded whether an outer join above may replace the part by NULLs @param hidden whether
   ///   a security barrier is above it @param lateral the rows of lateral joins that it may read
-  private record Around(boolean padded, boolean hidden, Set<CorrelationId> lateral) {
-    Around side(boolean pads, Set<CorrelationId> more) {
+  private record Context(boolean padded, boolean hidden, Set<CorrelationId> lateral) {
+    Context side(boolean pads, Set<CorrelationId> more) {
       Set<CorrelationId> all = new HashSet<>(lateral);
       all.addAll(more);
-      return new Around(padded || pads, hidden, all);
+      return new Context(padded || pads, hidden, all);
     }
   }
 
-  private Candidates(RelNode rows, RelNode retest, List<Pin> pins) {
+  private Candidates(RelNode rows, RelNode retest, List<PinnedRow> pins) {
     this(rows, IntStream.range(0, width(retest)).boxed().toList(), retest, pins);
   }
 
   /// The result has the node's own columns first.
   static Candidates of(RelNode node) {
-    return of(node, new Around(false, false, Set.of())).inOrder();
+    return of(node, new Context(false, false, Set.of())).inOrder();
   }
 
-  private static Candidates of(RelNode node, Around around) {
+  private static Candidates of(RelNode node, Context around) {
     if (!LockPlacement.holdsLock(node, around.padded) && !followsLateralRow(node, around)) {
-      Pin pin = Pin.of(node, null, false);
+      PinnedRow pin = PinnedRow.of(node, null, false);
       return new Candidates(LockPlacement.placed(node), pin.inPlaceOf(node), List.of(pin));
     }
     return switch (node) {
       case LockingScan scan -> {
-        Pin pin = Pin.of(scan, scan, around.padded);
+        PinnedRow pin = PinnedRow.of(scan, scan, around.padded);
         yield new Candidates(scan.deferred(), pin.inPlaceOf(scan), List.of(pin));
       }
       case SecurityBarrier barrier -> {
-        Candidates input = of(barrier.getInput(), new Around(around.padded, true, around.lateral));
+        Candidates input = of(barrier.getInput(), new Context(around.padded, true, around.lateral));
         yield new Candidates(
             new SecurityBarrier(input.rows),
             input.shown,
@@ -80,7 +80,7 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
   }
 
   /// A simple lateral sub-query is a join, whose conditions are tested again.
-  private static boolean followsLateralRow(RelNode node, Around around) {
+  private static boolean followsLateralRow(RelNode node, Context around) {
     boolean simple =
         switch (node) {
           case Filter _ -> true;
@@ -97,12 +97,12 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
   }
 
   private Candidates filtered(Filter filter, boolean hidden) {
-    Pin old = Pin.of(filter, null, false);
+    PinnedRow old = PinnedRow.of(filter, null, false);
     List<RexNode> first = new ArrayList<>();
     List<RexNode> second = new ArrayList<>();
     for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
       // PostgreSQL does not turn the subqueries of a policy into joins either.
-      RexNode same = hidden ? null : SamePartner.test(conjunct, filter, old);
+      RexNode same = hidden ? null : SemiJoinRetest.test(conjunct, filter, old);
       first.add(same == null ? SubQueries.forBothTests(conjunct) : SubQueries.placed(conjunct));
       second.add(SubQueries.forRetest(same == null ? first.getLast() : same));
     }
@@ -125,7 +125,7 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
           }
           return all.indexOf(value);
         };
-    List<Pin> moved = Each.map(pins, it -> it.moved(carried));
+    List<PinnedRow> moved = Each.map(pins, it -> it.moved(carried));
     return new Candidates(
         Trees.project(rows, all, names, project.getVariablesSet()),
         Trees.project(retest, Each.map(own, SubQueries::forRetest), project.getVariablesSet()),
@@ -133,10 +133,10 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
   }
 
   /// The columns stay where the join puts them: a projection between joins would fix their order.
-  private static Candidates joined(RelNode node, Around around) {
+  private static Candidates joined(RelNode node, Context around) {
     JoinRelType kind = LockPlacement.kind(node);
     Candidates left = of(node.getInput(0), around.side(kind.generatesNullsOnLeft(), Set.of()));
-    Around ofRight = around.side(kind.generatesNullsOnRight(), node.getVariablesSet());
+    Context ofRight = around.side(kind.generatesNullsOnRight(), node.getVariablesSet());
     Candidates right = of(node.getInput(1), ofRight);
     if (node instanceof Correlate) {
       left = left.inOrder();
@@ -167,7 +167,7 @@ record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<Pin> p
   private Candidates onlyIfFound() {
     RexBuilder builder = rows.getCluster().getRexBuilder();
     List<RexNode> mark = List.of(builder.makeLiteral(true));
-    Pin found = Pin.of(Trees.project(rows, mark), null, false).moved(_ -> width(rows));
+    PinnedRow found = PinnedRow.of(Trees.project(rows, mark), null, false).moved(_ -> width(rows));
     return new Candidates(
         Trees.project(rows, concat(Trees.columns(rows), mark)),
         shown,

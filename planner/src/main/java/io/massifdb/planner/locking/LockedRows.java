@@ -12,11 +12,11 @@ import org.apache.calcite.rel.type.RelDataType;
 /// lock.
 public final class LockedRows extends SingleRel {
   private final RelNode retest;
-  private final List<Pin> pins;
+  private final List<PinnedRow> pins;
   private final boolean ofMerge;
 
   LockedRows(
-      RelNode candidates, RelDataType type, RelNode retest, List<Pin> pins, boolean ofMerge) {
+      RelNode candidates, RelDataType type, RelNode retest, List<PinnedRow> pins, boolean ofMerge) {
     super(candidates.getCluster(), candidates.getCluster().traitSet(), candidates);
     this.rowType = type;
     this.retest = retest;
@@ -30,7 +30,7 @@ public final class LockedRows extends SingleRel {
   }
 
   /// From left to right.
-  public List<Pin> pins() {
+  public List<PinnedRow> pins() {
     return pins;
   }
 

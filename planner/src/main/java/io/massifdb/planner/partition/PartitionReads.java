@@ -51,7 +51,7 @@ public final class PartitionReads {
   }
 
   /// The leaves that remain after pruning by constants, and how parameters prune them further.
-  private record Survivors(List<TableDescriptor> leaves, PartitionChoice choice) {}
+  private record UnprunedLeaves(List<TableDescriptor> leaves, PartitionChoice choice) {}
 
   public PartitionReads(
       TableDefinitions definitions, RowGoals goals, TableDescriptor table, LeafReader reader) {
@@ -65,18 +65,18 @@ public final class PartitionReads {
     return append(survivors(conditions), needed, conditions, locking, null);
   }
 
-  private Survivors survivors(List<Expression> conditions) {
+  private UnprunedLeaves survivors(List<Expression> conditions) {
     List<TableDescriptor> leaves = new ArrayList<>();
-    return new Survivors(leaves, choice(table, conditions, leaves));
+    return new UnprunedLeaves(leaves, choice(table, conditions, leaves));
   }
 
   /// Returns null if the rows must be locked above, because locking the first rows of each
   /// partition would lock too many.
   public @Nullable Piece first(
       SortedSet<Integer> needed, List<Expression> conditions, Locking locking, FirstRows first) {
-    Survivors survivors = survivors(conditions);
+    UnprunedLeaves survivors = survivors(conditions);
     SortedSet<Integer> wide = ExpressionTree.withColumns(needed, first.values());
-    if (survivors.leaves.size() <= 1 || leavesOne(survivors.choice)) {
+    if (survivors.leaves.size() <= 1 || readsOneLeaf(survivors.choice)) {
       return append(survivors, wide, conditions, locking, first);
     }
     if (first.keys().isEmpty()) {
@@ -161,14 +161,14 @@ public final class PartitionReads {
   }
 
   /// Whether at most one leaf is read, whatever the parameters are.
-  private static boolean leavesOne(PartitionChoice choice) {
+  private static boolean readsOneLeaf(PartitionChoice choice) {
     return !(choice instanceof PartitionChoice.Among among)
-        || (among.pruning().leavesOne(among.scheme())
-            && Each.all(among.partitions().values(), PartitionReads::leavesOne));
+        || (among.pruning().selectsOnePartition(among.scheme())
+            && Each.all(among.partitions().values(), PartitionReads::readsOneLeaf));
   }
 
   private Piece append(
-      Survivors survivors,
+      UnprunedLeaves survivors,
       SortedSet<Integer> needed,
       List<Expression> conditions,
       Locking locking,
@@ -206,7 +206,7 @@ public final class PartitionReads {
             table.name(),
             inputs,
             survivors.choice,
-            leavesOne(survivors.choice),
+            readsOneLeaf(survivors.choice),
             false,
             List.of());
     return new Piece(

@@ -68,7 +68,7 @@ public record PatternShare(ColumnStatistics column, SqlType type, Call match) im
     Expression operand = ExpressionTree.mapColumns(match.arguments().getFirst(), _ -> 0);
     Vector matches =
         Evaluator.compile(new Call(match.function(), List.of(operand, pattern), match.type()))
-            .evaluate(new Batch(count, tried), ConstantFolder.impatient());
+            .evaluate(new Batch(count, tried), ConstantFolder.stepLimitedContext());
     double share = 0;
     double others = 1 - column.nullFraction();
     double otherMatches = GUESS * GUESS_WEIGHT;

@@ -100,7 +100,7 @@ public record Piece(
     if (condition == null) {
       return this;
     }
-    double left = Math.max(1, rows * Selectivity.blind(condition));
+    double left = Math.max(1, rows * Selectivity.withoutStatistics(condition));
     return new Piece(new Compute(plan.columns(), plan, condition, null), positions, left);
   }
 

@@ -16,12 +16,12 @@ public enum JoinKind {
   RIGHT_ANTI;
 
   /// Whether the output has the left columns followed by the right ones.
-  public boolean showsRight() {
-    return this != SEMI && this != ANTI && !marksRight();
+  public boolean outputsBothSides() {
+    return this != SEMI && this != ANTI && !outputsRightOnly();
   }
 
   /// Whether the join only finds out which of the right rows to deliver.
-  public boolean marksRight() {
+  public boolean outputsRightOnly() {
     return this == RIGHT_SEMI || this == RIGHT_ANTI;
   }
 

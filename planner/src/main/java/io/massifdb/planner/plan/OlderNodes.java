@@ -25,21 +25,21 @@ public final class OlderNodes {
   }
 
   /// Whether the plan that is being made may rely on all nodes knowing the feature.
-  public static boolean know(FormatFeature feature) {
+  public static boolean allSupport(FormatFeature feature) {
     return !ACTIVE.isBound() || ACTIVE.get().test(feature);
   }
 
   static boolean allow(Expression expression) {
-    return know(NEWEST) || !ExpressionTree.any(expression, node -> !know(feature(node)));
+    return allSupport(NEWEST) || !ExpressionTree.any(expression, node -> !allSupport(feature(node)));
   }
 
   /// Whether the plan that is being made may send rows of these types to other nodes.
   public static boolean allow(List<SqlType> types) {
-    return know(NEWEST) || Each.all(types, type -> know(type.feature()));
+    return allSupport(NEWEST) || Each.all(types, type -> allSupport(type.feature()));
   }
 
   /// Whether an expression over the columns of a table may be sent, whichever version is active.
-  public static boolean areNoObstacle(Expression expression) {
+  public static boolean isAlwaysSendable(Expression expression) {
     return !ExpressionTree.any(
         expression,
         node -> feature(node) != FormatFeature.BASE && !readsColumnOf(feature(node), expression));

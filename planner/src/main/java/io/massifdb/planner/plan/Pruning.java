@@ -63,7 +63,7 @@ public record Pruning(
     return left;
   }
 
-  public boolean leavesOne(PartitionScheme scheme) {
+  public boolean selectsOnePartition(PartitionScheme scheme) {
     return IntStream.range(0, scheme.types().size())
         .allMatch(key ->
             Each.any(

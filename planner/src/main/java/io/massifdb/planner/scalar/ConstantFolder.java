@@ -104,7 +104,7 @@ public final class ConstantFolder {
       return node;
     }
     try {
-      Object value = Evaluator.evaluateConstant(node, new Impatient());
+      Object value = Evaluator.evaluateConstant(node, new StepLimitedContext());
       return isInflated(value, children) ? node : new Constant(value, node.type());
     } catch (SqlException _) {
       return node;
@@ -112,8 +112,8 @@ public final class ConstantFolder {
   }
 
   /// A context without a session, in which a computation that takes long fails.
-  public static EvaluationContext impatient() {
-    return new Impatient();
+  public static EvaluationContext stepLimitedContext() {
+    return new StepLimitedContext();
   }
 
   /// Whether the value is far larger than its operands, as the result of `repeat` can be. The plan
@@ -153,7 +153,7 @@ public final class ConstantFolder {
 
   /// Fails a computation that checks for cancellation many times, such as a backtracking regular
   /// expression, and so leaves it to run time. Folding itself cannot be cancelled.
-  private static final class Impatient implements EvaluationContext {
+  private static final class StepLimitedContext implements EvaluationContext {
     private static final int CHECKS_MAX = 64;
 
     private int checks;

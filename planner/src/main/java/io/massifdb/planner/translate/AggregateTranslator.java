@@ -258,7 +258,7 @@ public final class AggregateTranslator {
             : ofInput == null
                 ? translator.translate(aggregate.getInput(), inputNeeded, below)
                 : translator.first(aggregate.getInput(), inputNeeded, below, ofInput);
-    Build build = new Build(input);
+    InputBuilder build = new InputBuilder(input);
     int[] positions = new int[aggregate.getRowType().getFieldCount()];
     Arrays.fill(positions, Piece.ABSENT);
     List<Integer> groupColumns = new ArrayList<>();
@@ -410,13 +410,13 @@ public final class AggregateTranslator {
   }
 
   /// Builds the input of the aggregation, with casts of arguments as extra columns.
-  private static final class Build {
+  private static final class InputBuilder {
     private final Piece piece;
     private final List<Expression> projections = new ArrayList<>();
     private final Map<Integer, Integer> copies = new HashMap<>();
     private boolean extended;
 
-    Build(Piece piece) {
+    InputBuilder(Piece piece) {
       this.piece = piece;
       for (int i = 0; i < piece.width(); i++) {
         projections.add(new Column(i, piece.plan().columns().get(i).type()));

@@ -234,7 +234,7 @@ public final class JoinTranslator {
         new JoinInput(translator, join.getRight(), leftWidth, width, carried, rightOwn).whole(open);
     boolean mayRepeat = join.getHints().contains(Hints.MAY_REPEAT);
     UnaryOperator<Piece> result =
-        joined -> (kind.showsRight() ? joined : truncated(joined, leftWidth)).filtered(above);
+        joined -> (kind.outputsBothSides() ? joined : truncated(joined, leftWidth)).filtered(above);
     Piece whole = result.apply(joins.join(narrowed, left, right, open, mayRepeat));
     if (first == null) {
       return whole;
@@ -367,9 +367,9 @@ public final class JoinTranslator {
 
   /// @param left has all its columns, in the order in which the right side refers to them
   private static Piece applied(JoinKind kind, Piece left, Piece right, int id) {
-    int width = left.width() + (kind.showsRight() ? right.positions().length : 0);
+    int width = left.width() + (kind.outputsBothSides() ? right.positions().length : 0);
     Piece shape =
-        kind.showsRight()
+        kind.outputsBothSides()
             ? JoinBuilder.shape(kind, left.shifted(0, width), right.shifted(left.width(), width))
             : left;
     List<OutputColumn> columns = shape.plan().columns();

@@ -12,7 +12,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.locking.LockedRows;
-import io.massifdb.planner.locking.Pin;
+import io.massifdb.planner.locking.PinnedRow;
 import io.massifdb.planner.partition.PartitionKeys;
 import io.massifdb.planner.piece.FirstRows;
 import io.massifdb.planner.piece.Piece;
@@ -75,12 +75,12 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     return node.getRowType().getFieldCount();
   }
 
-  private List<Pin> lockedPins() {
+  private List<PinnedRow> lockedPins() {
     return Each.filter(node.pins(), it -> it.scan() != null);
   }
 
   /// Returns the fields that the retest reads and those that identify a locked row.
-  private SortedSet<Integer> fields(Pin pin) {
+  private SortedSet<Integer> fields(PinnedRow pin) {
     SortedSet<Integer> fields =
         new TreeSet<>(translator.rex().fieldsRead(pin.id()).headSet(pin.columns().size()));
     if (pin.scan() != null) {
@@ -95,7 +95,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
     return fields;
   }
 
-  private Retest.OuterRow outerRow(Pin pin, Piece rows) {
+  private Retest.OuterRow outerRow(PinnedRow pin, Piece rows) {
     SortedSet<Integer> fields = fields(pin);
     return new Retest.OuterRow(
         pin.id(),
@@ -105,7 +105,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
             .toList());
   }
 
-  private LockedTable locked(Pin pin, Piece rows) {
+  private LockedTable locked(PinnedRow pin, Piece rows) {
     TableDescriptor table = table(pin);
     Function<String, Expression> columns =
         PartitionKeys.columnsOf(table.publicColumns())
@@ -170,7 +170,7 @@ record LateLocks(LockedRows node, RelTranslator translator, Leaves leaves) {
         : List.of(table);
   }
 
-  private static TableDescriptor table(Pin pin) {
+  private static TableDescriptor table(PinnedRow pin) {
     return requireNonNull(pin.scan()).getTable().unwrapOrThrow(TableDescriptor.class);
   }
 }

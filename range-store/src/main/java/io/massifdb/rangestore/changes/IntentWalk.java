@@ -27,13 +27,13 @@ public final class IntentWalk {
   private final long watchedBeforeLatch;
   private final Predicate<TransactionId> hasEnded;
   private final int runLength;
-  private final Map<TransactionId, Met> met = new LinkedHashMap<>();
+  private final Map<TransactionId, Found> met = new LinkedHashMap<>();
   private int left;
   private @Nullable Key stop;
 
   /// @param intent any one of a transaction's intents
   /// @param keys the keys of its intents, except those in skipped runs
-  public record Met(Intent intent, List<Key> keys) {}
+  public record Found(Intent intent, List<Key> keys) {}
 
   /**
    * @param watchedBeforeLatch {@link QuietIntents#watched} before the caller latched the spans
@@ -66,7 +66,7 @@ public final class IntentWalk {
     return spans;
   }
 
-  public Collection<Met> met() {
+  public Collection<Found> found() {
     return met.values();
   }
 
@@ -130,7 +130,7 @@ public final class IntentWalk {
   }
 
   private List<Key> keysOf(Intent intent) {
-    return met.computeIfAbsent(intent.transaction(), _ -> new Met(intent, new ArrayList<>()))
+    return met.computeIfAbsent(intent.transaction(), _ -> new Found(intent, new ArrayList<>()))
         .keys();
   }
 }

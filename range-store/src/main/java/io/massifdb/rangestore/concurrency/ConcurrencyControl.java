@@ -286,10 +286,10 @@ public final class ConcurrencyControl {
   }
 
   /// Called when the transaction has written intents at these keys, which replace its locks there.
-  public void intentsLaid(TransactionId transaction, List<Key> keys) {
+  public void intentsWritten(TransactionId transaction, List<Key> keys) {
     mutex.lock();
     try {
-      locks.intentsLaid(transaction, keys);
+      locks.intentsWritten(transaction, keys);
     } finally {
       mutex.unlock();
     }
@@ -310,7 +310,7 @@ public final class ConcurrencyControl {
   }
 
   /// Drops or downgrades the locks of a transaction that continues and may take others.
-  public void giveBack(TransactionId transaction, KeySpan span, LockStrength kept) {
+  public void downgrade(TransactionId transaction, KeySpan span, LockStrength kept) {
     complete(() ->
         wakeWaiters(
             kept == LockStrength.NONE

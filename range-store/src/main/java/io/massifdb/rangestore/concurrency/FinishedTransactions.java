@@ -15,18 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// is removed and it may be cached as aborted, while a lagging follower still has the intents.
 /// Thread-safe.
 public final class FinishedTransactions {
-  private final Map<TransactionId, Fate> fates = new ConcurrentHashMap<>();
+  private final Map<TransactionId, Outcome> fates = new ConcurrentHashMap<>();
   private final Queue<TransactionId> oldestFirst = new ConcurrentLinkedQueue<>();
   private final int entriesMax;
 
   /** {@code committedAt} is null for an aborted transaction. */
-  public record Fate(@Nullable Timestamp committedAt) {}
+  public record Outcome(@Nullable Timestamp committedAt) {}
 
   public FinishedTransactions(int entriesMax) {
     this.entriesMax = entriesMax;
   }
 
-  public void add(TransactionId transaction, Fate fate) {
+  public void add(TransactionId transaction, Outcome fate) {
     if (fates.putIfAbsent(transaction, fate) != null) {
       return;
     }
@@ -38,7 +38,7 @@ public final class FinishedTransactions {
   }
 
   /** Null if the transaction is alive or this store does not know. */
-  public @Nullable Fate find(TransactionId transaction) {
+  public @Nullable Outcome find(TransactionId transaction) {
     return fates.get(transaction);
   }
 }

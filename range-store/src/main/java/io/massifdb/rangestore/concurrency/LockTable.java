@@ -283,7 +283,7 @@ final class LockTable {
   }
 
   /** A transaction with many locks drops those that its intents replace and nobody waits for. */
-  void intentsLaid(TransactionId transaction, List<Key> keys) {
+  void intentsWritten(TransactionId transaction, List<Key> keys) {
     TreeSet<Key> held = keysOf.get(transaction);
     if (held == null || !budget.areMany(held.size())) {
       return;

@@ -1,7 +1,7 @@
 package io.massifdb.rangestore.concurrency;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
@@ -9,7 +9,7 @@ import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.port.KvSender;
-import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +25,11 @@ public final class TransactionPusher {
   }
 
   /** Null while the transaction has not ended, or its state is not known. */
-  public static @Nullable Fate fateOf(@Nullable RecordState state) {
+  public static @Nullable Outcome outcomeOf(@Nullable RecordState state) {
     return switch (state) {
-      case RecordState.Committed committed -> new Fate(committed.at());
+      case RecordState.Committed committed -> new Outcome(committed.at());
       // Unknown means that no record exists or can be created, so the intents can never commit.
-      case RecordState.Aborted _, RecordState.Unknown _ -> new Fate(null);
+      case RecordState.Aborted _, RecordState.Unknown _ -> new Outcome(null);
       case RecordState.Pending _, RecordState.Staging _, RecordState.Absent _ -> null;
       case null -> null;
     };
@@ -38,20 +38,20 @@ public final class TransactionPusher {
   /// Pushes the transaction, recovers it if needed, and returns its state. Returns null if that
   /// failed.
   public @Nullable RecordState push(
-      Intent intent, Timestamp pushTo, CoordinatorStanding coordinator, Duration budget) {
+      Intent intent, Timestamp pushTo, CoordinatorStatus coordinator, Duration budget) {
     return push(intent.anchor(), intent.transaction(), pushTo, coordinator, budget);
   }
 
   public @Nullable RecordState push(
       Key anchor, TransactionId transaction, Timestamp pushTo, Duration budget) {
-    return push(anchor, transaction, pushTo, CoordinatorStanding.ALIVE, budget);
+    return push(anchor, transaction, pushTo, CoordinatorStatus.ALIVE, budget);
   }
 
   private @Nullable RecordState push(
       Key anchor,
       TransactionId transaction,
       Timestamp pushTo,
-      CoordinatorStanding coordinator,
+      CoordinatorStatus coordinator,
       Duration budget) {
     Answer answer =
         sender.send(

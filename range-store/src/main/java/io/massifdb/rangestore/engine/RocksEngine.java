@@ -425,7 +425,7 @@ public final class RocksEngine implements Engine {
     try {
       database.disableFileDeletions();
     } catch (RocksDBException e) {
-      throw new EngineFailure("the damaged store does not let go of its files", e);
+      throw new EngineFailure("could not release the files of the damaged store", e);
     }
   }
 

@@ -19,7 +19,7 @@ public final class BatchCheck {
     }
     TransactionHeader header = batch.transaction();
     if (header != null && header.isBeginning() && !mayBegin(batch)) {
-      return "a transaction can begin at a range with a read only";
+      return "only a read can begin a transaction at a range";
     }
     int ends = 0;
     boolean rewrites = false;

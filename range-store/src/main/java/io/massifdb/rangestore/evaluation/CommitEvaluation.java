@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
 /// An instance serves one evaluation. The batch's writes are planned but not yet written when it is
 /// called.
 final class CommitEvaluation {
-  private final Turn turn;
+  private final BatchEvaluation turn;
   private final Key anchor;
   private final Key recordKey;
   private final List<PlannedWrite> writes;
   private final Answer[] answers;
 
-  CommitEvaluation(Turn turn, Key anchor, List<PlannedWrite> writes, Answer[] answers) {
+  CommitEvaluation(BatchEvaluation turn, Key anchor, List<PlannedWrite> writes, Answer[] answers) {
     this.turn = turn;
     this.anchor = anchor;
     this.writes = writes;
@@ -89,7 +89,7 @@ final class CommitEvaluation {
     switch (record) {
       case null -> {}
       case TransactionRecord.Pending pending when pending.finishing() -> {
-        lay();
+        writeIntents();
         return new Answer.Pushed(pending.at());
       }
       case TransactionRecord.Pending _, TransactionRecord.Staging _ -> {
@@ -98,14 +98,14 @@ final class CommitEvaluation {
       case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
           throw new AssertionError("settled before");
     }
-    if (writes.stream().anyMatch(write -> !write.isLaid())) {
-      return invalid("one-phase commit over intents laid before");
+    if (writes.stream().anyMatch(write -> !write.needsWrite())) {
+      return invalid("one-phase commit of a transaction that has written intents");
     }
     Timestamp at = turn.readTimestamp();
     if (fits(at)) {
       return expired(at, form.expiry()) ? refuseExpired() : commitInPlace(at);
     }
-    Timestamp fresh = turn.fresh.draw();
+    Timestamp fresh = turn.fresh.get();
     if (expired(fresh, form.expiry())) {
       return refuseExpired();
     }
@@ -144,14 +144,14 @@ final class CommitEvaluation {
     Timestamp at = turn.readTimestamp();
     switch (record) {
       case TransactionRecord.Pending pending when pending.finishing() -> {
-        lay();
+        writeIntents();
         return new Answer.Pushed(pending.at());
       }
       case TransactionRecord.Staging staging -> {
         if (!staging.at().equals(at)) {
           return invalid("staged at another timestamp before");
         }
-        lay();
+        writeIntents();
         return new Answer.Staged();
       }
       case null -> {}
@@ -164,10 +164,10 @@ final class CommitEvaluation {
         return refuseExpired();
       }
       put(new TransactionRecord.Staging(at, form.writes(), form.flushed()));
-      lay();
+      writeIntents();
       return new Answer.Staged();
     }
-    Timestamp fresh = turn.fresh.draw();
+    Timestamp fresh = turn.fresh.get();
     return expired(fresh, form.expiry()) ? refuseExpired() : push(fresh);
   }
 
@@ -178,7 +178,7 @@ final class CommitEvaluation {
     if (record == null) {
       put(new TransactionRecord.Pending(false, turn.readTimestamp()));
     }
-    lay();
+    writeIntents();
     return new Answer.Done();
   }
 
@@ -198,7 +198,7 @@ final class CommitEvaluation {
       case TransactionRecord.Pending pending when pending.finishing() ->
           at.isBefore(pending.at()) ? new Answer.Pushed(pending.at()) : committed(form);
       case TransactionRecord.Pending _ when at.isAfter(floor()) -> committed(form);
-      case TransactionRecord.Pending _ -> push(turn.fresh.draw());
+      case TransactionRecord.Pending _ -> push(turn.fresh.get());
       case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
           throw new AssertionError("settled before");
     };
@@ -238,7 +238,7 @@ final class CommitEvaluation {
 
   private Answer push(Timestamp fresh) {
     put(new TransactionRecord.Pending(true, fresh));
-    lay();
+    writeIntents();
     return new Answer.Pushed(fresh);
   }
 
@@ -246,8 +246,8 @@ final class CommitEvaluation {
     turn.writer.record(anchor, turn.own(), record);
   }
 
-  private void lay() {
-    WriteEvaluation.lay(turn, writes, anchor, answers);
+  private void writeIntents() {
+    WriteEvaluation.writeIntents(turn, writes, anchor, answers);
   }
 
   private static boolean expired(Timestamp at, Timestamp expiry) {

@@ -38,7 +38,7 @@ public final class Evaluator {
   }
 
   /// Returns the answers, or null if the batch hit a [BatchEvaluation#conflict].
-  public @Nullable List<Answer> evaluate(Turn turn) {
+  public @Nullable List<Answer> evaluate(BatchEvaluation turn) {
     List<Request> requests = turn.batch.requests();
     KeySpan hull = requests.getFirst().span();
     if (requests.size() < PROBED_MIN && hull.isPoint()) {
@@ -52,7 +52,7 @@ public final class Evaluator {
     }
   }
 
-  private @Nullable List<Answer> evaluate(Turn turn, List<Request> requests) {
+  private @Nullable List<Answer> evaluate(BatchEvaluation turn, List<Request> requests) {
     Answer[] answers = new Answer[requests.size()];
     List<PlannedWrite> planned = new ArrayList<>();
     Request.EndTransaction end = null;
@@ -108,12 +108,12 @@ public final class Evaluator {
         notDone(planned, answers, endIndex);
       }
     } else if (!planned.isEmpty()) {
-      WriteEvaluation.lay(turn, planned, anchor(turn), answers);
+      WriteEvaluation.writeIntents(turn, planned, anchor(turn), answers);
     }
     return List.copyOf(Arrays.asList(answers));
   }
 
-  private static Answer tooLarge(Turn turn) {
+  private static Answer tooLarge(BatchEvaluation turn) {
     return turn.refuse(
         Answer.Reason.TOO_LARGE,
         "the versions of a row that the transaction keeps for its savepoints and cursors exceed "
@@ -121,7 +121,7 @@ public final class Evaluator {
             + " bytes");
   }
 
-  private static Key anchor(Turn turn) {
+  private static Key anchor(BatchEvaluation turn) {
     Key anchor = turn.header().anchor();
     if (anchor == null) {
       throw new AssertionError("write without an anchor: " + turn.own());
@@ -174,7 +174,7 @@ public final class Evaluator {
         Answer.Reason.CANCELLED, "not done: another request of the batch was refused");
   }
 
-  private @Nullable Answer other(Turn turn, Request request, int index) {
+  private @Nullable Answer other(BatchEvaluation turn, Request request, int index) {
     return switch (request) {
       case Request.Get get -> reads.get(turn, get, index);
       case Request.Scan scan -> reads.scan(turn, scan, index);
@@ -205,7 +205,7 @@ public final class Evaluator {
     };
   }
 
-  private static Answer metaPut(Turn turn, Request.MetaPut put) {
+  private static Answer metaPut(BatchEvaluation turn, Request.MetaPut put) {
     byte[] present = turn.reader.meta(put.key());
     if (!Arrays.equals(present, put.expected())) {
       MetaCounter counter = put.counter();

@@ -10,5 +10,5 @@ public interface FreshTimestamp {
   ///
   /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if the oracle did not answer in
   ///   time
-  Timestamp draw();
+  Timestamp get();
 }

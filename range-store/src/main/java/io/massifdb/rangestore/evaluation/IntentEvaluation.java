@@ -5,7 +5,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.IntentLimits;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class IntentEvaluation {
   private IntentEvaluation() {}
 
-  public static Answer resolve(Turn turn, Request.ResolveIntent resolve) {
+  public static Answer resolve(BatchEvaluation turn, Request.ResolveIntent resolve) {
     BiConsumer<Key, Intent> resolution =
         (key, intent) ->
             turn.writer.resolve(
@@ -30,7 +30,7 @@ public final class IntentEvaluation {
                 resolve.committedAt(),
                 () -> turn.reader.newestAtOrBelow(key, intent.timestamp()));
     if (!resolve.span().isPoint()) {
-      turn.attempt.finished(resolve.transaction(), new Fate(resolve.committedAt()));
+      turn.attempt.finished(resolve.transaction(), new Outcome(resolve.committedAt()));
       return forEachIntent(turn, resolve.span(), resolve.transaction(), resolution);
     }
     Key key = resolve.span().start();
@@ -46,18 +46,18 @@ public final class IntentEvaluation {
     return new Answer.Done();
   }
 
-  private static boolean isPageFull(Turn turn) {
+  private static boolean isPageFull(BatchEvaluation turn) {
     return turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
   }
 
-  public static boolean hasIntent(Turn turn, Request.ResolveIntent resolve) {
+  public static boolean hasIntent(BatchEvaluation turn, Request.ResolveIntent resolve) {
     Intent intent = turn.reader.intent(resolve.span().start());
     return intent != null && intent.isOf(resolve.transaction());
   }
 
   /// Resolution is requested only after the record was seen COMMITTED, so no recovery needs the
   /// receipt any more.
-  public static Answer removeReceipt(Turn turn, Request.ResolveIntent resolve) {
+  public static Answer removeReceipt(BatchEvaluation turn, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
     if (turn.reader.hasReceipt(key, resolve.transaction())) {
       turn.writer.removeRecord(key, resolve.transaction());
@@ -67,7 +67,7 @@ public final class IntentEvaluation {
 
   /// Before a write, resolves a foreign intent whose commit was announced, in the writer's own
   /// command. Returns the new version, or null if the intent stays.
-  static @Nullable Version resolveAnnounced(Turn turn, Key key, @Nullable Intent intent) {
+  static @Nullable Version resolveAnnounced(BatchEvaluation turn, Key key, @Nullable Intent intent) {
     if (intent == null
         || intent.isOf(turn.own())
         || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
@@ -83,7 +83,7 @@ public final class IntentEvaluation {
 
   /// Leaves proof of the write, because the record may still say STAGING and garbage collection may
   /// remove the version. A recovery would then miss the write, and abort an acknowledged commit.
-  private static void keepProof(Turn turn, Key key, Intent intent) {
+  private static void keepProof(BatchEvaluation turn, Key key, Intent intent) {
     if (!key.equals(intent.anchor())) {
       turn.writer.receipt(key, intent.transaction());
     } else if (turn.reader.record(key, intent.transaction())
@@ -94,7 +94,7 @@ public final class IntentEvaluation {
     }
   }
 
-  static Answer trim(Turn turn, Request.TrimIntents trim) {
+  static Answer trim(BatchEvaluation turn, Request.TrimIntents trim) {
     return forEachIntent(
         turn,
         trim.span(),
@@ -107,7 +107,7 @@ public final class IntentEvaluation {
   }
 
   private static Answer forEachIntent(
-      Turn turn, KeySpan span, TransactionId owner, BiConsumer<Key, Intent> action) {
+      BatchEvaluation turn, KeySpan span, TransactionId owner, BiConsumer<Key, Intent> action) {
     try (IntentCursor cursor = turn.reader.intentsIn(span)) {
       while (cursor.advance()) {
         if (isPageFull(turn)) {

@@ -38,7 +38,7 @@ record PlannedWrite(
     record Ended(Answer answer) implements Placement {}
   }
 
-  boolean isLaid() {
+  boolean needsWrite() {
     return switch (placement) {
       case Placement.Fits _, Placement.NeedsFresh _ -> true;
       case Placement.There _, Placement.Ended _ -> false;

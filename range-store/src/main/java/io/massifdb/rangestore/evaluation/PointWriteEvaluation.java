@@ -1,12 +1,12 @@
 package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.kvapi.port.ScanEvaluator;
@@ -41,7 +41,7 @@ final class PointWriteEvaluation {
   /// Adds the write, or its refusal, to `planned`. Returns the answer if the row stays unchanged,
   /// and null after a conflict or if something was planned.
   @Nullable Answer plan(
-      Turn turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
+      BatchEvaluation turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
     Key key = write.key();
     Intent intent = turn.reader.intent(key);
     if (write.ofSnapshot()) {
@@ -59,10 +59,10 @@ final class PointWriteEvaluation {
     if (resolved != null) {
       intent = null;
     } else if (intent != null && !intent.isOf(turn.own())) {
-      return turn.conflict(Turn.Conflict.ofWrite(key, intent));
+      return turn.conflict(BatchEvaluation.Conflict.ofWrite(key, intent));
     }
     if (write.ofSnapshot() && turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
-      return turn.conflict(Turn.Conflict.ofWrite(Map.of()));
+      return turn.conflict(BatchEvaluation.Conflict.ofWrite(Map.of()));
     }
     Version newest = resolved != null ? resolved : turn.reader.newest(key);
     turn.writer.foundNewest(key, newest);
@@ -89,7 +89,7 @@ final class PointWriteEvaluation {
     }
     if (change.value() == null) {
       turn.deletedByProgram = key;
-      turn.attempt.rowFates().note(key, turn.own(), RowFate.Gone.DELETED);
+      turn.attempt.rowOutcomes().note(key, turn.own(), RowOutcome.Gone.DELETED);
     }
     planned.add(
         new PlannedWrite(
@@ -104,7 +104,7 @@ final class PointWriteEvaluation {
 
   /// Returns the answer if other transactions are changing the key but the snapshot has no row left
   /// to change, and otherwise null.
-  private @Nullable Answer missed(Turn turn, Request.PointWrite write, @Nullable Intent intent) {
+  private @Nullable Answer missed(BatchEvaluation turn, Request.PointWrite write, @Nullable Intent intent) {
     Key key = write.key();
     Timestamp at = turn.readTimestamp();
     Version newest = turn.reader.newest(key);
@@ -113,12 +113,12 @@ final class PointWriteEvaluation {
         && !turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
       return null;
     }
-    Departure departure = turn.departure(key, newest, intent);
+    DepartedRow departure = turn.departure(key, newest, intent);
     if (departure == null && wouldWrite(write, valueAt(turn, key, intent))) {
       return null;
     }
     if (intent != null && turn.attempt.hides(intent, at, turn.own())) {
-      return turn.conflict(Turn.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
+      return turn.conflict(BatchEvaluation.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
     }
     // The intent may have turned out to be committed just now.
     boolean matched = wouldWrite(write, valueAt(turn, key, intent));
@@ -130,12 +130,12 @@ final class PointWriteEvaluation {
       return ended;
     }
     Answer none = new Answer.Rewritten(noteRead(turn, key, null), 0, RowChange.NONE.output());
-    return matched && departure != null && departure.fate() == RowFate.Gone.TO_OTHER_PARTITION
+    return matched && departure != null && departure.fate() == RowOutcome.Gone.TO_OTHER_PARTITION
         ? turn.discard(new Answer.Outdated(departure))
         : none;
   }
 
-  private static byte @Nullable [] valueAt(Turn turn, Key key, @Nullable Intent intent) {
+  private static byte @Nullable [] valueAt(BatchEvaluation turn, Key key, @Nullable Intent intent) {
     return ReadEvaluation.valueAt(
             turn, intent, () -> turn.reader.newestAtOrBelow(key, turn.readTimestamp()))
         .value();
@@ -161,7 +161,7 @@ final class PointWriteEvaluation {
   }
 
   /// Returns an answer that ends the request before the program runs, or null.
-  private @Nullable Answer ended(Turn turn, Request.PointWrite write, @Nullable Version newest) {
+  private @Nullable Answer ended(BatchEvaluation turn, Request.PointWrite write, @Nullable Version newest) {
     Timestamp begin = turn.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
       Timestamp committed = turn.reader.ownVersion(write.key(), turn.own());
@@ -178,12 +178,12 @@ final class PointWriteEvaluation {
         : null;
   }
 
-  private static Key recordKey(Turn turn, Key anchor) {
+  private static Key recordKey(BatchEvaluation turn, Key anchor) {
     return LocalKeys.record(anchor, turn.own());
   }
 
   /// Recomputes the answer that the first request got.
-  private Answer again(Turn turn, Request.PointWrite write, Timestamp committed) {
+  private Answer again(BatchEvaluation turn, Request.PointWrite write, Timestamp committed) {
     Version beneath =
         turn.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
     try {
@@ -199,10 +199,10 @@ final class PointWriteEvaluation {
 
   /// Records the read of an unchanged row: at S if that sees the newest version, and otherwise at
   /// F.
-  private static Timestamp noteRead(Turn turn, Key key, @Nullable Version newest) {
+  private static Timestamp noteRead(BatchEvaluation turn, Key key, @Nullable Version newest) {
     Timestamp wanted = turn.readTimestamp();
     Timestamp at =
-        newest == null || !newest.timestamp().isAfter(wanted) ? wanted : turn.fresh.draw();
+        newest == null || !newest.timestamp().isAfter(wanted) ? wanted : turn.fresh.get();
     turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
     turn.tenure.cache().add(KeySpan.of(recordKey(turn, key)), turn.own().begin(), null);
     return at;

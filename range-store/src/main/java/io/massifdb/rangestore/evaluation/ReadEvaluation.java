@@ -2,7 +2,7 @@ package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Contention;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -49,7 +49,7 @@ public final class ReadEvaluation {
     this.cache = cache;
   }
 
-  @Nullable Answer get(Turn turn, Request.Get get, int index) {
+  @Nullable Answer get(BatchEvaluation turn, Request.Get get, int index) {
     Key key = get.key();
     Timestamp at = turn.readTimestamp();
     boolean locks = get.lock() != LockStrength.NONE;
@@ -57,10 +57,10 @@ public final class ReadEvaluation {
       return new Answer.Value(null, Timestamp.ZERO);
     }
     Intent intent = turn.reader.intent(key);
-    Turn.Conflict inTheWay = intent == null ? null : conflict(turn, get, intent);
+    BatchEvaluation.Conflict inTheWay = intent == null ? null : conflict(turn, get, intent);
     Version newest = locks ? turn.reader.newest(key) : null;
     boolean follows = get.condition() == LockCondition.IF_SAME_ROW;
-    Departure departure = follows ? turn.departure(key, newest, intent) : null;
+    DepartedRow departure = follows ? turn.departure(key, newest, intent) : null;
     if (departure != null && isPresent(turn.reader, key, at)) {
       return new Answer.Outdated(departure);
     }
@@ -78,8 +78,8 @@ public final class ReadEvaluation {
     boolean present = value.value() != null;
     if (locks && get.condition() == LockCondition.IF_ABSENT) {
       LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
-      Turn.LockWish wish =
-          new Turn.LockWish(
+      BatchEvaluation.WantedLock wish =
+          new BatchEvaluation.WantedLock(
               key,
               lock,
               get.waitPolicy(),
@@ -90,14 +90,14 @@ public final class ReadEvaluation {
     } else if (locks && get.condition().locks(present)) {
       TransactionId newer =
           newerWriter(turn, newest, intent, admitsUpdates(turn, key, get.lock(), follows));
-      turn.wishes.add(new Turn.LockWish(key, get.lock(), get.waitPolicy(), index, newer, false));
+      turn.wishes.add(new BatchEvaluation.WantedLock(key, get.lock(), get.waitPolicy(), index, newer, false));
     }
     return value;
   }
 
   /// KEY_SHARED tolerates newer updates, unless it follows rows and had to wait: that update may
   /// have changed a unique key.
-  private static boolean admitsUpdates(Turn turn, Key key, LockStrength lock, boolean follows) {
+  private static boolean admitsUpdates(BatchEvaluation turn, Key key, LockStrength lock, boolean follows) {
     return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
   }
 
@@ -107,7 +107,7 @@ public final class ReadEvaluation {
   }
 
   static Answer.Value valueAt(
-      Turn turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
+      BatchEvaluation turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
     if (intent != null && intent.isOf(turn.own())) {
       Intent.Provisional visible = intent.visible(turn.header().readSequence());
       if (visible != null) {
@@ -127,7 +127,7 @@ public final class ReadEvaluation {
         value, version == null || value == null ? Timestamp.ZERO : version.timestamp());
   }
 
-  @Nullable Answer scan(Turn turn, Request.Scan scan, int index) {
+  @Nullable Answer scan(BatchEvaluation turn, Request.Scan scan, int index) {
     Timestamp at = turn.readTimestamp();
     boolean locks = scan.lock() != LockStrength.NONE;
     Predicate<Key> skipped =
@@ -164,8 +164,8 @@ public final class ReadEvaluation {
     if (turn.isBelowGcThreshold(at)) {
       return tooOld(turn, at);
     }
-    List<Departure> departures = new ArrayList<>();
-    boolean outdated = locks && wishRows(turn, scan, index, output.matchedKeys(), departures);
+    List<DepartedRow> departures = new ArrayList<>();
+    boolean outdated = locks && requestRowLocks(turn, scan, index, output.matchedKeys(), departures);
     try {
       // Rows are computed in batches, so the last batch may fail only here.
       Answer answer = output.answer(outcome.resume());
@@ -184,7 +184,7 @@ public final class ReadEvaluation {
   /// Returns the lock that a scan wants at a key with a foreign intent. A row that the scan does
   /// not select is passed as by a plain read, or the scan would wait for every large transaction in
   /// its span.
-  private LockStrength lockAt(Turn turn, Request.Scan scan, Key key, Intent intent) {
+  private LockStrength lockAt(BatchEvaluation turn, Request.Scan scan, Key key, Intent intent) {
     boolean wouldWait =
         scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
             && scan.lock() != LockStrength.SPECULATIVE
@@ -193,7 +193,7 @@ public final class ReadEvaluation {
     return wouldWait && !maySelect(turn, scan, key) ? LockStrength.NONE : scan.lock();
   }
 
-  private boolean maySelect(Turn turn, Request.Scan scan, Key key) {
+  private boolean maySelect(BatchEvaluation turn, Request.Scan scan, Key key) {
     if (Collections.binarySearch(
             scan.overlay(), new KeyValue(key, null), Comparator.comparing(KeyValue::key))
         >= 0) {
@@ -213,14 +213,14 @@ public final class ReadEvaluation {
 
   /// Requests the locks of a scan. Returns true if the scan follows rows and one of them has
   /// changed.
-  private static boolean wishRows(
-      Turn turn, Request.Scan scan, int index, List<Key> rows, List<Departure> departures) {
+  private static boolean requestRowLocks(
+      BatchEvaluation turn, Request.Scan scan, int index, List<Key> rows, List<DepartedRow> departures) {
     boolean follows = scan.followsRows();
     boolean changed = false;
     for (Key key : rows) {
       Version newest = turn.reader.newest(key);
       Intent intent = turn.reader.intent(key);
-      Departure departure = follows ? turn.departure(key, newest, intent) : null;
+      DepartedRow departure = follows ? turn.departure(key, newest, intent) : null;
       if (departure != null) {
         departures.add(departure);
         continue;
@@ -229,14 +229,14 @@ public final class ReadEvaluation {
           newerWriter(turn, newest, intent, admitsUpdates(turn, key, scan.lock(), follows));
       changed |= newer != null;
       turn.wishes.add(
-          new Turn.LockWish(
+          new BatchEvaluation.WantedLock(
               key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
     }
     return follows && (changed || !departures.isEmpty());
   }
 
   /// Whether the scan may read the whole range, so that writers should not wait for it.
-  private static boolean isLong(Turn turn, Request.Scan scan) {
+  private static boolean isLong(BatchEvaluation turn, Request.Scan scan) {
     return turn.batch.requests().size() == 1
         && scan.lock() == LockStrength.NONE
         && scan.rowLimit() == 0
@@ -247,7 +247,7 @@ public final class ReadEvaluation {
   /// Scans without latches. The intents, the snapshot and the timestamp cache are handled under the
   /// latches first. After that, writes in the span go above S, so the snapshot stays valid.
   private MvccScan.Outcome scanSnapshot(
-      Turn turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
+      BatchEvaluation turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
     try (RowCache.Filling filling = cache.begin(scan.span());
         Engine.Snapshot snapshot = turn.longRead().snapshot()) {
       note(turn, scan, null);
@@ -271,7 +271,7 @@ public final class ReadEvaluation {
   }
 
   /// Records the read in the timestamp cache, up to the resume key.
-  private static void note(Turn turn, Request.Scan scan, @Nullable Key resume) {
+  private static void note(BatchEvaluation turn, Request.Scan scan, @Nullable Key resume) {
     KeySpan covered = covered(scan, resume);
     for (KeySpan span : scan.guarded()) {
       KeySpan read = span.intersect(covered);
@@ -291,13 +291,13 @@ public final class ReadEvaluation {
   }
 
   /// A locking read needs the newest state, so intents above S block it too.
-  private static boolean blocks(Turn turn, Intent intent, LockStrength lock) {
+  private static boolean blocks(BatchEvaluation turn, Intent intent, LockStrength lock) {
     return waitsFor(intent, lock)
         ? turn.attempt.isLive(intent, turn.own())
         : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
   }
 
-  private static Turn.@Nullable Conflict conflict(Turn turn, Request.Get get, Intent intent) {
+  private static BatchEvaluation.@Nullable Conflict conflict(BatchEvaluation turn, Request.Get get, Intent intent) {
     boolean passes =
         !get.condition().locks(false) && !isPresent(turn.reader, get.key(), turn.readTimestamp());
     LockStrength lock = passes ? LockStrength.NONE : get.lock();
@@ -307,7 +307,7 @@ public final class ReadEvaluation {
         : null;
   }
 
-  private Turn.Conflict conflict(Turn turn, Request.Scan scan, Map<Key, Intent> intents) {
+  private BatchEvaluation.Conflict conflict(BatchEvaluation turn, Request.Scan scan, Map<Key, Intent> intents) {
     // The first intent decides how to wait, since the scan may reach its limit before the others.
     Map.Entry<Key, Intent> first = intents.entrySet().iterator().next();
     LockStrength lock = lockAt(turn, scan, first.getKey(), first.getValue());
@@ -320,14 +320,14 @@ public final class ReadEvaluation {
     return conflict(turn, alike, lock, lock == scan.lock() ? scan.waitPolicy() : WaitPolicy.WAIT);
   }
 
-  private static Turn.Conflict conflict(
-      Turn turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
+  private static BatchEvaluation.Conflict conflict(
+      BatchEvaluation turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
     Map<Key, Intent> awaited = new LinkedHashMap<>(intents);
     awaited.values().removeIf(intent -> !waitsFor(intent, lock));
     if (!awaited.isEmpty()) {
-      return Turn.Conflict.ofLock(awaited, lock, waitPolicy);
+      return BatchEvaluation.Conflict.ofLock(awaited, lock, waitPolicy);
     }
-    return Turn.Conflict.ofRead(
+    return BatchEvaluation.Conflict.ofRead(
         intents, turn.readTimestamp(), lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
   }
 
@@ -336,13 +336,13 @@ public final class ReadEvaluation {
     return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
   }
 
-  private static boolean isLeftOut(Turn turn, Key key, LockStrength strength) {
+  private static boolean isLeftOut(BatchEvaluation turn, Key key, LockStrength strength) {
     return turn.attempt.isSkipped(key)
         || (strength != LockStrength.NONE && turn.lockedByOthers.test(key, strength));
   }
 
   private static @Nullable TransactionId newerWriter(
-      Turn turn, @Nullable Version newest, @Nullable Intent intent, boolean admitsUpdates) {
+      BatchEvaluation turn, @Nullable Version newest, @Nullable Intent intent, boolean admitsUpdates) {
     TransactionId newer =
         newest != null
                 && newest.timestamp().isAfter(turn.readTimestamp())
@@ -364,13 +364,13 @@ public final class ReadEvaluation {
     return newest != null && newest.value() == null;
   }
 
-  private static Answer tooOld(Turn turn, Timestamp at) {
+  private static Answer tooOld(BatchEvaluation turn, Timestamp at) {
     return turn.refuse(
         Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
   }
 
   /** Validates one page of the span. */
-  @Nullable Answer refresh(Turn turn, Request.Refresh refresh) {
+  @Nullable Answer refresh(BatchEvaluation turn, Request.Refresh refresh) {
     if (refresh.ofLock()) {
       return Objects.requireNonNullElse(turn.refuseLostLock(refresh), new Answer.Done());
     }
@@ -380,9 +380,9 @@ public final class ReadEvaluation {
       return new Answer.Partial(span.start());
     }
     Answer refused = validate(turn, page, refresh.from(), refresh.to());
-    Turn.Conflict met = turn.conflict();
+    BatchEvaluation.Conflict met = turn.conflict();
     if (met != null && refresh.patient()) {
-      return turn.conflict(Turn.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
+      return turn.conflict(BatchEvaluation.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
     }
     if (refused != null || turn.conflict() != null) {
       return refused;
@@ -393,12 +393,12 @@ public final class ReadEvaluation {
 
   /// Returns a refusal if a read of the span at `from` is not valid at `to`. Returns null if it is
   /// valid, or if a conflict was recorded.
-  static @Nullable Answer validate(Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+  static @Nullable Answer validate(BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
     boolean changed =
         foreign.size() == 1 && turn.attempt.committedAt(foreign.values().iterator().next()) != null;
     if (!changed && !foreign.isEmpty()) {
-      return turn.conflict(Turn.Conflict.ofRefresh(foreign, to));
+      return turn.conflict(BatchEvaluation.Conflict.ofRefresh(foreign, to));
     }
     changed = changed || turn.reader.hasForeignVersion(span, from, to, turn.own());
     if (turn.isBelowGcThreshold(from)) {
@@ -418,7 +418,7 @@ public final class ReadEvaluation {
   /// Returns one intent that is committed in `(from, to]`, or else the first few that may still
   /// commit at or below `to`, even if they were written below `from` (scenario F26).
   private static Map<Key, Intent> foreignIntents(
-      Turn turn, KeySpan span, Timestamp from, Timestamp to) {
+      BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> found = new LinkedHashMap<>();
     try (IntentCursor cursor = turn.reader.intentsIn(span)) {
       while (found.size() <= turn.reader.intents().limits().many() && cursor.advance()) {
@@ -436,7 +436,7 @@ public final class ReadEvaluation {
     return found;
   }
 
-  Answer queryIntent(Turn turn, Request.QueryIntent query) {
+  Answer queryIntent(BatchEvaluation turn, Request.QueryIntent query) {
     Key key = query.key();
     Intent intent = turn.reader.intent(key);
     boolean laid =
@@ -456,11 +456,11 @@ public final class ReadEvaluation {
     return new Answer.InPlace(false);
   }
 
-  Answer metaGet(Turn turn, Request.MetaGet get) {
+  Answer metaGet(BatchEvaluation turn, Request.MetaGet get) {
     return new Answer.Value(turn.reader.meta(get.key()), Timestamp.ZERO);
   }
 
-  Answer metaScan(Turn turn, Request.MetaScan scan) {
+  Answer metaScan(BatchEvaluation turn, Request.MetaScan scan) {
     List<KeyValue> pairs = new ArrayList<>();
     try (EngineIterator iterator = turn.reader.metaIterator(scan.span())) {
       if (scan.reverse()) {

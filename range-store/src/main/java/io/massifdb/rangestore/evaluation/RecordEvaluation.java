@@ -1,7 +1,7 @@
 package io.massifdb.rangestore.evaluation;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RecordState;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// [CommitEvaluation] handles the coordinator's commit and abort. Everything runs under the
 /// record's latch, and every change is a compare-and-set on the status and C.
 public final class RecordEvaluation {
-  Answer push(Turn turn, Request.PushTransaction push) {
+  Answer push(BatchEvaluation turn, Request.PushTransaction push) {
     Key anchor = push.anchor();
     TransactionId pushee = push.pushee();
     Key recordKey = LocalKeys.record(anchor, pushee);
@@ -38,7 +38,7 @@ public final class RecordEvaluation {
     return new Answer.State(state);
   }
 
-  private static boolean isGone(CoordinatorStanding coordinator) {
+  private static boolean isGone(CoordinatorStatus coordinator) {
     return switch (coordinator) {
       case ALIVE, SILENT -> false;
       case UNREACHABLE, ENDED -> true;
@@ -46,7 +46,7 @@ public final class RecordEvaluation {
   }
 
   private static RecordState pending(
-      Turn turn, Request.PushTransaction push, Key recordKey, TransactionRecord.Pending pending) {
+      BatchEvaluation turn, Request.PushTransaction push, Key recordKey, TransactionRecord.Pending pending) {
     // A transaction that flushed writes may still return results while its heartbeats are trusted
     // (scenario F28), so only its gateway's report that it has ended counts. A finishing one reads
     // no more.
@@ -70,7 +70,7 @@ public final class RecordEvaluation {
 
   /// A transaction without a record is alive until it has been silent for the timeout since the
   /// first inquiry (scenario F10).
-  private static RecordState absent(Turn turn, Request.PushTransaction push, Key recordKey) {
+  private static RecordState absent(BatchEvaluation turn, Request.PushTransaction push, Key recordKey) {
     RecordState trace = trace(turn, push.anchor(), push.pushee());
     if (trace != null) {
       return trace;
@@ -83,7 +83,7 @@ public final class RecordEvaluation {
 
   /// For a transaction without a record, returns Committed if the anchor has its version, Unknown
   /// if it is too old to tell, and otherwise null.
-  private static @Nullable RecordState trace(Turn turn, Key anchor, TransactionId transaction) {
+  private static @Nullable RecordState trace(BatchEvaluation turn, Key anchor, TransactionId transaction) {
     Timestamp committed = turn.reader.ownVersion(anchor, transaction);
     if (committed != null) {
       return new RecordState.Committed(committed);
@@ -94,13 +94,13 @@ public final class RecordEvaluation {
     return tooOld ? new RecordState.Unknown() : null;
   }
 
-  private static RecordState abort(Turn turn, Key anchor, TransactionId transaction) {
+  private static RecordState abort(BatchEvaluation turn, Key anchor, TransactionId transaction) {
     turn.writer.record(anchor, transaction, new TransactionRecord.Aborted());
     turn.tenure.liveness().forget(LocalKeys.record(anchor, transaction));
     return new RecordState.Aborted();
   }
 
-  public Answer recover(Turn turn, Request.RecoverTransaction recover) {
+  public Answer recover(BatchEvaluation turn, Request.RecoverTransaction recover) {
     Key anchor = recover.anchor();
     TransactionId transaction = recover.transaction();
     TransactionRecord record = turn.reader.record(anchor, transaction);
@@ -127,7 +127,7 @@ public final class RecordEvaluation {
     return new Answer.State(state);
   }
 
-  Answer heartbeat(Turn turn, Request.HeartbeatTransaction heartbeat) {
+  Answer heartbeat(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
     TransactionRecord record = turn.reader.record(heartbeat.anchor(), heartbeat.transaction());
     return switch (record) {
       case TransactionRecord.Aborted _ -> new Answer.Aborted();
@@ -140,7 +140,7 @@ public final class RecordEvaluation {
 
   /// The record is not created yet, or was removed. An ABORTED record is removed only when it can
   /// never be created again, which a returning coordinator must learn (scenario F28).
-  private static Answer absentHeartbeat(Turn turn, Request.HeartbeatTransaction heartbeat) {
+  private static Answer absentHeartbeat(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
     return switch (trace(turn, heartbeat.anchor(), heartbeat.transaction())) {
       case RecordState.Committed(Timestamp at) -> new Answer.AlreadyCommitted(at);
       case RecordState.Unknown _ -> new Answer.Aborted();
@@ -153,7 +153,7 @@ public final class RecordEvaluation {
     };
   }
 
-  private static Answer heard(Turn turn, Request.HeartbeatTransaction heartbeat) {
+  private static Answer heard(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
     Key record = LocalKeys.record(heartbeat.anchor(), heartbeat.transaction());
     turn.tenure.liveness().heard(record);
     return new Answer.Done();
@@ -161,7 +161,7 @@ public final class RecordEvaluation {
 
   /// Removes a COMMITTED record, whose intents must be resolved, or an ABORTED one whose B is at or
   /// below the record threshold.
-  public Answer remove(Turn turn, Request.RemoveRecord remove) {
+  public Answer remove(BatchEvaluation turn, Request.RemoveRecord remove) {
     TransactionRecord record = turn.reader.record(remove.anchor(), remove.transaction());
     return switch (record) {
       case null -> new Answer.Done();
@@ -176,7 +176,7 @@ public final class RecordEvaluation {
     };
   }
 
-  private static Answer removed(Turn turn, Request.RemoveRecord remove) {
+  private static Answer removed(BatchEvaluation turn, Request.RemoveRecord remove) {
     turn.writer.removeRecord(remove.anchor(), remove.transaction());
     turn.tenure.liveness().forget(LocalKeys.record(remove.anchor(), remove.transaction()));
     return new Answer.Done();

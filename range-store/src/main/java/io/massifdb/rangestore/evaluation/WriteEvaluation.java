@@ -22,7 +22,7 @@ public final class WriteEvaluation {
   private static final int NO_VALUE = 0;
 
   /// Plans one write. Returns null if a foreign intent blocks it.
-  @Nullable PlannedWrite plan(Turn turn, Request request, int index) {
+  @Nullable PlannedWrite plan(BatchEvaluation turn, Request request, int index) {
     return switch (request) {
       case Request.Put put ->
           plan(turn, index, put.key(), put.sequence(), put.value(), put.readAt(), false);
@@ -65,7 +65,7 @@ public final class WriteEvaluation {
   }
 
   private @Nullable PlannedWrite plan(
-      Turn turn,
+      BatchEvaluation turn,
       int index,
       Key key,
       int sequence,
@@ -77,7 +77,7 @@ public final class WriteEvaluation {
     if (newest != null) {
       intent = null;
     } else if (intent != null && !intent.isOf(turn.own())) {
-      turn.conflict(Turn.Conflict.ofWrite(inTheWay(turn, index, key, intent)));
+      turn.conflict(BatchEvaluation.Conflict.ofWrite(blockingIntents(turn, index, key, intent)));
       return null;
     }
     Placement placement;
@@ -102,10 +102,10 @@ public final class WriteEvaluation {
 
   /// Returns the intent and, if its transaction has ended, its intents at the keys of the batch's
   /// later writes. Resolving them together keeps a large batch from starting over for each.
-  private static Map<Key, Intent> inTheWay(Turn turn, int index, Key key, Intent intent) {
+  private static Map<Key, Intent> blockingIntents(BatchEvaluation turn, int index, Key key, Intent intent) {
     Map<Key, Intent> found = new LinkedHashMap<>();
     found.put(key, intent);
-    if (turn.attempt.fate(intent.transaction()) == null) {
+    if (turn.attempt.outcome(intent.transaction()) == null) {
       return found;
     }
     List<Request> requests = turn.batch.requests();
@@ -121,7 +121,7 @@ public final class WriteEvaluation {
 
   /// Whether the key certainly has no version from B or the read timestamp on, so that no lookup is
   /// needed.
-  private static boolean isUnwritten(Turn turn, Key key, @Nullable Timestamp readAt) {
+  private static boolean isUnwritten(BatchEvaluation turn, Key key, @Nullable Timestamp readAt) {
     Timestamp begin = turn.own().begin();
     Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
     return turn.tenure.written().isUnwrittenSince(key, since);
@@ -129,7 +129,7 @@ public final class WriteEvaluation {
 
   /// Returns the answer that rules out the write, or null. The checks are in order of precedence.
   private static @Nullable Answer refusal(
-      Turn turn, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
+      BatchEvaluation turn, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
     Timestamp begin = turn.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
       Timestamp committed = turn.reader.ownVersion(key, turn.own());
@@ -149,7 +149,7 @@ public final class WriteEvaluation {
 
   /// Returns an answer if garbage collection may have removed the attempt's traces or what it
   /// reads, and otherwise null.
-  static @Nullable Answer tooOld(Turn turn) {
+  static @Nullable Answer tooOld(BatchEvaluation turn) {
     Timestamp threshold = turn.state().gcThreshold();
     if (turn.own().begin().compareTo(threshold) <= 0 && threshold.isAfter(Timestamp.ZERO)) {
       return turn.discard(
@@ -162,7 +162,7 @@ public final class WriteEvaluation {
 
   /// Returns ConditionFailed if a live value exists, which counts as a read at S.
   private static @Nullable Answer failedCondition(
-      Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+      BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
     Intent.Provisional above = own == null ? null : own.newest();
     byte[] existing = above != null ? above.value() : newest == null ? null : newest.value();
     if (existing == null) {
@@ -174,7 +174,7 @@ public final class WriteEvaluation {
     return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
   }
 
-  static Placement place(Turn turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+  static Placement place(BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
     Timestamp at = turn.readTimestamp();
     boolean fits =
         (newest == null || newest.timestamp().isBefore(at))
@@ -185,21 +185,21 @@ public final class WriteEvaluation {
   }
 
   /// Writes intents, at S where possible and otherwise at F.
-  static void lay(Turn turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
+  static void writeIntents(BatchEvaluation turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
     for (PlannedWrite write : writes) {
       answers[write.index()] =
           switch (write.placement()) {
             case Placement.There there -> new Answer.Placed(there.at());
             case Placement.Ended ended -> ended.answer();
             case Placement.Fits _ ->
-                new Answer.Placed(layIntent(turn, write, anchor, turn.readTimestamp()));
+                new Answer.Placed(writeIntent(turn, write, anchor, turn.readTimestamp()));
             case Placement.NeedsFresh _ ->
-                new Answer.Placed(layIntent(turn, write, anchor, turn.fresh.draw()));
+                new Answer.Placed(writeIntent(turn, write, anchor, turn.fresh.get()));
           };
     }
   }
 
-  private static Timestamp layIntent(Turn turn, PlannedWrite write, Key anchor, Timestamp at) {
+  private static Timestamp writeIntent(BatchEvaluation turn, PlannedWrite write, Key anchor, Timestamp at) {
     Intent.Provisional value = new Intent.Provisional(write.sequence(), write.value());
     Intent own = write.ownIntent();
     Intent intent =
@@ -217,7 +217,7 @@ public final class WriteEvaluation {
   }
 
   /** Commits the writes in place, without intents (one phase). */
-  static void commit(Turn turn, List<PlannedWrite> writes, Timestamp at) {
+  static void commit(BatchEvaluation turn, List<PlannedWrite> writes, Timestamp at) {
     for (PlannedWrite write : writes) {
       turn.writer.version(write.key(), at, turn.own(), write.value());
       if (write.ownIntent() != null) {

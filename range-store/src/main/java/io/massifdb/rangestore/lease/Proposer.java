@@ -28,13 +28,13 @@ public final class Proposer {
   }
 
   public CompletableFuture<ProposalOutcome> propose(
-      Tenure tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
+      LeaseState tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
     return propose(tenure, epoch, writer, effects, null);
   }
 
   /// @param hold the evaluation's hold, which ends when the command gets its sequence
   public CompletableFuture<ProposalOutcome> propose(
-      Tenure tenure,
+      LeaseState tenure,
       RangeEpoch epoch,
       MvccWriter writer,
       Command.Effects effects,
@@ -50,7 +50,7 @@ public final class Proposer {
   }
 
   public CompletableFuture<ProposalOutcome> changeReplicas(
-      Tenure tenure, RangeEpoch epoch, List<ReplicaChange> changes, Command.Effects effects) {
+      LeaseState tenure, RangeEpoch epoch, List<ReplicaChange> changes, Command.Effects effects) {
     byte[] encoded = encode(tenure, epoch, new MvccWriter(), effects);
     lock.lock();
     try {
@@ -61,7 +61,7 @@ public final class Proposer {
     }
   }
 
-  private void place(byte[] encoded, Tenure tenure, ClosingTracker.@Nullable Hold hold) {
+  private void place(byte[] encoded, LeaseState tenure, ClosingTracker.@Nullable Hold hold) {
     if (hold != null) {
       hold.end();
     }
@@ -70,7 +70,7 @@ public final class Proposer {
   }
 
   private static byte[] encode(
-      Tenure tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
+      LeaseState tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
     tenure.written().note(writer.writtenRows(), writer.newest());
     if (writer.touchesIntents()) {
       tenure.written().noteIntents(writer.batch());

@@ -20,7 +20,7 @@ public final class LoadSettings {
           Duration.ofSeconds(1),
           Duration.ofDays(7),
           "how long a small range is not merged after it had an eighth of range.split_load, and the"
-              + " least time between moves of a border");
+              + " least time between moves of a split point");
 
   private LoadSettings() {}
 }

@@ -92,7 +92,7 @@ final class LogRecovery {
   private void replay(Segment segment, boolean last) throws IOException {
     byte[] bytes = disk.read(segment.name);
     if (!SegmentHeader.isSound(bytes, segment.number)) {
-      if (!last || laterProof(bytes, 0, segment.number)) {
+      if (!last || hasLaterSyncedData(bytes, 0, segment.number)) {
         throw damaged(segment, 0);
       }
       unsynced.add(segment.name); // a crash came before its first sync
@@ -104,7 +104,7 @@ final class LogRecovery {
     while (!sealed) {
       LogRecord record = LogRecordCodec.decode(bytes, offset, segment.number);
       if (record == null) {
-        if (!last || laterProof(bytes, offset, segment.number)) {
+        if (!last || hasLaterSyncedData(bytes, offset, segment.number)) {
           throw damaged(segment, offset);
         }
         break;
@@ -124,7 +124,7 @@ final class LogRecovery {
 
   /// Whether a valid later batch or a seal follows the offset. Either proves that the data at the
   /// offset was durable.
-  private boolean laterProof(byte[] bytes, int offset, long segment) {
+  private boolean hasLaterSyncedData(byte[] bytes, int offset, long segment) {
     int from = LogRecordCodec.align(offset);
     for (int at = from; at < bytes.length; at += LogRecordCodec.ALIGNMENT) {
       if (LogRecordCodec.looksLikeBatch(bytes, at)
@@ -198,7 +198,7 @@ final class LogRecovery {
     FoundGroup group = groups.get(range);
     if (group == null) {
       throw new LogCorruption(
-          "the Raft log speaks of unknown range %d in %s at byte %d"
+          "the Raft log refers to unknown range %d in %s at byte %d"
               .formatted(range, segment.name, offset));
     }
     return group;

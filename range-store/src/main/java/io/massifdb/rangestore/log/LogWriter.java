@@ -52,7 +52,7 @@ final class LogWriter {
 
   /// Durably seals the previous run's last segment after its last valid record. An existing seal is
   /// synced too, because a killed process may have left it in the page cache.
-  void endFound(boolean sealed) throws IOException {
+  void sealRecoveredSegment(boolean sealed) throws IOException {
     if (segments.isEmpty()) {
       return;
     }
@@ -142,7 +142,7 @@ final class LogWriter {
   }
 
   /** The oldest segment, if it should be emptied by copying what is live. */
-  @Nullable Segment copiedForward() {
+  @Nullable Segment segmentToCopyForward() {
     Segment oldest = segments.getFirst();
     boolean few = oldest.liveBytes > 0 && oldest.liveBytes < settings.segmentBytes() / 4;
     return segments.size() > settings.segmentsKept() && few ? oldest : null;

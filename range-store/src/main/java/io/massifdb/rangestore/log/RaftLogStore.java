@@ -77,7 +77,7 @@ public final class RaftLogStore implements AutoCloseable {
     this.writer = new LogWriter(disk, directory, settings, found.segments, found.lastBatch);
     destroyed.putAll(found.destroyed);
     found.groups.forEach((range, group) -> groups.put(range, restore(range, group)));
-    writer.endFound(found.sealed);
+    writer.sealRecoveredSegment(found.sealed);
     writer.roll(checkpoint());
     this.task = scheduler.spawnLoop("raft-log", scheduler.vital(this::run));
   }
@@ -338,7 +338,7 @@ public final class RaftLogStore implements AutoCloseable {
   /** The live entries of the oldest segment when there are too many segments and it holds few. */
   private List<Slot> stragglers() {
     return locked(() -> {
-      Segment oldest = writer.copiedForward();
+      Segment oldest = writer.segmentToCopyForward();
       List<Slot> found = new ArrayList<>();
       if (oldest != null) {
         for (GroupLog group : groups.values()) {

@@ -74,7 +74,7 @@ final class AbsentVoter {
   /// Grants the vote only if no group was opened meanwhile, which might have voted differently.
   private void voted(NodeId from, RangeId range, Message.VoteRequest request) {
     underWay.remove(range, request.to());
-    if (request.to() > loop.goneReplica(range)) {
+    if (request.to() > loop.highestRemovedReplica(range)) {
       loop.opening().ifAbsent(range, () -> send(from, range, request, request.term(), false));
     }
   }

@@ -56,10 +56,10 @@ final class Group {
   private final ApplyQueue applyQueue;
   private final GroupLease lease;
   private final LeadershipChecks checks;
-  private final HandOver handOver;
+  private final LeadershipTransfer handOver;
   private final GroupHandle handle;
-  private final Publication publication;
-  private final Installation installation;
+  private final GroupPublisher publication;
+  private final SnapshotInstallation installation;
   private final GroupSleep sleep;
   private final DurabilityOrder durability;
   private final HeldAppends appends;
@@ -82,14 +82,14 @@ final class Group {
     this.lease =
         new GroupLease(replicaId, loop.settings().lease().length(loop.settings().promise()));
     this.checks = new LeadershipChecks(node);
-    this.handOver = new HandOver(node, lease);
+    this.handOver = new LeadershipTransfer(node, lease);
     this.applyQueue = new ApplyQueue(loop, range);
     this.promiseForgotten = !isAlone(applied.configuration());
     this.handle =
         new GroupHandle(
             loop, this, log, lease, GroupHandle.View.idle(node.term(), node.configuration()));
-    this.publication = new Publication(loop, this, node, lease, pending);
-    this.installation = new Installation(loop, this);
+    this.publication = new GroupPublisher(loop, this, node, lease, pending);
+    this.installation = new SnapshotInstallation(loop, this);
     this.sleep = new GroupSleep(loop, this, node, lease);
     this.appends = new HeldAppends(node, loop.pace(), addresses, this::sendAppend);
     this.durability = new DurabilityOrder(replicaId, storage.initialState().hardState());
@@ -145,7 +145,7 @@ final class Group {
     }
     appends.sendAll();
     node.tick();
-    if (Succession.isTurnOf(this, node, loop)) {
+    if (FailoverElection.shouldCampaign(this, node, loop)) {
       node.campaign();
     }
     pending.tick(loop.ticks());
@@ -196,7 +196,7 @@ final class Group {
     }
     node.step(message);
     sleep.stepped(from, message, sign);
-    if (Succession.isAheadOfCandidate(node, message) && !sleep.isAsleep()) {
+    if (FailoverElection.isAheadOfCandidate(node, message) && !sleep.isAsleep()) {
       node.campaign();
     }
     loop.dirty(this);
@@ -292,7 +292,7 @@ final class Group {
     NodeId to = addresses.of(message.to());
     if (to != null && !isCandidacyWhileStalled(message)) {
       sleep.sending(message);
-      loop.frames().add(to, range, message, sleep.sign(message));
+      loop.frames().add(to, range, message, sleep.episodeFor(message));
     }
   }
 

@@ -98,7 +98,7 @@ final class GroupOpening {
     AppliedState applied =
         AppliedState.read(engine, range)
             .orElseThrow(() -> new AssertionError("no state of " + range + " in the engine"));
-    if (applied.replicaId() <= loop.goneReplica(range)) {
+    if (applied.replicaId() <= loop.highestRemovedReplica(range)) {
       return Optional.empty();
     }
     return Optional.of(loop.add(new Group(loop, logOf(range, applied), applied)).handle());
@@ -148,14 +148,14 @@ final class GroupOpening {
 
   /// Resets the log after a crash between the installation of a snapshot and that reset.
   private void resetNow(RangeId range, GroupLog group, AppliedState applied) {
-    HardState state = begunAt(group.hardState(), applied.index(), applied.term());
+    HardState state = hardStateAfterSnapshot(group.hardState(), applied.index(), applied.term());
     CompletableFuture<Boolean> done = new CompletableFuture<>();
     log.reset(range, state, applied.index(), applied.term(), () -> done.complete(true));
     await(done);
   }
 
   /// Returns the hard state for a log that restarts after a snapshot. The term and vote are kept.
-  static HardState begunAt(HardState stored, long index, long term) {
+  static HardState hardStateAfterSnapshot(HardState stored, long index, long term) {
     long current = Math.max(stored.term(), term);
     return new HardState(current, current == stored.term() ? stored.vote() : RaftNode.NONE, index);
   }
@@ -176,9 +176,9 @@ final class GroupOpening {
   /// Whether this store accepts the snapshot.
   boolean admits(SnapshotPart.Begin begin) {
     if (lostState.isUnderWay(begin.range())
-        || begin.to() <= loop.goneReplica(begin.range())
+        || begin.to() <= loop.highestRemovedReplica(begin.range())
         || loop.absorptions().of(begin.range()).isPresent()
-        || isTakenByAnArrival(begin)
+        || overlapsPendingSnapshot(begin)
         || !replicas.admits(begin.descriptor(), begin.to(), begin.absorbed())) {
       return false;
     }
@@ -194,7 +194,7 @@ final class GroupOpening {
 
   /// Whether a pending snapshot of another range overlaps the span, as can happen around a split or
   /// merge. That range's replica does not show its new span until the snapshot is installed.
-  private boolean isTakenByAnArrival(SnapshotPart.Begin begin) {
+  private boolean overlapsPendingSnapshot(SnapshotPart.Begin begin) {
     return loop.anyGroup(group ->
         !group.range().equals(begin.range())
             && group

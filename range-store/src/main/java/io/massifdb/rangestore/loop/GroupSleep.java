@@ -77,7 +77,7 @@ final class GroupSleep {
   }
 
   /// Returns the episode to put on an outgoing heartbeat or heartbeat response, or 0.
-  long sign(Message message) {
+  long episodeFor(Message message) {
     return switch (state) {
       case Asking asking when message instanceof Message.Heartbeat -> asking.episode;
       case Leading leading when message instanceof Message.Heartbeat -> leading.agreed.episode;

@@ -42,7 +42,7 @@ final class LostState {
             .group(range)
             .filter(log ->
                 log.replicaId() == replicaId
-                    && replicaId > loop.goneReplica(range)
+                    && replicaId > loop.highestRemovedReplica(range)
                     && log.lastIndex() > 0)
             .isPresent();
   }
@@ -96,7 +96,7 @@ final class LostState {
   /** On the apply worker. */
   private void replaceLog(NodeId from, StagedSnapshot staged, HardState stored) {
     SnapshotPart.Begin begin = staged.begin();
-    HardState kept = GroupOpening.begunAt(stored, begin.snapshotIndex(), begin.snapshotTerm());
+    HardState kept = GroupOpening.hardStateAfterSnapshot(stored, begin.snapshotIndex(), begin.snapshotTerm());
     loop.log()
         .reset(
             begin.range(),

@@ -183,7 +183,7 @@ final class NodeLink {
   }
 
   /// Whether this store lists the follower as woken, so that its leader does not count on it.
-  boolean names(RangeId range) {
+  boolean listsAsWoken(RangeId range) {
     return woken.containsKey(range);
   }
 
@@ -199,7 +199,7 @@ final class NodeLink {
     woken.put(group.range(), episode);
   }
 
-  void beaten(StoreBeat beat) {
+  void onBeat(StoreBeat beat) {
     beatTick = loop.ticks();
     for (StoreBeat.Episode episode : beat.ended()) {
       GroupSleep group = followers.get(episode.range());

@@ -28,6 +28,6 @@ final class NodeLinks {
     link.heard(frame.incarnation());
     link.setStalled(frame.stalled());
     frame.answer().ifPresent(link::answered);
-    frame.beat().ifPresent(link::beaten);
+    frame.beat().ifPresent(link::onBeat);
   }
 }

@@ -85,7 +85,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
   private final OutgoingFrames frames;
   private final OutgoingFrames answers;
   private final Snapshots snapshots;
-  private final LogKeeper keeper;
+  private final LogTruncator keeper;
   private final StallDetector stalls;
   private volatile boolean declinesLeases;
   private final ApplyWorkers workers;
@@ -126,10 +126,10 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     log.afterEachSync(answers::flush);
     this.snapshots =
         new Snapshots(this, seams.transport(), seams.random().split("transfers").nextLong());
-    this.keeper = new LogKeeper(this);
+    this.keeper = new LogTruncator(this);
     this.absorptions = new Absorptions(this, engine);
     this.opening = new GroupOpening(this, engine, log, replicas);
-    Incoming incoming = new Incoming(this);
+    IncomingFrames incoming = new IncomingFrames(this);
     seams
         .transport()
         .register(Transport.Channel.RAFT, (from, frame, _) -> incoming.take(from, frame));
@@ -192,7 +192,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     for (GroupLog each : log.groups()) {
       if (present(each.range()) == null
           && each.lastIndex() > 0
-          && each.replicaId() > goneReplica(each.range())) {
+          && each.replicaId() > highestRemovedReplica(each.range())) {
         found.put(each.range(), each.replicaId());
       }
     }
@@ -211,12 +211,12 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
 
   /** Whether a replica with that id was here and must not come back. */
   public boolean wasDestroyed(RangeId range, long replicaId) {
-    return replicaId <= goneReplica(range);
+    return replicaId <= highestRemovedReplica(range);
   }
 
   /// Returns the highest replica id that was removed from this store, or 0. Until its tombstone is
   /// durable, its log and state still exist and must not be used to revive it.
-  long goneReplica(RangeId range) {
+  long highestRemovedReplica(RangeId range) {
     return Math.max(log.destroyedReplica(range), leaving.getOrDefault(range, 0L));
   }
 

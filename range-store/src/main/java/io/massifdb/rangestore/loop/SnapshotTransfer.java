@@ -103,7 +103,7 @@ final class SnapshotTransfer {
     switch (answer(call(begin, beginTimeout))) {
       case SnapshotAnswer.Complete _ -> {}
       case SnapshotAnswer.Staged staged -> stream(snapshot, staged.chunks());
-      case SnapshotAnswer.Unknown _ -> throw new Broken("the transfer is not known there");
+      case SnapshotAnswer.Unknown _ -> throw new Broken("the receiver does not know the transfer");
       case SnapshotAnswer.Refused refused -> throw new GivenUp(refused.reason());
     }
   }

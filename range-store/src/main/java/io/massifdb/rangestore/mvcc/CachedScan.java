@@ -225,7 +225,7 @@ public final class CachedScan {
 
     /// A block that closes a gap saves the next scan an engine read, however few rows it has.
     private boolean closesGap(Key to) {
-      return to.equals(gap.end()) && (!from.equals(gap.start()) || cache.isBorder(from));
+      return to.equals(gap.end()) && (!from.equals(gap.start()) || cache.isBlockEnd(from));
     }
   }
 }

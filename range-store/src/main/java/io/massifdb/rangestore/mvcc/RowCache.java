@@ -156,7 +156,7 @@ public final class RowCache {
     return next == null || next.compareTo(end) > 0 ? end : next;
   }
 
-  boolean isBorder(Key key) {
+  boolean isBlockEnd(Key key) {
     Map.Entry<Key, Block> below = blocks.lowerEntry(key);
     return below != null && below.getValue().to.equals(key);
   }

@@ -1,7 +1,7 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -9,7 +9,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.mvcc.Intent;
@@ -67,7 +67,7 @@ final class AbandonedTransactions {
       }
     }
     holders.forEach((holder, gateway) -> {
-      if (replica.services().statuses().standing(gateway, holder) == CoordinatorStanding.ENDED) {
+      if (replica.services().statuses().status(gateway, holder) == CoordinatorStatus.ENDED) {
         replica.concurrency().release(holder, KeySpan.ALL);
       }
     });
@@ -98,8 +98,8 @@ final class AbandonedTransactions {
       }
     }
     anchors.forEach((transaction, anchor) -> {
-      Fate fate =
-          TransactionPusher.fateOf(pusher.push(anchor, transaction, Timestamp.ZERO, BUDGET));
+      Outcome fate =
+          TransactionPusher.outcomeOf(pusher.push(anchor, transaction, Timestamp.ZERO, BUDGET));
       if (fate == null) {
         return;
       }

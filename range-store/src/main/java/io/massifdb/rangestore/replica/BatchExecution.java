@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -23,13 +23,13 @@ import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
-import io.massifdb.rangestore.evaluation.Attempt;
+import io.massifdb.rangestore.evaluation.KnownTransactions;
 import io.massifdb.rangestore.evaluation.FreshTimestamp;
 import io.massifdb.rangestore.evaluation.LatchSpans;
-import io.massifdb.rangestore.evaluation.Turn;
+import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import io.massifdb.rangestore.lease.ClosingTracker;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
@@ -55,12 +55,12 @@ final class BatchExecution {
   private final Replica replica;
   private final BatchRequest batch;
   private final Deadline deadline;
-  private final Attempt attempt;
+  private final KnownTransactions attempt;
   private final List<Key> scopedLocks = new ArrayList<>();
   private final List<Key> writtenKeys;
   private final boolean begins;
   private final DuplicateWaits duplicates;
-  private final LocksInTheWay locks;
+  private final BlockingLocks locks;
 
   /// The command is in flight or applied, so the batch must not be answered with a refusal.
   private boolean inDoubt;
@@ -91,7 +91,7 @@ final class BatchExecution {
 
   private BatchExecution(Replica replica, BatchRequest batch, Deadline deadline, boolean begins) {
     this.begins = begins;
-    this.attempt = new Attempt(replica.services().intents());
+    this.attempt = new KnownTransactions(replica.services().intents());
     this.replica = replica;
     this.batch = batch;
     this.deadline = deadline;
@@ -103,11 +103,11 @@ final class BatchExecution {
       }
     }
     duplicates = new DuplicateWaits(replica, batch);
-    locks = new LocksInTheWay(replica, batch, writtenKeys, duplicates, attempt);
+    locks = new BlockingLocks(replica, batch, writtenKeys, duplicates, attempt);
   }
 
   /// Adds the time that the batch waited for its timestamp.
-  BatchExecution afterDraw(long nanos) {
+  BatchExecution withOracleWait(long nanos) {
     oracleNanos += nanos;
     return this;
   }
@@ -115,7 +115,7 @@ final class BatchExecution {
   private sealed interface Round {
     record Finished(BatchResult result) implements Round {}
 
-    record Met(Obstacle obstacle) implements Round {}
+    record Blocked(Obstacle obstacle) implements Round {}
 
     /// The batch should wait briefly, because its write or exclusive lock would invalidate reads
     /// under speculative locks.
@@ -132,11 +132,11 @@ final class BatchExecution {
           case Round.Finished finished -> {
             return finished.result();
           }
-          case Round.Met met -> {
+          case Round.Blocked met -> {
             if (begins) {
               return all(
                   new Answer.Refused(
-                      Answer.Reason.LOCK_NOT_AVAILABLE, "begun, but another is in the way"));
+                      Answer.Reason.LOCK_NOT_AVAILABLE, "another transaction blocks the first read"));
             }
             Answer.Refused refused = await(met.obstacle(), deadline);
 
@@ -147,7 +147,7 @@ final class BatchExecution {
           case Round.GivesWay way -> giveWay(way);
           case Round.Again again -> {
             if (deadline.hasPassed()) {
-              return new BatchResult.Unavailable("the range did not come to rest");
+              return new BatchResult.Unavailable("the deadline passed while the batch was being retried");
             }
             if (again.pauses()) {
               RETRY.pause(replica.services().clock());
@@ -161,7 +161,7 @@ final class BatchExecution {
       // A cancelled wait is a definite answer (scenario F3), unless a command is in flight.
       Thread.currentThread().interrupt();
       return inDoubt
-          ? new BatchResult.Ambiguous("interrupted while the command was on its way")
+          ? new BatchResult.Ambiguous("interrupted while the write was being replicated")
           : all(new Answer.Refused(Answer.Reason.CANCELLED, "cancelled while waiting"));
     } finally {
       releaseScopedLocks();
@@ -189,11 +189,11 @@ final class BatchExecution {
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
       throws InterruptedException {
-    if (obstacle.wish() == Turn.Wish.DUPLICATE && duplicates.passes(obstacle.key())) {
+    if (obstacle.wish() == BatchEvaluation.AccessKind.DUPLICATE && duplicates.passes(obstacle.key())) {
       return null;
     }
     duplicates.forget();
-    if (obstacle.wish() != Turn.Wish.READ) {
+    if (obstacle.wish() != BatchEvaluation.AccessKind.READ) {
       attempt.awaits(obstacle.key());
     }
     // A waiting request releases its request-scoped locks, or two such requests could deadlock.
@@ -248,7 +248,7 @@ final class BatchExecution {
   }
 
   private Round round() throws InterruptedException {
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return new Round.Finished(replica.notLeaseholder());
     }
@@ -258,7 +258,7 @@ final class BatchExecution {
     Guard guard = replica.concurrency().acquire(LatchSpans.of(batch), deadline.remaining());
     if (guard == null) {
       return new Round.Finished(
-          all(new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before a latch")));
+          all(new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch")));
     }
     LatchHold hold = new LatchHold(guard);
     try {
@@ -294,7 +294,7 @@ final class BatchExecution {
     }
   }
 
-  private Round underLatches(Tenure tenure, LatchHold hold) throws InterruptedException {
+  private Round underLatches(LeaseState tenure, LatchHold hold) throws InterruptedException {
     BatchResult mismatch = replica.mismatch(batch);
     if (mismatch != null) {
       return new Round.Finished(mismatch);
@@ -302,7 +302,7 @@ final class BatchExecution {
     if (replica.state().isFrozen()) {
       return new Round.Finished(new BatchResult.Unavailable("the range is being merged"));
     }
-    if (!replica.tenures().holds(tenure)) {
+    if (!replica.leaseStates().holds(tenure)) {
       return new Round.Again(false);
     }
 
@@ -313,13 +313,13 @@ final class BatchExecution {
     }
     Obstacle locked = locks.lockedKey();
     if (locked != null) {
-      return new Round.Met(locked);
+      return new Round.Blocked(locked);
     }
-    noteFates(tenure);
+    recordRowOutcomes(tenure);
     ClosingTracker.Hold closing =
         writtenKeys.isEmpty() ? null : tenure.closing().enter(header().readTimestamp());
     try {
-      return evaluated(tenure, turn(tenure, hold, closing), hold, closing);
+      return evaluated(tenure, newEvaluation(tenure, hold, closing), hold, closing);
     } finally {
       if (closing != null) {
         closing.end();
@@ -328,7 +328,7 @@ final class BatchExecution {
   }
 
   private Round evaluated(
-      Tenure tenure, Turn turn, LatchHold hold, ClosingTracker.@Nullable Hold closing)
+      LeaseState tenure, BatchEvaluation turn, LatchHold hold, ClosingTracker.@Nullable Hold closing)
       throws InterruptedException {
     List<Answer> evaluated;
     try {
@@ -338,7 +338,7 @@ final class BatchExecution {
           all(new Answer.Refused(Answer.Reason.DEADLINE, "no fresh timestamp in time")));
     }
     if (evaluated == null) {
-      return met(turn);
+      return blocked(turn);
     }
     if (turn.changed != null) {
       note(turn.changed);
@@ -349,7 +349,7 @@ final class BatchExecution {
       return unlocked;
     }
     if (turn.isDiscarded() || turn.writer.isEmpty()) {
-      if (!replica.tenures().holds(tenure)) {
+      if (!replica.leaseStates().holds(tenure)) {
         return new Round.Again(false);
       }
       CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
@@ -362,9 +362,9 @@ final class BatchExecution {
     return propose(tenure, turn, answers, hold, closing);
   }
 
-  private void noteFates(Tenure tenure) {
+  private void recordRowOutcomes(LeaseState tenure) {
     for (Request request : batch.requests()) {
-      RowFate fate =
+      RowOutcome fate =
           request instanceof Request.Put put
               ? put.fate()
               : request instanceof Request.Delete delete ? delete.fate() : null;
@@ -372,10 +372,10 @@ final class BatchExecution {
         continue;
       }
       Key key = request.span().start();
-      attempt.rowFates().note(key, header().id(), fate);
+      attempt.rowOutcomes().note(key, header().id(), fate);
       // Waiters have no entry in the timestamp cache yet, and must not see the key's next row in
       // their snapshots.
-      if ((request instanceof Request.Put || fate != RowFate.Gone.DELETED)
+      if ((request instanceof Request.Put || fate != RowOutcome.Gone.DELETED)
           && replica.concurrency().hasWaiters(key)) {
         tenure.cache().add(request.span(), header().readTimestamp(), null);
       }
@@ -407,7 +407,7 @@ final class BatchExecution {
       return null;
     }
     return begins
-        ? new Round.Met(Obstacle.lock(key, lock, false, waitPolicy))
+        ? new Round.Blocked(Obstacle.lock(key, lock, false, waitPolicy))
         : new Round.GivesWay(key, locks.hasUndecided());
   }
 
@@ -415,7 +415,7 @@ final class BatchExecution {
     return replica.concurrency().firstSpeculatedOn(header().id(), keys);
   }
 
-  private Turn turn(Tenure tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
+  private BatchEvaluation newEvaluation(LeaseState tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
     Deadline drawing =
         Deadline.in(replica.services().clock(), replica.settings().freshTimestampBudget());
     FreshTimestamp fresh =
@@ -423,11 +423,11 @@ final class BatchExecution {
           private @Nullable Timestamp drawn;
 
           @Override
-          public Timestamp draw() {
+          public Timestamp get() {
             Timestamp present = drawn;
             if (present == null) {
               long since = nanos();
-              present = replica.services().timestamps().draw(drawing.remaining());
+              present = replica.services().timestamps().allocate(drawing.remaining());
               oracleNanos += nanos() - since;
               drawn = present;
             }
@@ -435,7 +435,7 @@ final class BatchExecution {
           }
         };
     TransactionHeader header = batch.transaction();
-    return new Turn(
+    return new BatchEvaluation(
         batch,
         attempt,
         tenure,
@@ -445,7 +445,7 @@ final class BatchExecution {
         (key, strength) -> header != null && isSurelyLocked(key, strength),
         (key, since) ->
             !mayHaveLostLocks && replica.concurrency().isHeldSince(header().id(), key, since),
-        new Turn.LongRead() {
+        new BatchEvaluation.LongRead() {
           @Override
           public Engine.Snapshot snapshot() {
             return replica.services().engine().snapshot();
@@ -465,13 +465,13 @@ final class BatchExecution {
         != null;
   }
 
-  private Round met(Turn turn) {
-    Turn.Conflict conflict = turn.conflict();
+  private Round blocked(BatchEvaluation turn) {
+    BatchEvaluation.Conflict conflict = turn.conflict();
     if (conflict == null) {
       throw new AssertionError("evaluation without answers and without a conflict");
     }
     if (conflict.intents().isEmpty()) {
-      return new Round.Met(
+      return new Round.Blocked(
           Obstacle.lock(writtenKeys.getFirst(), conflict.claim(), true, WaitPolicy.WAIT));
     }
     Map.Entry<Key, Intent> first = conflict.intents().entrySet().iterator().next();
@@ -480,12 +480,12 @@ final class BatchExecution {
       replica.concurrency().intentGone(first.getKey());
       return new Round.Again(false);
     }
-    return new Round.Met(Obstacle.intents(conflict, locks.hasUndecided()));
+    return new Round.Blocked(Obstacle.intents(conflict, locks.hasUndecided()));
   }
 
   /// Locks the rows that locking reads have found. Returns null on success, or else what to wait
   /// for.
-  private @Nullable Round takeLocks(Turn turn, List<Answer> answers) {
+  private @Nullable Round takeLocks(BatchEvaluation turn, List<Answer> answers) {
     if (turn.isDiscarded()) {
       return null;
     }
@@ -493,9 +493,9 @@ final class BatchExecution {
     Obstacle beforeDeletion =
         deleted == null ? null : locks.lockedAmong(List.of(deleted), LockStrength.EXCLUSIVE);
     if (beforeDeletion != null) {
-      return new Round.Met(beforeDeletion);
+      return new Round.Blocked(beforeDeletion);
     }
-    for (Turn.LockWish wish : turn.wishes) {
+    for (BatchEvaluation.WantedLock wish : turn.wishes) {
       TransactionHeader header = header();
       Round way = speculatedOn(wish.key(), wish.strength(), wish.waitPolicy());
       if (way != null) {
@@ -504,10 +504,10 @@ final class BatchExecution {
       if (wish.onlyWaits()) {
         Obstacle writer = duplicates.at(wish.key(), wish.waitPolicy());
         if (writer != null) {
-          return new Round.Met(writer);
+          return new Round.Blocked(writer);
         }
       } else if (!replica.concurrency().tryLock(header, wish.key(), wish.strength())) {
-        return new Round.Met(
+        return new Round.Blocked(
             Obstacle.lock(wish.key(), wish.strength(), locks.hasUndecided(), wish.waitPolicy()));
       }
       if (wish.newerWriter() != null) {
@@ -522,8 +522,8 @@ final class BatchExecution {
   }
 
   private Round propose(
-      Tenure tenure,
-      Turn turn,
+      LeaseState tenure,
+      BatchEvaluation turn,
       List<Answer> answers,
       LatchHold hold,
       ClosingTracker.@Nullable Hold closing)
@@ -539,7 +539,7 @@ final class BatchExecution {
                     Command.Effects.NONE,
                     closing);
     CompletableFuture<ProposalOutcome> proposal =
-        writtenKeys.isEmpty() ? command.get() : replica.riders().takeAlong(turn, command);
+        writtenKeys.isEmpty() ? command.get() : replica.piggybackedCleanup().attachAndPropose(turn, command);
     boolean done = false;
     inDoubt = true;
     try {
@@ -558,7 +558,7 @@ final class BatchExecution {
       case ProposalOutcome.Applied applied when applied.result() != null -> new Round.Again(true);
       case ProposalOutcome.Applied _ -> {
         if (!writtenKeys.isEmpty() && turn.writer.touchesIntents()) {
-          replica.concurrency().intentsLaid(header().id(), writtenKeys);
+          replica.concurrency().intentsWritten(header().id(), writtenKeys);
         }
         yield finished(answers);
       }
@@ -583,7 +583,7 @@ final class BatchExecution {
       case Request.ReleaseLocks release -> {
         TransactionHeader header = batch.transaction();
         if (header != null && release.goesOn()) {
-          replica.concurrency().giveBack(header.id(), release.span(), release.kept());
+          replica.concurrency().downgrade(header.id(), release.span(), release.kept());
         } else if (header != null) {
           replica.concurrency().release(header.id(), release.span());
         }

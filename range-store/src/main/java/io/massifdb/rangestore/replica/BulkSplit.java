@@ -78,14 +78,14 @@ final class BulkSplit {
     Key table = Keys.tablePrefix(first.span().start());
     Watch watch = byTable.putIfAbsent(table, new Watch(now(), 0, table, table));
     Key border =
-        watch == null || watch.writes < DELAYED_MIN ? null : border(KeySpan.prefix(table), watch);
+        watch == null || watch.writes < DELAYED_MIN ? null : splitPoint(KeySpan.prefix(table), watch);
     if (border != null && byTable.remove(table) != null) {
-      replica.putMergesOff();
+      replica.delayMerges();
       var _ = new SplitExecution(replica, new Request.Split(border, false), deadline).run();
     }
   }
 
-  private static @Nullable Key border(KeySpan table, Watch watch) {
+  private static @Nullable Key splitPoint(KeySpan table, Watch watch) {
     if (watch.last.compareTo(table.start()) < 0) {
       return table.start();
     }

@@ -15,7 +15,7 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.ChangeScan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ final class ChangeExecution {
   }
 
   BatchResult run() throws InterruptedException {
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
@@ -70,17 +70,17 @@ final class ChangeExecution {
     if (refusal != null) {
       return refusal;
     }
-    return Confirmation.of(replica, tenure, new Answer.Changes(page));
+    return UpkeepLeaseChecks.of(replica, tenure, new Answer.Changes(page));
   }
 
-  private @Nullable BatchResult seal(Tenure tenure) throws InterruptedException {
+  private @Nullable BatchResult seal(LeaseState tenure) throws InterruptedException {
     List<KeySpan> spans = query.spans().atMost(Request.Scan.GUARDED_MAX);
     Guard guard =
         replica
             .concurrency()
             .acquire(spans.stream().map(LatchSpan::read).toList(), deadline.remaining());
     if (guard == null) {
-      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed before a latch");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch");
     }
     try {
       spans.forEach(span -> tenure.cache().add(span, query.to(), null));
@@ -90,8 +90,8 @@ final class ChangeExecution {
     }
   }
 
-  private @Nullable BatchResult unfit(Tenure tenure) {
-    BatchResult unfit = Confirmation.unfit(replica, tenure, batch);
+  private @Nullable BatchResult unfit(LeaseState tenure) {
+    BatchResult unfit = UpkeepLeaseChecks.unfit(replica, tenure, batch);
     if (unfit != null || !query.oldestNeeded().isBefore(replica.state().gcThreshold())) {
       return unfit;
     }
@@ -100,7 +100,7 @@ final class ChangeExecution {
         "timestamp " + query.oldestNeeded() + " is below the garbage collection threshold");
   }
 
-  private ChangePage read(Tenure tenure, @Nullable ChangeLog log, ChangeQuery part) {
+  private ChangePage read(LeaseState tenure, @Nullable ChangeLog log, ChangeQuery part) {
     if (!tenure.written().newest().isAfter(part.from())) {
       return new ChangePage(List.of(), null);
     }

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.state.Applier;
 import io.massifdb.rangestore.state.Command;
@@ -29,7 +29,7 @@ final class CloseExecution {
   }
 
   BatchResult run(Timestamp upTo, Deadline deadline) throws InterruptedException {
-    if (replica.tenures().current(deadline.remaining()) == null) {
+    if (replica.leaseStates().current(deadline.remaining()) == null) {
       return replica.notLeaseholder();
     }
     if (!lock.tryLock()) {
@@ -43,7 +43,7 @@ final class CloseExecution {
   }
 
   private BatchResult close(Timestamp upTo, Deadline deadline) throws InterruptedException {
-    if (replica.services().closing().draw(deadline.remaining()).isBefore(upTo)) {
+    if (replica.services().closing().advance(deadline.remaining()).isBefore(upTo)) {
       return BatchResult.refused(Answer.Reason.INVALID, "too recent to be closed");
     }
     long now = replica.services().clock().monotonicNanos();
@@ -55,7 +55,7 @@ final class CloseExecution {
     }
     closedBefore = true;
     lastNanos = replica.services().clock().monotonicNanos();
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }

@@ -19,7 +19,7 @@ final class CommitAnnouncement {
         .services()
         .intents()
         .announced()
-        .add(commit.transaction(), new FinishedTransactions.Fate(commit.at()));
+        .add(commit.transaction(), new FinishedTransactions.Outcome(commit.at()));
     boolean all = true;
     for (var part : commit.parts()) {
       Replica replica = addressee.host().replicaOf(part.range()).orElse(null);
@@ -39,7 +39,7 @@ final class CommitAnnouncement {
         replica.concurrency().tryAcquire(LatchSpans.ofLockRelease(replica.range()));
     boolean hasAll =
         guard != null
-            && replica.tenures().present() != null
+            && replica.leaseStates().present() != null
             && !replica.state().isFrozen()
             && replica.state().descriptor().epoch().span() == spanEpoch;
     replica.concurrency().committed(transaction);

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
-import io.massifdb.rangestore.evaluation.Turn;
+import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class DuplicateWaits {
   @Nullable Obstacle at(Key key, WaitPolicy policy) {
     return mayChange(key)
         ? new Obstacle(
-            key, LockStrength.SHARED, true, Map.of(), Timestamp.ZERO, policy, Turn.Wish.DUPLICATE)
+            key, LockStrength.SHARED, true, Map.of(), Timestamp.ZERO, policy, BatchEvaluation.AccessKind.DUPLICATE)
         : null;
   }
 

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.seam.Engine;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.GarbageScan;
 import io.massifdb.rangestore.mvcc.IntentCursor;
 import io.massifdb.rangestore.mvcc.MvccWriter;
@@ -48,8 +48,8 @@ final class GarbageCollection {
   }
 
   /** Returns how many versions were deleted. */
-  long run(GarbageWishes wishes) throws InterruptedException {
-    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+  long run(GcThresholds wishes) throws InterruptedException {
+    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
       return 0;
     }
@@ -80,7 +80,7 @@ final class GarbageCollection {
     return Math.max(0, deleted);
   }
 
-  private boolean isDue(GarbageWishes wishes) {
+  private boolean isDue(GcThresholds wishes) {
     Timestamp before = scanned;
     return before == null
         ? wishes.gcThreshold().isAfter(Timestamp.ZERO)
@@ -105,7 +105,7 @@ final class GarbageCollection {
   /// Raises the threshold to `gc`, or as near as intents allow, and returns whether that succeeded.
   private boolean raise(Timestamp gc, Timestamp record, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
-    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null || !close(tenure, gc)) {
       return false;
     }
@@ -131,7 +131,7 @@ final class GarbageCollection {
   }
 
   /// Closes the range, so that no command that is not applied here yet writes at or below `upTo`.
-  private boolean close(Tenure tenure, Timestamp upTo) throws InterruptedException {
+  private boolean close(LeaseState tenure, Timestamp upTo) throws InterruptedException {
     if (upTo.compareTo(applier.closed()) <= 0) {
       return true;
     }
@@ -140,7 +140,7 @@ final class GarbageCollection {
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      Tenure tenure, MvccWriter writer, Command.Effects effects) {
+      LeaseState tenure, MvccWriter writer, Command.Effects effects) {
     RangeEpoch epoch = replica.state().descriptor().epoch();
     return replica.proposer().propose(tenure, epoch, writer, effects);
   }
@@ -153,7 +153,7 @@ final class GarbageCollection {
   }
 
   /// Returns the number of deleted versions, or -1 if it could not finish.
-  private long deleteBeneath(Sweeper.Sweep sweep, Tenure tenure, Timestamp threshold)
+  private long deleteBeneath(Sweeper.Sweep sweep, LeaseState tenure, Timestamp threshold)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     long deleted = 0;
@@ -183,7 +183,7 @@ final class GarbageCollection {
    * Deletes everything in the span, which belonged to something dropped before {@code droppedAt}.
    */
   Answer clear(KeySpan span, Timestamp droppedAt, boolean hurried) throws InterruptedException {
-    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
       return notNow();
     }
@@ -203,7 +203,7 @@ final class GarbageCollection {
       }
     }
     if (replica.state().gcThreshold().isBefore(droppedAt) || replica.reader().hasIntentIn(span)) {
-      return new Answer.Refused(Answer.Reason.CONFLICT, "an intent lies in what was dropped");
+      return new Answer.Refused(Answer.Reason.CONFLICT, "an unresolved intent keeps the dropped span from being cleared");
     }
     try (Sweeper.Sweep sweep = sweeper.begin()) {
       return sweep != null && clear(sweep, tenure, span)
@@ -216,7 +216,7 @@ final class GarbageCollection {
     return new Answer.Refused(Answer.Reason.DEADLINE, "the range cannot be cleared now");
   }
 
-  private boolean clear(Sweeper.Sweep sweep, Tenure tenure, KeySpan span)
+  private boolean clear(Sweeper.Sweep sweep, LeaseState tenure, KeySpan span)
       throws InterruptedException {
     RangeEpoch epoch = replica.state().descriptor().epoch();
     List<GarbageScan.Garbage> versions;

@@ -11,7 +11,7 @@ import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
@@ -37,13 +37,13 @@ final class HistoryGuard {
 
   BatchResult keep(BatchRequest batch, Request.Upkeep.KeepHistory keep, Deadline deadline)
       throws InterruptedException {
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
     Guard guard = latch(deadline.remaining());
     if (guard == null) {
-      return new BatchResult.Unavailable("the deadline passed before the latch");
+      return new BatchResult.Unavailable("the deadline passed while waiting for the latch");
     }
     Answer answer;
     try {
@@ -54,21 +54,21 @@ final class HistoryGuard {
                   Answer.Reason.TOO_OLD,
                   "timestamp " + keep.at() + " is below the garbage collection threshold")
               : new Answer.Done();
-      BatchResult unfit = Confirmation.unfit(replica, tenure, batch);
+      BatchResult unfit = UpkeepLeaseChecks.unfit(replica, tenure, batch);
       if (unfit != null) {
         return unfit;
       }
     } finally {
       guard.release();
     }
-    return Confirmation.of(replica, tenure, answer);
+    return UpkeepLeaseChecks.of(replica, tenure, answer);
   }
 
   /// Proposes thresholds that were chosen for `span` from the holds known at `knownAt`.
   ///
   /// @return null if a hold may have been added since, or the range has grown
   @Nullable CompletableFuture<ProposalOutcome> raise(
-      Tenure tenure, Command.Effects thresholds, KeySpan span, Timestamp knownAt)
+      LeaseState tenure, Command.Effects thresholds, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
     Guard guard = latch(replica.settings().proposalWait());
     if (guard == null) {
@@ -94,7 +94,7 @@ final class HistoryGuard {
   @Nullable KeptHistory kept(Duration budget) {
     StoreServices services = replica.services();
     return services.settings().isLoaded()
-        ? services.history().keepers().kept(services.timestamps().draw(budget), budget)
+        ? services.history().keepers().kept(services.timestamps().allocate(budget), budget)
         : null;
   }
 
@@ -105,7 +105,7 @@ final class HistoryGuard {
 
   /// A merge gives both sides the higher threshold, so the retention and holds of the lower side
   /// must allow it.
-  boolean allowsMerge(Tenure tenure, RangeState right, @Nullable KeptHistory kept) {
+  boolean allowsMerge(LeaseState tenure, RangeState right, @Nullable KeptHistory kept) {
     RangeState left = replica.state();
     if (left.gcThreshold().equals(right.gcThreshold())) {
       return true;

@@ -3,7 +3,7 @@ package io.massifdb.rangestore.replica;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.HistoryScan;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.time.Duration;
@@ -48,7 +48,7 @@ public final class HistoryMove {
 
   /** Moves what was dead at the horizon, and returns how many versions that were. */
   public long run(Timestamp horizon, int versionsPerCommand) throws InterruptedException {
-    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
       return 0;
     }
@@ -57,7 +57,7 @@ public final class HistoryMove {
     }
   }
 
-  private long run(Sweeper.Sweep sweep, Tenure tenure, Timestamp horizon, int versionsPerCommand)
+  private long run(Sweeper.Sweep sweep, LeaseState tenure, Timestamp horizon, int versionsPerCommand)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     long moved = 0;

@@ -12,7 +12,7 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.lease.ClosingTracker;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.Ingestion;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
@@ -45,7 +45,7 @@ final class IngestExecution {
   BatchResult run() throws InterruptedException {
     replica.size().makeRoom(batch, deadline);
     Work.giveWay();
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
@@ -57,7 +57,7 @@ final class IngestExecution {
                 deadline.remaining());
     if (guard == null) {
       return answer(
-          new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed before the latch"));
+          new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch"));
     }
     BatchResult result;
     // Keeps the closed timestamp from advancing between the allocation and the proposal.
@@ -80,7 +80,7 @@ final class IngestExecution {
   }
 
   /// Returns the result to send, provided that the proposal, if there is one, is applied.
-  private BatchResult evaluate(Tenure tenure, ClosingTracker.Hold closing) {
+  private BatchResult evaluate(LeaseState tenure, ClosingTracker.Hold closing) {
     BatchResult mismatch = replica.mismatch(batch);
     if (mismatch != null) {
       return mismatch;
@@ -102,11 +102,11 @@ final class IngestExecution {
     Timestamp at = request.at();
     if (at == null) {
       // Allocated under the latch, so it is above every read of these keys.
-      at = replica.services().timestamps().draw(replica.settings().freshTimestampBudget());
+      at = replica.services().timestamps().allocate(replica.settings().freshTimestampBudget());
     }
     MvccWriter writer = new MvccWriter(replica.reader());
     ingestion.writeTo(writer, at, request.asFile());
-    if (!replica.tenures().holds(tenure)) {
+    if (!replica.leaseStates().holds(tenure)) {
       return replica.notLeaseholder();
     }
     // This proposes even with nothing to write, because the applied command confirms the

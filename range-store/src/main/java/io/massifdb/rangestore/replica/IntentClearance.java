@@ -1,6 +1,6 @@
 package io.massifdb.rangestore.replica;
 
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Timestamp;
@@ -9,9 +9,9 @@ import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.changes.ChangeLog;
 import io.massifdb.rangestore.changes.IntentWalk;
-import io.massifdb.rangestore.changes.IntentWalk.Met;
+import io.massifdb.rangestore.changes.IntentWalk.Found;
 import io.massifdb.rangestore.changes.QuietIntents;
-import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.services.StoreServices;
@@ -43,10 +43,10 @@ final class IntentClearance {
   /** Transactions that are aborted, or commit above {@code upTo}. */
   private final Set<TransactionId> passed = new HashSet<>();
 
-  private final Map<TransactionId, CoordinatorStanding> standings = new HashMap<>();
+  private final Map<TransactionId, CoordinatorStatus> standings = new HashMap<>();
 
   /// A local copy, since the store's cache may evict an outcome between two checks.
-  private final Map<TransactionId, Fate> fates = new HashMap<>();
+  private final Map<TransactionId, Outcome> fates = new HashMap<>();
 
   /// Must be created before the spans are latched.
   IntentClearance(Replica replica, Timestamp upTo, @Nullable ChangeLog log, Deadline deadline) {
@@ -67,7 +67,7 @@ final class IntentClearance {
     for (int attempt = 1; ; attempt++) {
       IntentWalk walk = new IntentWalk(replica.reader(), upTo, quiet, watched, this::hasEnded);
       page = walk.over(page);
-      List<Met> met = new ArrayList<>(walk.met());
+      List<Found> met = new ArrayList<>(walk.found());
       met.removeIf(this::isPassed);
       if (inquiry.hasPassed()) {
         met.stream().limit(2).forEach(one -> askGateway(one.intent()));
@@ -90,15 +90,15 @@ final class IntentClearance {
     return Collections.min(List.of(growing, replica.settings().waitRound()));
   }
 
-  private boolean isPassed(Met met) {
+  private boolean isPassed(Found met) {
     return passed.contains(met.intent().transaction());
   }
 
   private boolean hasEnded(TransactionId transaction) {
-    return fate(transaction) != null;
+    return outcome(transaction) != null;
   }
 
-  private @Nullable Fate fate(TransactionId transaction) {
+  private @Nullable Outcome outcome(TransactionId transaction) {
     return fates.computeIfAbsent(transaction, services.intents().finished()::find);
   }
 
@@ -106,20 +106,20 @@ final class IntentClearance {
   /// (scenario F34).
   private void askGateway(Intent intent) {
     standings.put(
-        intent.transaction(), services.statuses().standing(intent.gateway(), intent.transaction()));
+        intent.transaction(), services.statuses().status(intent.gateway(), intent.transaction()));
   }
 
-  private void settle(Met met) {
+  private void settle(Found met) {
     TransactionId transaction = met.intent().transaction();
-    Fate fate = fate(transaction);
+    Outcome fate = outcome(transaction);
     if (fate == null) {
       RecordState state =
           pusher.push(
               met.intent(),
               upTo,
-              standings.getOrDefault(transaction, CoordinatorStanding.ALIVE),
+              standings.getOrDefault(transaction, CoordinatorStatus.ALIVE),
               deadline.remainingUpTo(replica.settings().proposalWait()));
-      fate = TransactionPusher.fateOf(state);
+      fate = TransactionPusher.outcomeOf(state);
       if (fate == null) {
         if (commitsLater(state)) {
           passed.add(transaction);

@@ -5,10 +5,10 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.state.Command;
-import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.HandedOverLocks;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -53,14 +53,14 @@ final class LeaseTransfer {
   /// applied.
   private static void leaveLocks(Replica replica) {
     List<HeldLock> locks = replica.concurrency().heldLocks(KeySpan.ALL);
-    Tenure tenure = replica.tenures().present();
+    LeaseState tenure = replica.leaseStates().present();
     if (tenure == null) {
       return;
     }
     // Written even if there are no locks, or the next lease would reclaim locks that this one
     // revoked.
     MvccWriter writer = new MvccWriter();
-    new LeftLocks(tenure.term(), locks).writeTo(writer, replica.range());
+    new HandedOverLocks(tenure.term(), locks).writeTo(writer, replica.range());
     var _ =
         replica
             .proposer()

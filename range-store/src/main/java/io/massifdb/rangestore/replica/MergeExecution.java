@@ -16,12 +16,12 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
-import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.HandedOverLocks;
 import io.massifdb.rangestore.state.MergeChange;
 import io.massifdb.rangestore.state.MergeState;
 import io.massifdb.rangestore.state.RangeState;
@@ -70,7 +70,7 @@ final class MergeExecution {
   }
 
   static BatchResult run(Replica replica, Deadline deadline) throws InterruptedException {
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
@@ -84,7 +84,7 @@ final class MergeExecution {
           Answer.Reason.INVALID, "the range has no right neighbour on the same nodes");
     }
     if (replica.group().configuration().isJoint()) {
-      return new BatchResult.Unavailable("the members of the range change");
+      return new BatchResult.Unavailable("a replica change of the range is in progress");
     }
     // This is checked again after the freeze. Checking now avoids a pointless freeze.
     RangeState other = replica.host().replicaOf(right.id()).map(Replica::state).orElse(null);
@@ -93,7 +93,7 @@ final class MergeExecution {
         && !history.allowsMerge(tenure, other, history.keptForMerge(other, deadline.remaining()))) {
       return historyIsKept();
     }
-    Timestamp attempt = replica.services().timestamps().draw(deadline.remaining());
+    Timestamp attempt = replica.services().timestamps().allocate(deadline.remaining());
     return new MergeExecution(replica, left, right, attempt, deadline).merge(tenure);
   }
 
@@ -102,7 +102,7 @@ final class MergeExecution {
         Answer.Reason.INVALID, "one range must keep history that the other has given up");
   }
 
-  private BatchResult merge(Tenure tenure) throws InterruptedException {
+  private BatchResult merge(LeaseState tenure) throws InterruptedException {
     String trouble = onEveryNode(MergeStep.PROBE, deadline);
     if (trouble != null) {
       return new BatchResult.Unavailable(trouble);
@@ -131,25 +131,25 @@ final class MergeExecution {
     Deadline frozen = Deadline.in(replica.services().clock(), deadline.remainingUpTo(FROZEN_MAX));
     Answer freeze = replica.services().sender().send(step(MergeStep.FREEZE), frozen.remaining());
     if (!(freeze instanceof Answer.Done)) {
-      return new BatchResult.Unavailable("the right side does not freeze: " + freeze);
+      return new BatchResult.Unavailable("could not freeze the right range of the merge: " + freeze);
     }
     String trouble = onEveryNode(MergeStep.CONFIRM, frozen);
     return trouble == null ? absorb(frozen) : new BatchResult.Unavailable(trouble);
   }
 
   private BatchResult absorb(Deadline frozen) throws InterruptedException {
-    Timestamp mark = replica.services().timestamps().draw(frozen.remaining());
+    Timestamp mark = replica.services().timestamps().allocate(frozen.remaining());
     RangeState resting = frozenState();
     KeptHistory kept =
         resting == null ? null : replica.historyGuard().keptForMerge(resting, frozen.remaining());
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), frozen.remaining());
     if (guard == null) {
-      return new BatchResult.Unavailable("the deadline passed before the latch");
+      return new BatchResult.Unavailable("the deadline passed while waiting for the latch");
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
-      Tenure tenure = replica.tenures().current(frozen.remaining());
+      LeaseState tenure = replica.leaseStates().current(frozen.remaining());
       if (tenure == null) {
         return replica.notLeaseholder();
       }
@@ -162,7 +162,7 @@ final class MergeExecution {
       }
       cover(tenure, other.span(), mark);
       replica.services().statuses().inheritLosses();
-      List<HeldLock> locks = LeftLocks.read(replica.services().engine(), right.id()).locks();
+      List<HeldLock> locks = HandedOverLocks.read(replica.services().engine(), right.id()).locks();
       proposal =
           propose(
                   tenure,
@@ -207,7 +207,7 @@ final class MergeExecution {
   /// Extends the lease's state to the right span. All reads and record floors there are at or below
   /// the mark. Its coordinators' last heartbeats are unknown, so all liveness timeouts restart
   /// (R10).
-  private void cover(Tenure tenure, KeySpan span, Timestamp mark) {
+  private void cover(LeaseState tenure, KeySpan span, Timestamp mark) {
     tenure.written().raiseAll(mark);
     tenure.holds().raise(mark);
     tenure.cache().add(span, mark, null);
@@ -216,7 +216,7 @@ final class MergeExecution {
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      Tenure tenure, MergeChange change, RangeStatistics gained) {
+      LeaseState tenure, MergeChange change, RangeStatistics gained) {
     MvccWriter writer = new MvccWriter();
     writer.addStatistics(gained);
     return replica.proposer().propose(tenure, left.epoch(), writer, Command.Effects.merge(change));

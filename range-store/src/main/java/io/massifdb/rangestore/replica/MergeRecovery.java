@@ -7,7 +7,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.state.MergeChange;
@@ -50,7 +50,7 @@ final class MergeRecovery {
   }
 
   private void apply(MergeChange change) throws InterruptedException {
-    Tenure tenure = replica.tenures().current(replica.settings().proposalWait());
+    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     BatchResult result =
         tenure == null
             ? replica.notLeaseholder()

@@ -8,13 +8,13 @@ import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Applier;
 import io.massifdb.rangestore.state.Command;
-import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.HandedOverLocks;
 import io.massifdb.rangestore.state.MergeChange;
 import io.massifdb.rangestore.state.MergeState;
 import io.massifdb.rangestore.state.RangeState;
@@ -104,11 +104,11 @@ final class MergeRightSide {
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), deadline.remaining());
     if (guard == null) {
-      return refused("the deadline passed before the latch");
+      return refused("the deadline passed while waiting for the latch");
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
-      Tenure tenure = replica.tenures().current(deadline.remaining());
+      LeaseState tenure = replica.leaseStates().current(deadline.remaining());
       if (tenure == null) {
         return replica.notLeaseholder();
       }
@@ -120,7 +120,7 @@ final class MergeRightSide {
         return refused("the right side cannot be merged now");
       }
       MvccWriter locks = new MvccWriter();
-      new LeftLocks(tenure.term(), replica.concurrency().heldLocks(KeySpan.ALL))
+      new HandedOverLocks(tenure.term(), replica.concurrency().heldLocks(KeySpan.ALL))
           .writeTo(locks, replica.range());
       proposal = propose(tenure, locks, new MergeChange.Freeze(asked.left(), asked.attempt()));
     } finally {
@@ -134,7 +134,7 @@ final class MergeRightSide {
   }
 
   private BatchResult thaw() throws InterruptedException {
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
@@ -145,7 +145,7 @@ final class MergeRightSide {
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      Tenure tenure, MvccWriter writer, MergeChange change) {
+      LeaseState tenure, MvccWriter writer, MergeChange change) {
     return replica
         .proposer()
         .propose(

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.rangestore.evaluation.Turn;
+import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.mvcc.Intent;
 import java.util.Map;
 
@@ -22,18 +22,18 @@ record Obstacle(
     Map<Key, Intent> intents,
     Timestamp pushTo,
     WaitPolicy waitPolicy,
-    Turn.Wish wish) {
+    BatchEvaluation.AccessKind wish) {
   static Obstacle lock(Key key, LockStrength strength, boolean scoped, WaitPolicy waitPolicy) {
-    Turn.Wish wish = scoped ? Turn.Wish.WRITE : Turn.Wish.LOCK;
+    BatchEvaluation.AccessKind wish = scoped ? BatchEvaluation.AccessKind.WRITE : BatchEvaluation.AccessKind.LOCK;
     return new Obstacle(key, strength, scoped, Map.of(), Timestamp.ZERO, waitPolicy, wish);
   }
 
-  static Obstacle intents(Turn.Conflict conflict, boolean scoped) {
+  static Obstacle intents(BatchEvaluation.Conflict conflict, boolean scoped) {
     Key first = conflict.intents().keySet().iterator().next();
     return new Obstacle(
         first,
         conflict.claim(),
-        scoped || conflict.wish() == Turn.Wish.WRITE,
+        scoped || conflict.wish() == BatchEvaluation.AccessKind.WRITE,
         conflict.intents(),
         conflict.pushTo(),
         conflict.waitPolicy(),

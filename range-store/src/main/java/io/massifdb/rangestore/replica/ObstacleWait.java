@@ -1,7 +1,7 @@
 package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -17,11 +17,11 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
-import io.massifdb.rangestore.concurrency.FinishedTransactions.Fate;
+import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.SpeculativeWait;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
-import io.massifdb.rangestore.evaluation.Attempt;
-import io.massifdb.rangestore.evaluation.Turn;
+import io.massifdb.rangestore.evaluation.KnownTransactions;
+import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreServices;
@@ -55,9 +55,9 @@ final class ObstacleWait {
   private final TransactionPusher pusher;
   private final Obstacle obstacle;
   private final TransactionHeader header;
-  private final Attempt attempt;
+  private final KnownTransactions attempt;
   private final Deadline deadline;
-  private final Map<TransactionId, CoordinatorStanding> standings = new HashMap<>();
+  private final Map<TransactionId, CoordinatorStatus> standings = new HashMap<>();
   private final Map<TransactionId, Long> silentSince = new HashMap<>();
   private final @Nullable SpeculativeWait speculative;
   private final long beganNanos;
@@ -72,7 +72,7 @@ final class ObstacleWait {
       IntentSettler settler,
       Obstacle obstacle,
       TransactionHeader header,
-      Attempt attempt,
+      KnownTransactions attempt,
       Deadline deadline) {
     this.services = services;
     this.settings = settings;
@@ -100,19 +100,19 @@ final class ObstacleWait {
     if (speculative != null && obstacle.waitPolicy() == WaitPolicy.NO_WAIT) {
       // The request asks whether another transaction is active here, so locks of ended ones must
       // not count.
-      return isLockedByTheLiving() ? notAvailable() : waitInQueue();
+      return isLockedByLiveTransaction() ? notAvailable() : waitInQueue();
     }
     return withoutWaiting();
   }
 
-  private boolean isLockedByTheLiving() {
+  private boolean isLockedByLiveTransaction() {
     for (Blocker blocker : concurrency.blockers(header.id(), obstacle.key(), obstacle.strength())) {
       NodeId gateway = blocker.gateway();
       if (gateway == null) {
         continue;
       }
-      if (services.statuses().standing(gateway, blocker.transaction())
-          != CoordinatorStanding.ENDED) {
+      if (services.statuses().status(gateway, blocker.transaction())
+          != CoordinatorStatus.ENDED) {
         return true;
       }
     }
@@ -123,12 +123,12 @@ final class ObstacleWait {
     boolean skips = obstacle.waitPolicy() == WaitPolicy.SKIP_LOCKED;
     if (obstacle.intents().isEmpty()) {
       if (skips) {
-        if (!isOnlyKeyShared() || isHeldByTheLiving()) {
+        if (!isOnlyKeyShared() || isHeldByLiveTransaction()) {
           attempt.skip(obstacle.key());
         }
         return null;
       }
-      return isHeldByTheLiving() ? notAvailable() : null;
+      return isHeldByLiveTransaction() ? notAvailable() : null;
     }
     for (List<Map.Entry<Key, Intent>> ofOne : byTransaction(obstacle.intents())) {
       if (settle(ofOne)) {
@@ -150,7 +150,7 @@ final class ObstacleWait {
 
   /// Checks that the holders are alive. A client learns of its transaction's end before all locks
   /// are released, and a later NOWAIT request must not fail because of them.
-  private boolean isHeldByTheLiving() {
+  private boolean isHeldByLiveTransaction() {
     for (Blocker blocker : concurrency.blockers(header.id(), obstacle.key(), obstacle.strength())) {
       Intent intent = blocker.intent();
       if (intent != null) {
@@ -158,10 +158,10 @@ final class ObstacleWait {
           return true;
         }
       } else if (blocker.gateway() == null
-          || !takesLocks(
+          || !revokeLostLocks(
               blocker.gateway(),
               blocker.transaction(),
-              services.statuses().standing(blocker.gateway(), blocker.transaction()),
+              services.statuses().status(blocker.gateway(), blocker.transaction()),
               services.clock().monotonicNanos())) {
         return true;
       }
@@ -182,7 +182,7 @@ final class ObstacleWait {
       lastHolders = wait.holders();
       if (first.stream().anyMatch(this::hasEnded)
           && mayPush(first)
-          && isOutOfTheWay(toPush, first)) {
+          && pushBlockers(toPush, first)) {
         return null;
       }
       Answer.Refused atOnce = speculative == null ? null : speculative.refusal(wait);
@@ -191,7 +191,7 @@ final class ObstacleWait {
       }
       while (!wait.await(deadline.remainingUpTo(delay))) {
         List<Blocker> blockers = wait.blockers();
-        if (blockers.isEmpty() || (mayPush(blockers) && isOutOfTheWay(toPush, blockers))) {
+        if (blockers.isEmpty() || (mayPush(blockers) && pushBlockers(toPush, blockers))) {
           return null;
         }
         Answer.Refused refused = speculative == null ? refusal(wait) : speculative.refusal(wait);
@@ -217,7 +217,7 @@ final class ObstacleWait {
 
   /// Pushes the blocking transactions. Returns true if the request should be evaluated again at
   /// once.
-  private boolean isOutOfTheWay(Map<Key, Intent> known, List<Blocker> blockers) {
+  private boolean pushBlockers(Map<Key, Intent> known, List<Blocker> blockers) {
     Map<Key, Intent> intents = new LinkedHashMap<>(known);
     for (Blocker blocker : blockers) {
       if (blocker.intent() != null) {
@@ -239,13 +239,13 @@ final class ObstacleWait {
       concurrency.committed(intent.transaction());
       return true;
     }
-    Fate fate = attempt.fate(intent.transaction());
+    Outcome fate = attempt.outcome(intent.transaction());
     if (fate == null) {
       Duration budget = deadline.remainingUpTo(settings.proposalWait());
-      CoordinatorStanding standing =
-          standings.getOrDefault(intent.transaction(), CoordinatorStanding.ALIVE);
+      CoordinatorStatus standing =
+          standings.getOrDefault(intent.transaction(), CoordinatorStatus.ALIVE);
       RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
-      fate = TransactionPusher.fateOf(state);
+      fate = TransactionPusher.outcomeOf(state);
       if (fate == null) {
         return state instanceof RecordState.Pending pending && isPushed(intent, pending);
       }
@@ -270,7 +270,7 @@ final class ObstacleWait {
   }
 
   private boolean hasEnded(Blocker blocker) {
-    return blocker.intent() != null && attempt.fate(blocker.transaction()) != null;
+    return blocker.intent() != null && attempt.outcome(blocker.transaction()) != null;
   }
 
   private boolean isPushed(Intent intent, RecordState.Pending pending) {
@@ -286,7 +286,7 @@ final class ObstacleWait {
 
   private Answer.@Nullable Refused refusal(LockWait wait) {
     long now = services.clock().monotonicNanos();
-    if (obstacle.wish() == Turn.Wish.REFRESH
+    if (obstacle.wish() == BatchEvaluation.AccessKind.REFRESH
         && now - beganNanos >= settings.refreshWait().toNanos()) {
       return new Answer.Refused(
           Answer.Reason.CONFLICT, "a row that was read is being changed by another transaction");
@@ -346,24 +346,24 @@ final class ObstacleWait {
       if (gateway == null) {
         continue;
       }
-      CoordinatorStanding standing =
+      CoordinatorStatus standing =
           isOfLostGateway(blocker)
-              ? CoordinatorStanding.UNREACHABLE
-              : services.statuses().standing(gateway, blocker.transaction());
+              ? CoordinatorStatus.UNREACHABLE
+              : services.statuses().status(gateway, blocker.transaction());
       standings.put(blocker.transaction(), standing);
       if (intent == null) {
-        var _ = takesLocks(gateway, blocker.transaction(), standing, now);
+        var _ = revokeLostLocks(gateway, blocker.transaction(), standing, now);
       }
     }
   }
 
   /// Drops the holder's locks in the range if they count as lost, and returns whether it did.
-  private boolean takesLocks(
-      NodeId gateway, TransactionId holder, CoordinatorStanding standing, long now) {
+  private boolean revokeLostLocks(
+      NodeId gateway, TransactionId holder, CoordinatorStatus standing, long now) {
     if (!isLockLost(holder, standing, now)) {
       return false;
     }
-    if (standing != CoordinatorStanding.ENDED && obstacle.key().compareTo(Keys.TABLES_START) >= 0) {
+    if (standing != CoordinatorStatus.ENDED && obstacle.key().compareTo(Keys.TABLES_START) >= 0) {
       services.statuses().noteLoss(gateway, holder);
     }
     concurrency.release(holder, KeySpan.ALL);
@@ -373,7 +373,7 @@ final class ObstacleWait {
   /// Dropping a lock is always safe, since correctness does not depend on locks (scenario F34). It
   /// is lost at once if its holder has ended or its gateway is unreachable, and after a while if
   /// the gateway is only silent.
-  private boolean isLockLost(TransactionId holder, CoordinatorStanding standing, long now) {
+  private boolean isLockLost(TransactionId holder, CoordinatorStatus standing, long now) {
     return switch (standing) {
       case ALIVE -> {
         silentSince.remove(holder);

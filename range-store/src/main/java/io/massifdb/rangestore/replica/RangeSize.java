@@ -14,7 +14,7 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.ScanPacer;
@@ -81,7 +81,7 @@ public final class RangeSize {
   /// @return whether the correction was applied
   public boolean recount() throws InterruptedException {
     Duration patience = replica.settings().proposalWait();
-    Tenure tenure = replica.tenures().current(patience);
+    LeaseState tenure = replica.leaseStates().current(patience);
     // A correction that is still in flight would be made a second time.
     if (tenure == null || !correction.isDone()) {
       return false;

@@ -23,10 +23,10 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.evaluation.BatchCheck;
 import io.massifdb.rangestore.evaluation.Evaluator;
-import io.massifdb.rangestore.lease.Heirs;
+import io.massifdb.rangestore.lease.LeaseTargets;
 import io.massifdb.rangestore.lease.Proposer;
-import io.massifdb.rangestore.lease.Tenure;
-import io.massifdb.rangestore.lease.TenureKeeper;
+import io.massifdb.rangestore.lease.LeaseState;
+import io.massifdb.rangestore.lease.LeaseStateKeeper;
 import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.load.LoadMeter;
 import io.massifdb.rangestore.load.RangeLoad;
@@ -85,7 +85,7 @@ public final class Replica {
   private final ReplicaGroup group;
   private final ReplicaHost host;
   private final Applier applier;
-  private final TenureKeeper tenures;
+  private final LeaseStateKeeper tenures;
   private final Proposer proposer;
   private final Evaluator evaluator;
   private final ConcurrencyControl concurrency;
@@ -94,7 +94,7 @@ public final class Replica {
   private final HistoryGuard historyGuard = new HistoryGuard(this);
   private final HistoryMove historyMove;
   private final RangeSize size;
-  private final Riders riders;
+  private final PiggybackedCleanup riders;
   private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
@@ -119,7 +119,7 @@ public final class Replica {
             services.rows(),
             services.intents().limits(),
             new Events());
-    tenures = new TenureKeeper(services, settings, group, applier, concurrency);
+    tenures = new LeaseStateKeeper(services, settings, group, applier, concurrency);
     proposer = new Proposer(group, services.closing());
     evaluator = new Evaluator(services.programs(), services.rows(), services.clock());
     closing = new CloseExecution(this, applier);
@@ -128,7 +128,7 @@ public final class Replica {
     garbage = new GarbageCollection(this, applier, sweeper);
     historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
-    riders = new Riders(this);
+    riders = new PiggybackedCleanup(this);
     origins = new RequestOrigins(services.clock().monotonicNanos());
     load =
         new LoadMeter(
@@ -176,7 +176,7 @@ public final class Replica {
   }
 
   /// Delays merges as if the range were busy now.
-  void putMergesOff() {
+  void delayMerges() {
     load.noteBusy(services.clock().monotonicNanos());
   }
 
@@ -204,7 +204,7 @@ public final class Replica {
   }
 
   /// Runs a round of garbage collection, and returns how many versions it deleted.
-  public long collectGarbage(GarbageWishes wishes) throws InterruptedException {
+  public long collectGarbage(GcThresholds wishes) throws InterruptedException {
     return garbage.run(wishes);
   }
 
@@ -218,7 +218,7 @@ public final class Replica {
 
   /** Proposes the marker; false if the replica does not hold the lease. */
   public boolean proposeMarker(long marker, Duration budget) {
-    Tenure tenure = tenures.current(budget);
+    LeaseState tenure = tenures.current(budget);
     if (tenure != null) {
       var _ =
           proposer.propose(
@@ -293,11 +293,11 @@ public final class Replica {
         }
       }
       settler.observe(first);
-      SignsOfLife.note(this, first);
+      HeartbeatRecorder.note(this, first);
       size.makeRoom(batch, deadline);
       return riders.accepts(batch)
           ? riders.execute(batch, deadline)
-          : SnapshotMove.after(
+          : ReadTimestampAdvance.after(
               new BatchExecution(this, batch, deadline).run(), this, batch, deadline);
     } catch (TimestampUnavailableException unavailable) {
       return new BatchResult.Unavailable("no timestamp: " + unavailable.getMessage());
@@ -316,7 +316,7 @@ public final class Replica {
       return notLeaseholder();
     }
     long since = services.clock().monotonicNanos();
-    Timestamp begin = services.timestamps().draw(deadline.remaining());
+    Timestamp begin = services.timestamps().allocate(deadline.remaining());
     long drawNanos = services.clock().monotonicNanos() - since;
     BatchRequest begun =
         new BatchRequest(
@@ -325,7 +325,7 @@ public final class Replica {
             header.begunAt(begin),
             batch.requests(),
             batch.budgetMillis());
-    BatchResult result = BatchExecution.beginning(this, begun, deadline).afterDraw(drawNanos).run();
+    BatchResult result = BatchExecution.beginning(this, begun, deadline).withOracleWait(drawNanos).run();
     if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits, var met)) {
       return new BatchResult.Answers(answers, begin, waits, met);
     }
@@ -391,7 +391,7 @@ public final class Replica {
   }
 
   /// Whether the range's start is a manual split point.
-  public boolean isKeptApart() {
+  public boolean hasManualSplitPoint() {
     RangeState state = applier.stateOrNull();
     return state != null && state.kept();
   }
@@ -423,14 +423,14 @@ public final class Replica {
       case Request.Upkeep.KeepHistory keep -> historyGuard.keep(batch, keep, deadline);
       case Request.Upkeep.MeasureSpan measure ->
           BatchResult.of(Answer.Size.of(size.of(measure.span())));
-      case Request.Upkeep.ReleaseBorder release -> releaseBorder(release, deadline);
+      case Request.Upkeep.Unsplit release -> unsplit(release, deadline);
       case Request.Upkeep.ChangeVoters change -> changeVoters(change, deadline);
     };
   }
 
-  private BatchResult releaseBorder(Request.Upkeep.ReleaseBorder release, Deadline deadline)
+  private BatchResult unsplit(Request.Upkeep.Unsplit release, Deadline deadline)
       throws InterruptedException {
-    Tenure tenure = tenures.current(deadline.remaining());
+    LeaseState tenure = tenures.current(deadline.remaining());
     if (tenure == null) {
       return notLeaseholder();
     }
@@ -441,7 +441,7 @@ public final class Replica {
     return AdministrativeOutcome.await(
         this,
         proposer.propose(
-            tenure, state.descriptor().epoch(), new MvccWriter(), Command.Effects.releaseBorder()),
+            tenure, state.descriptor().epoch(), new MvccWriter(), Command.Effects.unsplit()),
         deadline);
   }
 
@@ -479,7 +479,7 @@ public final class Replica {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            LeaseTransfer.begin(this, Heirs.best(others, group.progress()).node(), latchBudget));
+            LeaseTransfer.begin(this, LeaseTargets.best(others, group.progress()).node(), latchBudget));
   }
 
   private static BatchResult refused(BatchRequest batch, Answer.Reason reason, String message) {
@@ -536,7 +536,7 @@ public final class Replica {
     return historyGuard;
   }
 
-  Riders riders() {
+  PiggybackedCleanup piggybackedCleanup() {
     return riders;
   }
 
@@ -568,7 +568,7 @@ public final class Replica {
     return concurrency;
   }
 
-  TenureKeeper tenures() {
+  LeaseStateKeeper leaseStates() {
     return tenures;
   }
 
@@ -654,7 +654,7 @@ public final class Replica {
 
     @Override
     public void leaseAcquired(long term) {
-      services.scheduler().spawn("begin tenure of " + range(), Replica.this::beginTenure);
+      services.scheduler().spawn("begin tenure of " + range(), Replica.this::beginLease);
     }
 
     @Override
@@ -670,7 +670,7 @@ public final class Replica {
     }
   }
 
-  private void beginTenure() {
+  private void beginLease() {
     load.restart(services.clock().monotonicNanos());
     try {
       tenures.current(settings.proposalWait());

@@ -13,12 +13,12 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
-import io.massifdb.rangestore.state.LeftLocks;
+import io.massifdb.rangestore.state.HandedOverLocks;
 import io.massifdb.rangestore.state.MergeState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +45,7 @@ final class SplitExecution {
   }
 
   BatchResult run() throws InterruptedException {
-    if (replica.tenures().current(deadline.remaining()) == null) {
+    if (replica.leaseStates().current(deadline.remaining()) == null) {
       return replica.notLeaseholder();
     }
     BatchResult unfit = unfit();
@@ -54,16 +54,16 @@ final class SplitExecution {
     }
     RangeId id = new RangeIds(replica.services().sender()).next(deadline);
     if (id == null) {
-      return new BatchResult.Unavailable("no range id could be had");
+      return new BatchResult.Unavailable("could not allocate a range id");
     }
-    Tenure tenure = replica.tenures().current(deadline.remaining());
+    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
     if (tenure == null) {
       return replica.notLeaseholder();
     }
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), deadline.remaining());
     if (guard == null) {
-      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed before the latch");
+      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch");
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
@@ -71,7 +71,7 @@ final class SplitExecution {
       if (unfit != null) {
         return unfit;
       }
-      if (!replica.tenures().holds(tenure)) {
+      if (!replica.leaseStates().holds(tenure)) {
         return replica.notLeaseholder();
       }
       proposal = propose(tenure, id);
@@ -103,7 +103,7 @@ final class SplitExecution {
         : null;
   }
 
-  private CompletableFuture<ProposalOutcome> propose(Tenure tenure, RangeId id) {
+  private CompletableFuture<ProposalOutcome> propose(LeaseState tenure, RangeId id) {
     RangeDescriptor range = replica.state().descriptor();
     RangeEpoch epoch = new RangeEpoch(range.epoch().configuration(), range.epoch().span() + 1);
     RangeDescriptor left =
@@ -126,7 +126,7 @@ final class SplitExecution {
     RangeStatistics whole = replica.state().statistics();
     writer.addStatistics(replica.reader().holdsNothing(right.span()) ? whole : whole.half());
     List<HeldLock> locks = replica.concurrency().heldLocks(right.span());
-    new LeftLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);
+    new HandedOverLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);
     return replica
         .proposer()
         .propose(tenure, range.epoch(), writer, Command.Effects.split(left, right, byHand));

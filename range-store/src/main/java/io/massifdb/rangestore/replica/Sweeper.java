@@ -5,7 +5,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.state.Command;
@@ -67,7 +67,7 @@ final class Sweeper {
     private long resumedNanos = clock.monotonicNanos();
 
     /** False when the job must stop. */
-    boolean apply(Tenure tenure, RangeEpoch epoch, MvccWriter writer) throws InterruptedException {
+    boolean apply(LeaseState tenure, RangeEpoch epoch, MvccWriter writer) throws InterruptedException {
       CompletableFuture<ProposalOutcome> proposal =
           replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE);
       lastProposal = proposal;

@@ -54,7 +54,7 @@ sealed interface VoterChange {
       return new Refused("the voters of " + range.id() + " are " + voters);
     }
     if (wanted.size() != request.wanted().size() || wanted.stream().noneMatch(voters::contains)) {
-      return new Refused("at least one voter must stay, and none come twice");
+      return new Refused("at least one voter must stay, and no node may be listed twice");
     }
     if (!wanted.contains(self)) {
       return new HandOver(

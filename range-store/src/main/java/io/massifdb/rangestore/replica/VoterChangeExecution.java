@@ -9,8 +9,8 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.raft.PeerProgress;
-import io.massifdb.rangestore.lease.Heirs;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseTargets;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.state.MergeState;
 import java.time.Duration;
@@ -47,7 +47,7 @@ final class VoterChangeExecution {
 
   BatchResult run() throws InterruptedException {
     while (true) {
-      Tenure tenure = replica.tenures().current(deadline.remaining());
+      LeaseState tenure = replica.leaseStates().current(deadline.remaining());
       if (tenure == null) {
         return replica.notLeaseholder();
       }
@@ -56,7 +56,7 @@ final class VoterChangeExecution {
         return end;
       }
       if (deadline.hasPassed()) {
-        return BatchResult.refused(Answer.Reason.DEADLINE, "the members of the range still change");
+        return BatchResult.refused(Answer.Reason.DEADLINE, "the replica change of the range has not finished");
       }
       POLL.pause(replica.services().clock());
     }
@@ -68,7 +68,7 @@ final class VoterChangeExecution {
   }
 
   /// Returns null if the caller should check again shortly.
-  private @Nullable BatchResult step(Tenure tenure) throws InterruptedException {
+  private @Nullable BatchResult step(LeaseState tenure) throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     return switch (VoterChange.next(range, request, replica.services().node())) {
       case VoterChange.Done _ -> BatchResult.done();
@@ -80,7 +80,7 @@ final class VoterChangeExecution {
     };
   }
 
-  private @Nullable BatchResult change(Tenure tenure, RangeDescriptor range, RangeDescriptor next)
+  private @Nullable BatchResult change(LeaseState tenure, RangeDescriptor range, RangeDescriptor next)
       throws InterruptedException {
     var proposal =
         replica
@@ -139,7 +139,7 @@ final class VoterChangeExecution {
   }
 
   private BatchResult handOver(List<ReplicaDescriptor> candidates) throws InterruptedException {
-    NodeId target = Heirs.best(candidates, replica.group().progress()).node();
+    NodeId target = LeaseTargets.best(candidates, replica.group().progress()).node();
     var moved = LeaseTransfer.begin(replica, target);
     if (!replica.services().clock().await(moved, deadline.remaining()) || !moved.join()) {
       return new BatchResult.Unavailable("the lease does not move to " + target);

@@ -111,7 +111,7 @@ public final class Applier {
         ConfigurationChange change = ConfigurationChange.decode(entry.data());
         boolean accepted = true;
         if (change.context().length > 0) {
-          Application application = command(entry, change.context());
+          ApplyResult application = command(entry, change.context());
           accepted = application.accepted();
           result = application.result();
         }
@@ -124,14 +124,14 @@ public final class Applier {
     return result;
   }
 
-  private Application command(Entry entry, byte[] command) {
+  private ApplyResult command(Entry entry, byte[] command) {
     if (state.configuration().isJoint() && machine.needsSettledMembers(command)) {
-      return Application.refused("the members of the range change");
+      return ApplyResult.refused("a replica change of the range is in progress");
     }
     if (machine.needsEarlierWrites(command)) {
       write();
     }
-    Application application = machine.apply(entry.index(), entry.term(), command, batch);
+    ApplyResult application = machine.apply(entry.index(), entry.term(), command, batch);
     afterWrite.add(application.afterWrite());
     return application;
   }

@@ -22,7 +22,7 @@ public interface RangeStateMachine {
    * Applies a committed command: adds its effects to {@code into}. Must depend on the log and the
    * state alone, and be the same on every replica. An exception stops the store.
    */
-  Application apply(long index, long term, byte[] command, WriteBatch into);
+  ApplyResult apply(long index, long term, byte[] command, WriteBatch into);
 
   /** True when the command's application reads the engine: earlier batches are written first. */
   default boolean needsEarlierWrites(byte[] command) {

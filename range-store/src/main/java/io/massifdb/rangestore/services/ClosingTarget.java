@@ -40,8 +40,8 @@ public final class ClosingTarget {
   ///
   /// @throws io.massifdb.kvapi.port.TimestampUnavailableException if the oracle did not answer in
   ///   time
-  public Timestamp draw(Duration budget) {
-    Timestamp drawn = timestamps.draw(budget).minusMillis(lagMillis);
+  public Timestamp advance(Duration budget) {
+    Timestamp drawn = timestamps.allocate(budget).minusMillis(lagMillis);
     return target.accumulateAndGet(drawn, Timestamp::max);
   }
 }

@@ -13,13 +13,13 @@ public record StoreIntents(
     FinishedTransactions finished,
     FinishedTransactions announced,
     LockBudget locks,
-    RowFates rowFates) {
+    RowOutcomes rowFates) {
   public StoreIntents(IntentLimits limits) {
     this(
         limits,
         new FinishedTransactions(limits.finishedTransactions()),
         new FinishedTransactions(limits.finishedTransactions()),
         new LockBudget(limits),
-        new RowFates());
+        new RowOutcomes());
   }
 }

@@ -123,7 +123,7 @@ public final class SnapshotCodec {
   private static SnapshotPart chunk(SnapshotChunk chunk) {
     byte[] batch = chunk.getBatch().toByteArray();
     if (checksum(batch) != chunk.getChecksum()) {
-      throw new IllegalArgumentException("snapshot chunk damaged on the way");
+      throw new IllegalArgumentException("snapshot chunk damaged in transit");
     }
     return new SnapshotPart.Chunk(chunk.getNumber(), batch);
   }

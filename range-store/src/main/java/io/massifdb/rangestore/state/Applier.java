@@ -18,7 +18,7 @@ import io.massifdb.rangestore.mvcc.MvccReader;
 import io.massifdb.rangestore.mvcc.NewestVersions;
 import io.massifdb.rangestore.mvcc.RangeHistory;
 import io.massifdb.rangestore.mvcc.RowCache;
-import io.massifdb.rangestore.replication.Application;
+import io.massifdb.rangestore.replication.ApplyResult;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import java.util.List;
@@ -145,13 +145,13 @@ public final class Applier implements RangeStateMachine {
   }
 
   @Override
-  public Application apply(long index, long term, byte[] encoded, WriteBatch into) {
+  public ApplyResult apply(long index, long term, byte[] encoded, WriteBatch into) {
     pin.pinIfReached(index, engine);
     Command command = Command.decode(encoded);
     RangeState before = state();
     String refusal = refusal(before, command, term);
     if (refusal != null) {
-      return Application.refused(refusal);
+      return ApplyResult.refused(refusal);
     }
     RangeStatistics statistics = statisticsAfter(command, before.statistics());
     Ingestion.SstFile file = command.file();
@@ -195,7 +195,7 @@ public final class Applier implements RangeStateMachine {
     }
     state = next;
     newestApplied = Timestamp.max(newestApplied, command.newest());
-    return Application.accepted(null, () -> applied(command, writes));
+    return ApplyResult.accepted(null, () -> applied(command, writes));
   }
 
   private static RangeStatistics statisticsAfter(Command command, RangeStatistics before) {

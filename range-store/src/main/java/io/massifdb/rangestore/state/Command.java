@@ -90,7 +90,7 @@ public record Command(
       return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, change, false, false);
     }
 
-    public static Effects releaseBorder() {
+    public static Effects unsplit() {
       return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, null, false, true);
     }
 

@@ -30,7 +30,7 @@ public record RangeState(
     Timestamp gcThreshold,
     Timestamp recordThreshold,
     LastCommand last,
-    Borders borders) {
+    Boundaries borders) {
   private static final int FORMAT = 2;
   private static final int FORMAT_WITHOUT_MERGES = 1;
 
@@ -50,16 +50,16 @@ public record RangeState(
   /// @param absorbed the range that it absorbed last. A replica that catches up by snapshot may
   ///   have missed that merge, but one that confirms a later freeze has not
   /// @param kept the range's start is a manual split point
-  record Borders(
+  record Boundaries(
       MergeState merge, Timestamp lastAttempt, @Nullable RangeId absorbed, boolean kept) {
-    static Borders first(boolean kept) {
-      return new Borders(new MergeState.None(), Timestamp.ZERO, null, kept);
+    static Boundaries first(boolean kept) {
+      return new Boundaries(new MergeState.None(), Timestamp.ZERO, null, kept);
     }
   }
 
   static RangeState first(RangeDescriptor descriptor) {
     return new RangeState(
-        descriptor, Timestamp.ZERO, Timestamp.ZERO, LastCommand.NONE, Borders.first(false));
+        descriptor, Timestamp.ZERO, Timestamp.ZERO, LastCommand.NONE, Boundaries.first(false));
   }
 
   Timestamp closed() {
@@ -115,20 +115,20 @@ public record RangeState(
         gcThreshold,
         recordThreshold,
         new LastCommand(0, 0, last.closed, statistics),
-        Borders.first(byHand));
+        Boundaries.first(byHand));
   }
 
   /// Returns the state with another merge state.
   RangeState merging(MergeState next, Timestamp attempt) {
     return with(
-        new Borders(
+        new Boundaries(
             next, Timestamp.max(borders.lastAttempt, attempt), borders.absorbed, borders.kept));
   }
 
   /// Returns the state after absorbing `right`.
   RangeState absorbing(RangeId right, Timestamp attempt) {
     return with(
-        new Borders(
+        new Boundaries(
             new MergeState.None(),
             Timestamp.max(borders.lastAttempt, attempt),
             right,
@@ -137,14 +137,14 @@ public record RangeState(
 
   /// Returns the state whose start is no longer a manual split point.
   RangeState released() {
-    return with(new Borders(borders.merge, borders.lastAttempt, borders.absorbed, false));
+    return with(new Boundaries(borders.merge, borders.lastAttempt, borders.absorbed, false));
   }
 
   public boolean isFrozen() {
     return borders.merge instanceof MergeState.Frozen;
   }
 
-  private RangeState with(Borders next) {
+  private RangeState with(Boundaries next) {
     return new RangeState(descriptor, gcThreshold, recordThreshold, last, next);
   }
 
@@ -197,18 +197,18 @@ public record RangeState(
     }
     Timestamp gcThreshold = source.timestamp();
     Timestamp recordThreshold = source.timestamp();
-    Borders borders = format == FORMAT ? decodeBorders(source) : Borders.first(false);
+    Boundaries borders = format == FORMAT ? decodeBoundaries(source) : Boundaries.first(false);
     RangeDescriptor descriptor = DescriptorCodec.decodeRange(source.rest());
     return new RangeState(
         descriptor, gcThreshold, recordThreshold, decodeLastCommand(command), borders);
   }
 
-  private static Borders decodeBorders(ByteSource source) {
+  private static Boundaries decodeBoundaries(ByteSource source) {
     MergeState merge = MergeState.decode(source);
     Timestamp lastAttempt = source.timestamp();
     long absorbed = source.i64();
     boolean kept = source.u8() == 1;
-    return new Borders(merge, lastAttempt, absorbed == 0 ? null : new RangeId(absorbed), kept);
+    return new Boundaries(merge, lastAttempt, absorbed == 0 ? null : new RangeId(absorbed), kept);
   }
 
   private static LastCommand decodeLastCommand(byte[] encoded) {

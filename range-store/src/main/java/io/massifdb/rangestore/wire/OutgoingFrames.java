@@ -58,7 +58,7 @@ public final class OutgoingFrames {
     to(to).removals.add(new RaftMessageCodec.Notice(range, replicaId));
   }
 
-  public void addWish(NodeId to, RangeId range, long replicaId) {
+  public void addStateRequest(NodeId to, RangeId range, long replicaId) {
     to(to).wishes.add(new RaftMessageCodec.Notice(range, replicaId));
   }
 

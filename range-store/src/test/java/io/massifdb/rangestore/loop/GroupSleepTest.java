@@ -201,7 +201,7 @@ class GroupSleepTest {
         .filter(store -> store != leader)
         .allMatch(store ->
             store.loop().sleepOf(range).orElseThrow().isAsleep()
-                || store.loop().links().to(leader.id).names(range));
+                || store.loop().links().to(leader.id).listsAsWoken(range));
   }
 
   /** cockroach#101899: an expired lease treated as gone for good, and the range asleep without. */

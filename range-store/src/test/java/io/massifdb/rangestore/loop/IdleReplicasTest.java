@@ -6,7 +6,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
@@ -153,7 +153,7 @@ class IdleReplicasTest {
             (node, request, _) -> stores.get(node.value() - 1).execute(request),
             _ -> new Timestamp(oracle.incrementAndGet()),
             _ -> Set.of(),
-            (_, _) -> CoordinatorStanding.ALIVE,
+            (_, _) -> CoordinatorStatus.ALIVE,
             new NoPrograms(),
             _ -> Timestamp.MAX,
             HistoryKeepers.NONE),

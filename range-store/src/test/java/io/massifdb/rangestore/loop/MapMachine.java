@@ -6,7 +6,7 @@ import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
-import io.massifdb.rangestore.replication.Application;
+import io.massifdb.rangestore.replication.ApplyResult;
 import io.massifdb.rangestore.replication.EngineSpan;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import java.nio.ByteBuffer;
@@ -53,7 +53,7 @@ final class MapMachine implements RangeStateMachine {
   }
 
   @Override
-  public Application apply(long index, long term, byte[] command, WriteBatch into) {
+  public ApplyResult apply(long index, long term, byte[] command, WriteBatch into) {
     String text = new String(command, StandardCharsets.ISO_8859_1);
     if (text.startsWith(MEMBERS)) {
       RangeDescriptor after =
@@ -61,17 +61,17 @@ final class MapMachine implements RangeStateMachine {
               Arrays.copyOfRange(command, MEMBERS.length(), command.length));
       descriptor = Optional.of(after);
       writeDescriptor(after, into);
-      return Application.accepted("members");
+      return ApplyResult.accepted("members");
     }
     if (text.startsWith("refuse")) {
-      return Application.refused("refused");
+      return ApplyResult.refused("refused");
     }
     String[] parts = text.split("=", 2);
     into.put(
         Family.DATA,
         parts[0].getBytes(StandardCharsets.ISO_8859_1),
         parts[1].getBytes(StandardCharsets.ISO_8859_1));
-    return Application.accepted("at " + index);
+    return ApplyResult.accepted("at " + index);
   }
 
   @Override

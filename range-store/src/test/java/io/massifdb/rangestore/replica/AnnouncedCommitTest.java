@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.RangeId;
@@ -130,14 +130,14 @@ class AnnouncedCommitTest {
     h.write("z", "2");
     h.ask(new Request.Split(key("x")));
     Timestamp now = h.draw();
-    assertThat(h.at(key("z")).collectGarbage(new GarbageWishes(now, now, Timestamp.MAX, 0)))
+    assertThat(h.at(key("z")).collectGarbage(new GcThresholds(now, now, Timestamp.MAX, 0)))
         .isEqualTo(1);
     assertThat(
             new TransactionPusher(h::send)
                 .push(
                     reader("a").intent(key("a")),
                     Timestamp.ZERO,
-                    CoordinatorStanding.UNREACHABLE,
+                    CoordinatorStatus.UNREACHABLE,
                     Duration.ofSeconds(2)))
         .isEqualTo(new RecordState.Committed(client.s));
     new AbandonedTransactions(h.at(key("a"))).finish(Timestamp.MAX);
@@ -167,7 +167,7 @@ class AnnouncedCommitTest {
     h.clock.duringNextWait.set(meanwhile);
     BatchResult result =
         replica
-            .riders()
+            .piggybackedCleanup()
             .execute(
                 new BatchRequest(
                     replica.range(),

@@ -160,7 +160,7 @@ class BeginningReadTest {
         new TransactionId(begin((BatchResult.Answers) begin(locked("b", WaitPolicy.WAIT))));
     h.disowned.add(lost);
     Timestamp now = h.draw();
-    h.at(key("a")).collectGarbage(new GarbageWishes(Timestamp.ZERO, Timestamp.ZERO, now, 0));
+    h.at(key("a")).collectGarbage(new GcThresholds(Timestamp.ZERO, Timestamp.ZERO, now, 0));
     assertThat(h.at(key("a")).concurrency().heldLocks(KeySpan.ALL))
         .singleElement()
         .satisfies(held -> assertThat(held.transaction()).isEqualTo(living));

@@ -26,7 +26,7 @@ class GarbageCollectionTest {
   private long collect(Timestamp threshold) {
     try {
       return h.at(key("a"))
-          .collectGarbage(new GarbageWishes(threshold, threshold, Timestamp.MAX, 0));
+          .collectGarbage(new GcThresholds(threshold, threshold, Timestamp.MAX, 0));
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

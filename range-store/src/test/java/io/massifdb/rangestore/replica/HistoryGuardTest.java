@@ -37,12 +37,12 @@ class HistoryGuardTest {
     return h.ask(new Request.Upkeep.KeepHistory(HELD, at, h.draw()));
   }
 
-  private GarbageWishes wishesOfNow() {
+  private GcThresholds wishesOfNow() {
     Timestamp now = h.draw();
     KeySpan span = h.at(key("b")).state().span();
     Timestamp oldest =
         Objects.requireNonNull(h.keepers.kept(now, Duration.ZERO)).oldest(span, Duration.ZERO);
-    return new GarbageWishes(oldest, Timestamp.ZERO, Timestamp.ZERO, 0, span, now);
+    return new GcThresholds(oldest, Timestamp.ZERO, Timestamp.ZERO, 0, span, now);
   }
 
   @Test
@@ -50,7 +50,7 @@ class HistoryGuardTest {
     h.write("b", "0");
     Timestamp at = h.write("b", "1");
     h.write("b", "2");
-    GarbageWishes stale = wishesOfNow();
+    GcThresholds stale = wishesOfNow();
     assertThat(hold(at)).isEqualTo(DONE);
     assertThat(h.at(key("b")).collectGarbage(stale)).isZero();
     h.group("b").loseLease();
@@ -78,7 +78,7 @@ class HistoryGuardTest {
     KeySpan left = h.at(key("b")).state().span();
     assertThat(h.ask(new Request.Merge(key("b")))).isEqualTo(DONE);
     Timestamp now = h.draw();
-    assertThat(h.at(key("b")).collectGarbage(new GarbageWishes(now, now, now, 0, left, now)))
+    assertThat(h.at(key("b")).collectGarbage(new GcThresholds(now, now, now, 0, left, now)))
         .isZero();
   }
 

@@ -94,7 +94,7 @@ class HistoryMoveTest {
     move("a");
     delete("a");
     Timestamp now = h.draw();
-    assertThat(h.at(key("a")).collectGarbage(new GarbageWishes(now, now, Timestamp.MAX, 0)))
+    assertThat(h.at(key("a")).collectGarbage(new GcThresholds(now, now, Timestamp.MAX, 0)))
         .isEqualTo(3);
     assertThat(count(Family.DATA) + count(Family.HISTORY)).isZero();
   }

@@ -22,7 +22,7 @@ import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.LatchSpan;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import io.massifdb.rangestore.state.Command;
@@ -382,7 +382,7 @@ class LeaseholderRulesTest {
 
   private void raiseThresholds(Timestamp gc, Timestamp record) {
     Replica replica = h.at(key("a"));
-    Tenure tenure = replica.tenures().current(Duration.ofSeconds(1));
+    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
     assertThat(tenure).isNotNull();
     if (tenure != null) {
       replica

@@ -14,7 +14,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import io.massifdb.rangestore.state.Command;
@@ -60,7 +60,7 @@ class MergeTest {
   }
 
   private void applyToLeft(MergeChange change) {
-    Tenure tenure = left().tenures().current(Duration.ofSeconds(1));
+    LeaseState tenure = left().leaseStates().current(Duration.ofSeconds(1));
     if (tenure == null) {
       throw new AssertionError("no lease");
     }
@@ -128,7 +128,7 @@ class MergeTest {
   @Test
   void f22NorDoesALeaseThatWasThereBeforeTheMergeForget() {
     Client early = h.begin();
-    assertThat(left().tenures().current(Duration.ofSeconds(1))).isNotNull();
+    assertThat(left().leaseStates().current(Duration.ofSeconds(1))).isNotNull();
     Client reader = h.begin();
     assertThat(reader.read("x")).isEqualTo("-");
     assertThat(merge()).isEqualTo(new Answer.Done());
@@ -336,11 +336,11 @@ class MergeTest {
 
   @Test
   void aBorderByHandIsKeptUntilItIsReleased() {
-    assertThat(left().isKeptApart()).isTrue();
+    assertThat(left().hasManualSplitPoint()).isTrue();
     assertThat(h.ask(new Request.Split(key("c"), false))).isEqualTo(new Answer.Done());
-    assertThat(h.at(key("d")).isKeptApart()).isFalse();
-    assertThat(h.ask(new Request.Upkeep.ReleaseBorder(key("a")))).isEqualTo(new Answer.Done());
-    assertThat(left().isKeptApart()).isFalse();
-    assertThat(h.ask(new Request.Upkeep.ReleaseBorder(key("a")))).isEqualTo(new Answer.Done());
+    assertThat(h.at(key("d")).hasManualSplitPoint()).isFalse();
+    assertThat(h.ask(new Request.Upkeep.Unsplit(key("a")))).isEqualTo(new Answer.Done());
+    assertThat(left().hasManualSplitPoint()).isFalse();
+    assertThat(h.ask(new Request.Upkeep.Unsplit(key("a")))).isEqualTo(new Answer.Done());
   }
 }

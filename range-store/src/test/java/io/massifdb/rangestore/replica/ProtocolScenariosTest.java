@@ -14,7 +14,7 @@ import io.massifdb.kvapi.RecordState;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.replica.ReplicaHarness.Client;
 import io.massifdb.rangestore.state.Command;
@@ -492,7 +492,7 @@ class ProtocolScenariosTest {
 
   private void raiseThresholds(Timestamp gc, Timestamp record) {
     Replica replica = h.at(key("a"));
-    Tenure tenure = replica.tenures().current(Duration.ofSeconds(1));
+    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
     if (tenure == null) {
       throw new AssertionError("no lease");
     }

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -30,7 +30,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ThreadTask;
 import io.massifdb.rangestore.changes.StoreHistory;
-import io.massifdb.rangestore.lease.Tenure;
+import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.mvcc.IntentLimits;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import io.massifdb.rangestore.mvcc.RowCache;
@@ -120,12 +120,12 @@ final class ReplicaHarness implements ReplicaHost {
             },
             (_, transaction) ->
                 disowned.contains(transaction)
-                    ? CoordinatorStanding.ENDED
+                    ? CoordinatorStatus.ENDED
                     : unreachable.contains(transaction)
-                        ? CoordinatorStanding.UNREACHABLE
+                        ? CoordinatorStatus.UNREACHABLE
                         : silent.contains(transaction)
-                            ? CoordinatorStanding.SILENT
-                            : CoordinatorStanding.ALIVE,
+                            ? CoordinatorStatus.SILENT
+                            : CoordinatorStatus.ALIVE,
             new TextPrograms(),
             closing,
             new StoreIntents(limits),
@@ -178,7 +178,7 @@ final class ReplicaHarness implements ReplicaHost {
     group.connect(replica.stateMachine());
     groups.put(id, group);
     replicas.put(id, replica);
-    replica.tenures().current(Duration.ofSeconds(1));
+    replica.leaseStates().current(Duration.ofSeconds(1));
   }
 
   Timestamp draw() {
@@ -244,7 +244,7 @@ final class ReplicaHarness implements ReplicaHost {
   /** No record of an attempt at or below it is created any more in the key's range. */
   void raiseRecordThreshold(Key key, Timestamp threshold) {
     Replica replica = at(key);
-    Tenure tenure = replica.tenures().current(Duration.ofSeconds(1));
+    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
     if (tenure == null) {
       throw new AssertionError("no lease");
     }
@@ -267,7 +267,7 @@ final class ReplicaHarness implements ReplicaHost {
 
   void raiseThresholds(String key, Timestamp gc, Timestamp record) {
     Replica replica = at(key(key));
-    Tenure tenure = replica.tenures().current(Duration.ofSeconds(1));
+    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
     if (tenure == null) {
       throw new AssertionError("no lease");
     }

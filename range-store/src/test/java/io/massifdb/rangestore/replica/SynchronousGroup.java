@@ -7,7 +7,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.PeerProgress;
 import io.massifdb.rangestore.loop.RaftLoop;
-import io.massifdb.rangestore.replication.Application;
+import io.massifdb.rangestore.replication.ApplyResult;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import io.massifdb.rangestore.replication.RangeStateMachine;
 import io.massifdb.rangestore.replication.ReplicaChange;
@@ -87,11 +87,11 @@ final class SynchronousGroup implements ReplicaGroup {
   }
 
   /** Applies bytes as an entry of a term, as the log would. */
-  Application applyEntry(long entryTerm, byte[] command) {
+  ApplyResult applyEntry(long entryTerm, byte[] command) {
     lock.lock();
     try {
       WriteBatch into = new WriteBatch();
-      Application application = machine().apply(++index, entryTerm, command, into);
+      ApplyResult application = machine().apply(++index, entryTerm, command, into);
       if (application.accepted()) {
         engine.write(into);
         applied.add(command);
@@ -114,7 +114,7 @@ final class SynchronousGroup implements ReplicaGroup {
     }
     Runnable commit =
         () -> {
-          Application application = applyEntry(proposedTerm, command);
+          ApplyResult application = applyEntry(proposedTerm, command);
           outcome.complete(new ProposalOutcome.Applied(index, application.result()));
         };
     if (holdsBack) {

@@ -56,7 +56,7 @@ final class ApiRoutes {
 
   private Object get() {
     return switch (request.path()) {
-      case "/api/overview" -> Overview.of(node, sight(), shared.watch().charts());
+      case "/api/overview" -> Overview.of(node, observation(), shared.watch().charts());
       case "/api/charts" -> charts();
       case "/api/ranges" ->
           ranges().at(request.number("at", 0, Long.MAX_VALUE, Long.MAX_VALUE), search());
@@ -89,7 +89,7 @@ final class ApiRoutes {
     return (int) request.number("pid", 0, Integer.MAX_VALUE);
   }
 
-  private ClusterWatch.Sight sight() {
+  private ClusterWatch.Observation observation() {
     return shared
         .watch()
         .look()
@@ -104,7 +104,7 @@ final class ApiRoutes {
     long minutes = request.number("minutes", 1, ChartHistory.KEPT.toMinutes(), CHART_MINUTES);
     int only = (int) request.number("node", 1, Integer.MAX_VALUE, 0);
     NodeId member = only == 0 ? null : new NodeId(only);
-    RangeMap map = sight().map();
+    RangeMap map = observation().map();
     if (member != null && !map.nodes().containsKey(member)) {
       throw new Refusal(404, "there is no node " + only);
     }
@@ -112,11 +112,11 @@ final class ApiRoutes {
   }
 
   private RangeAnswers ranges() {
-    return new RangeAnswers(shared.watch().ranges(), sight().map().time(), rights());
+    return new RangeAnswers(shared.watch().ranges(), observation().map().time(), rights());
   }
 
   private Object tables() {
-    RangeMap map = sight().map();
+    RangeMap map = observation().map();
     List<String> open = databases();
     String only = request.optional("database");
     if (only != null && !open.contains(only)) {
@@ -126,7 +126,7 @@ final class ApiRoutes {
         SqlAnswers.Tables.together(
             (only == null ? open : List.of(only))
                 .stream().map(database -> sql(database, SqlAnswers::tables)).toList());
-    takeTurn();
+    acquireSqlSlot();
     try {
       return new TableSizes(node.sizes(), map, rights()).measured(tables, search());
     } finally {
@@ -156,7 +156,7 @@ final class ApiRoutes {
     if (trouble != null) {
       throw new Refusal(503, "this node cannot serve SQL: " + trouble);
     }
-    takeTurn();
+    acquireSqlSlot();
     String client = request.client().getAddress().getHostAddress();
     try (var session = new ViewerSession(node, viewer, database, shared.audit(), client)) {
       return question.apply(new SqlAnswers(session));
@@ -165,7 +165,7 @@ final class ApiRoutes {
     }
   }
 
-  private void takeTurn() {
+  private void acquireSqlSlot() {
     try {
       if (shared.sqlTurns().tryAcquire(SQL_WAIT_SECONDS, TimeUnit.SECONDS)) {
         return;

@@ -176,9 +176,9 @@ public final class Console implements AutoCloseable {
 
   private Response api(Request request, @Nullable Running now) {
     try {
-      ForeignPages.requireOwnPost(request);
+      CrossSiteGuard.requireOwnPost(request);
       if (now != null && !secure) {
-        ForeignPages.requireOwnHost(request, now.view().self().httpAddress());
+        CrossSiteGuard.requireOwnHost(request, now.view().self().httpAddress());
       }
       if (!request.isPost() && request.path().equals("/api/session")) {
         return standing(now, now == null ? null : viewer(request, now).orElse(null));

@@ -56,7 +56,7 @@ public final class EmbeddedCluster implements AutoCloseable {
   public static EmbeddedCluster start(
       int count, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     return start(
-        Locality.dealt("", count),
+        Locality.parseRoundRobin("", count),
         sqlPort,
         httpPort,
         data,
@@ -112,7 +112,7 @@ public final class EmbeddedCluster implements AutoCloseable {
       nodes.forEach(node -> node.ready().join());
       for (NodeProcess node : nodes) {
         ClusterVersion version = Objects.requireNonNull(node.node()).version();
-        Objects.requireNonNull(node.node()).catalog().locks().nothingEarlierArrives();
+        Objects.requireNonNull(node.node()).catalog().locks().ruleOutEarlierCommits();
         version.finalizeByItself();
         var _ = version.confirmActive(FormatFeature.newest());
       }

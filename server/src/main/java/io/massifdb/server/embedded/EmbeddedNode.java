@@ -39,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One run of a node inside an application, from its start until it is killed or closed. It
-/// corresponds to [io.massifdb.server.NodeProcess], but uses an [InProcessNetwork] and is given its
+/// corresponds to [io.massifdb.server.process.NodeProcess], but uses an [InProcessNetwork] and is given its
 /// identity. Thread-safe.
 final class EmbeddedNode {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
@@ -101,7 +101,7 @@ final class EmbeddedNode {
       // The nodes share one clock and have no operator, so even very old data must open.
       node.acceptClock();
       node.version().finalizeByItself();
-      node.catalog().locks().nothingEarlierArrives();
+      node.catalog().locks().ruleOutEarlierCommits();
       sql =
           new SqlServer(
               self.sqlAddress(), true, null, random, LoginSettings.DEFAULT, audit, scheduler, null);
@@ -132,7 +132,7 @@ final class EmbeddedNode {
   }
 
   /** Repeats a step on threads of the node until it succeeds, or the node's store fails. */
-  void repeat(Patience patience, Runnable step) {
+  void repeat(OperationDeadline patience, Runnable step) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     attempt(step, done);
     try {
@@ -159,7 +159,7 @@ final class EmbeddedNode {
   }
 
   /** Returns when the node has reached the system range, the oracle and the catalog. */
-  void awaitServing(Patience patience) {
+  void awaitServing(OperationDeadline patience) {
     repeat(patience, this::catchUp);
   }
 

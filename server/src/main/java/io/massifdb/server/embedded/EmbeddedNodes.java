@@ -107,7 +107,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   private static EmbeddedServer start(
       List<NodeStorage> storages, Properties properties, @Nullable String isolation) {
     int count = storages.size();
-    List<Locality> places = Locality.dealt(properties.getProperty("massif.localities", ""), count);
+    List<Locality> places = Locality.parseRoundRobin(properties.getProperty("massif.localities", ""), count);
     List<NodeDescriptor> members =
         IntStream.rangeClosed(1, count)
             .mapToObj(number -> describe(number, properties).in(places.get(number - 1)))

@@ -2,7 +2,7 @@ package io.massifdb.server.embedded;
 
 import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.rpc.HostAndPort;
-import io.massifdb.ddl.store.FirstCatalog;
+import io.massifdb.ddl.store.InitialCatalog;
 import io.massifdb.jdbc.spi.ClusterControl;
 import io.massifdb.jdbc.spi.EmbeddedServer;
 import io.massifdb.kvapi.NodeId;
@@ -98,21 +98,21 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   }
 
   private void initialise() {
-    Patience patience = new Patience("start the nodes", START);
+    OperationDeadline patience = new OperationDeadline("start the nodes", START);
     EmbeddedNode first = runs.getFirst();
     Node node = first.node();
 
     first.repeat(
         patience,
         () ->
-            FirstCatalog.write(
+            InitialCatalog.write(
                 node.catalog(), node.transactions(), null, node.version()::activateNewest));
     runs.forEach(run -> run.awaitServing(patience));
   }
 
   /** The folder of an older release refuses the setting until it has finalized its upgrade. */
   private void setDefaultIsolation(String level) {
-    Patience patience = new Patience("set the default isolation level");
+    OperationDeadline patience = new OperationDeadline("set the default isolation level");
     EmbeddedNode first = runs.getFirst();
     first.repeat(
         patience, () -> first.node().storedSettings().set(DefaultIsolation.SETTING.name(), level));
@@ -170,7 +170,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   @Override
   public int nodeOfSession(int processId) {
     return IntStream.rangeClosed(1, nodes())
-        .filter(number -> LocalBackends.isOf(new NodeId(number), processId))
+        .filter(number -> LocalBackends.belongsToNode(new NodeId(number), processId))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no node has a session " + processId));
   }
@@ -200,7 +200,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     EmbeddedNode run = launch(slots.get(node - 1));
     runs.set(node - 1, run);
     if (hasMajority() && servingNodes().contains(node)) {
-      run.awaitServing(new Patience("restart node " + node));
+      run.awaitServing(new OperationDeadline("restart node " + node));
     } else {
       run.serveLater();
     }
@@ -259,7 +259,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
         resume(node);
       }
     }
-    Patience patience = new Patience("heal the cluster");
+    OperationDeadline patience = new OperationDeadline("heal the cluster");
     runs.forEach(run -> run.awaitServing(patience));
     disturbed = false;
   }
@@ -298,7 +298,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
 
   @Override
   public boolean isEmpty() {
-    return FirstCatalog.isAllOf(serving().node().catalog().latest());
+    return InitialCatalog.isAllOf(serving().node().catalog().latest());
   }
 
   @Override
@@ -311,8 +311,8 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
       EmbeddedNode first = run(1);
       Node node = first.node();
       first.repeat(
-          new Patience("reset the database"),
-          () -> FirstCatalog.restore(node.catalog(), node.transactions()));
+          new OperationDeadline("reset the database"),
+          () -> InitialCatalog.restore(node.catalog(), node.transactions()));
     } finally {
       resetting.writeLock().unlock();
     }

@@ -1,7 +1,7 @@
 package io.massifdb.server.embedded;
 
 import io.massifdb.kvapi.Locality;
-import io.massifdb.server.embedded.network.NodeCable;
+import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
@@ -35,7 +35,7 @@ public final class NodeFaults implements AutoCloseable {
   }
 
   private final EmbeddedCluster cluster;
-  private final List<NodeCable> cables;
+  private final List<NodeNetworkFaults> cables;
   private final AtomicReferenceArray<State> states;
 
   /** For each node its place in the cluster's list. */
@@ -52,7 +52,7 @@ public final class NodeFaults implements AutoCloseable {
       @Nullable Path data,
       ProcessMemory memory) {
     int count = localities.size();
-    List<NodeCable> made = Stream.generate(NodeCable::new).limit(count).toList();
+    List<NodeNetworkFaults> made = Stream.generate(NodeNetworkFaults::new).limit(count).toList();
     cables = made;
     cluster =
         EmbeddedCluster.start(
@@ -100,14 +100,14 @@ public final class NodeFaults implements AutoCloseable {
     return cluster.nodes().get(places[node - 1]);
   }
 
-  private NodeCable cable(int node) {
+  private NodeNetworkFaults cable(int node) {
     return cables.get(places[node - 1]);
   }
 
   /// Also kills a paused or isolated node.
   public synchronized void kill(int node) {
     if (state(node) == State.KILLED) {
-      throw stands(node);
+      throw wrongState(node);
     }
     enter(node, State.KILLED);
     cable(node).cut();
@@ -131,7 +131,7 @@ public final class NodeFaults implements AutoCloseable {
   public synchronized void restore(int node) {
     State before = state(node);
     if (before == State.RUNNING || before == State.STARTING) {
-      throw stands(node);
+      throw wrongState(node);
     }
     requireOpen();
     cable(node).connect();
@@ -177,11 +177,11 @@ public final class NodeFaults implements AutoCloseable {
 
   private void requireRunning(int node) {
     if (state(node) != State.RUNNING) {
-      throw stands(node);
+      throw wrongState(node);
     }
   }
 
-  private IllegalStateException stands(int node) {
+  private IllegalStateException wrongState(int node) {
     return new IllegalStateException("node " + node + " is " + state(node).label());
   }
 

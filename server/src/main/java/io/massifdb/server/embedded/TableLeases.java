@@ -29,13 +29,13 @@ public final class TableLeases {
   }
 
   NodeId firstHolder() {
-    return new Patience("find the leaseholder of " + name).retry(() -> holder(ranges().getFirst()));
+    return new OperationDeadline("find the leaseholder of " + name).retry(() -> holder(ranges().getFirst()));
   }
 
   /// Blocks until a status report shows all leases on the target.
   public void moveTo(NodeId target) {
     var _ =
-        new Patience("move the leases of " + name + " to " + target)
+        new OperationDeadline("move the leases of " + name + " to " + target)
             .retry(() -> {
               List<RangeReport> elsewhere =
                   ranges().stream().filter(range -> !target.equals(range.leaseholder())).toList();

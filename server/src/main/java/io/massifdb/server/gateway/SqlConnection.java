@@ -222,7 +222,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
       while (inbox.isEmpty() && !disconnected && !shuttingDown && idleFor == null && !isDrained()) {
         if (notified) {
           notified = false;
-          protocol.notificationsCame();
+          protocol.onNotifications();
         } else {
           changed.awaitUninterruptibly();
         }
@@ -419,7 +419,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   /** Makes a waiting session check whether a drain ends it. */
-  void lookAgain() {
+  void wakeToCheckDrain() {
     lock.lock();
     try {
       changed.signalAll();
@@ -456,7 +456,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   }
 
   @Override
-  public boolean trusts() {
+  public boolean trustsAllUsers() {
     return server.trusts();
   }
 
@@ -551,7 +551,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
             Logins.event(AuditEvent.Kind.LOGIN, "sql", client, user)
                 .with("database", database)
                 .with("pid", opened.processId())
-                .with("method", trusts() ? "trust" : "password"));
+                .with("method", trustsAllUsers() ? "trust" : "password"));
     return opened;
   }
 

@@ -165,7 +165,7 @@ public final class SqlServer implements AutoCloseable {
   }
 
   /// Sets the reason that clients are given before [#serve].
-  public void startsBecause(Supplier<String> reason) {
+  public void setStartingReason(Supplier<String> reason) {
     starting = reason;
   }
 
@@ -190,7 +190,7 @@ public final class SqlServer implements AutoCloseable {
    */
   public void closeIdleSessions(boolean letDriversMove) {
     driversMayMove = letDriversMove;
-    connections.forEach(SqlConnection::lookAgain);
+    connections.forEach(SqlConnection::wakeToCheckDrain);
   }
 
   boolean driversMayMove() {

@@ -82,20 +82,20 @@ public final class Drain implements AutoCloseable {
   public Outcome run(Duration limit, Duration leaseLimit) throws InterruptedException {
     Object drain = begin();
     long deadline = after(limit);
-    node.directory().awaitNews();
+    node.directory().refreshAndWait();
     // Without a majority no transaction can end, as when all nodes stop at once.
-    BooleanSupplier worthWaiting = () -> goesOn(drain) && node.hasMajority();
+    BooleanSupplier worthWaiting = () -> isCurrent(drain) && node.hasMajority();
     await(
         deadline,
         () ->
             worthWaiting.getAsBoolean()
                 && hasSessionsAfterClosingIdle(node.directory().othersServe()));
-    await(after(LAST_MOMENT), () -> goesOn(drain) && hasSessionsAfterClosingIdle(false));
-    if (goesOn(drain) && sql.sessions() > 0) {
+    await(after(LAST_MOMENT), () -> isCurrent(drain) && hasSessionsAfterClosingIdle(false));
+    if (isCurrent(drain) && sql.sessions() > 0) {
       LOG.warn("the drain ends sessions that are still at work: count={}", sql.sessions());
       sql.terminateSessions();
-      await(after(LAST_MOMENT), () -> goesOn(drain) && sql.sessions() > 0);
-      if (goesOn(drain)) {
+      await(after(LAST_MOMENT), () -> isCurrent(drain) && sql.sessions() > 0);
+      if (isCurrent(drain)) {
         sql.abortSessions();
       }
     }
@@ -108,7 +108,7 @@ public final class Drain implements AutoCloseable {
     await(deadline, () -> worthWaiting.getAsBoolean() && node.flows().size() > 0);
     await(after(LAST_MOMENT), () -> worthWaiting.getAsBoolean() && node.isCleaningUp());
     await(movedLeaseNanos + REDIRECTS.toNanos(), worthWaiting);
-    if (!goesOn(drain)) {
+    if (!isCurrent(drain)) {
       return Outcome.UNDONE;
     }
     return keepsLeases ? Outcome.KEEPS_LEASES : Outcome.DRAINED;
@@ -150,7 +150,7 @@ public final class Drain implements AutoCloseable {
     }
   }
 
-  private boolean goesOn(Object drain) {
+  private boolean isCurrent(Object drain) {
     return drain.equals(current.get()) && !closed;
   }
 
@@ -184,7 +184,7 @@ public final class Drain implements AutoCloseable {
     handingOver.lock();
     try {
       boolean any =
-          goesOn(drain)
+          isCurrent(drain)
               && node.store().handOverLeases(LEASE_ROUND, node.directory()::takesLeases) > 0;
       if (any) {
         movedLeaseNanos = clock.monotonicNanos();

@@ -34,7 +34,7 @@ final class RecentLog {
   private long count;
 
   void add(LogEntry entry) {
-    String text = Anonymous.line(entry);
+    String text = LogRedactor.line(entry);
     boolean warns =
         entry.level().isAtLeast(Severity.WARN)
             && !entry.logger().equals(SlowStatements.class.getName());

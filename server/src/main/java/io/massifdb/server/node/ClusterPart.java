@@ -1,7 +1,7 @@
 package io.massifdb.server.node;
 
 import io.massifdb.cluster.allocator.Allocator;
-import io.massifdb.cluster.allocator.Surroundings;
+import io.massifdb.cluster.allocator.AllocatorInputs;
 import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
@@ -35,8 +35,8 @@ final class ClusterPart {
             settings.allocator(),
             storage.status::gather,
             storage.registry::standings,
-            storage.oracleServer::drawn,
-            new Surroundings(
+            storage.oracleServer::issued,
+            new AllocatorInputs(
                 storage.placements::current,
                 storage.clusterSettings,
                 storage.addresses::hosts,

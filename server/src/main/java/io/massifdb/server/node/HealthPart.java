@@ -17,7 +17,7 @@ import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
-import io.massifdb.txnlayer.oracle.DrawnTimestamps;
+import io.massifdb.txnlayer.oracle.IssuedTimestamps;
 
 /// The part of a [Node] that watches the others: its health, its repairs and its metrics.
 final class HealthPart {
@@ -87,7 +87,7 @@ final class HealthPart {
         "massif_oracle_draws_total",
         "Timestamps asked of this node's oracle",
         () -> {
-          DrawnTimestamps drawn = storage.oracleServer.drawn();
+          IssuedTimestamps drawn = storage.oracleServer.issued();
           return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
         });
   }

@@ -19,7 +19,7 @@ import io.massifdb.cluster.settings.StoredSettings;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.gc.DroppedData;
 import io.massifdb.ddl.store.CatalogStore;
-import io.massifdb.ddl.store.FirstCatalog;
+import io.massifdb.ddl.store.InitialCatalog;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.FormatFeature;
@@ -311,7 +311,7 @@ public final class Node implements ClusterService, AutoCloseable {
     }
     while (!storage.catalog.isInitialised()) {
       try {
-        FirstCatalog.write(storage.catalog, storage.transactions, verifier, beforeCatalog);
+        InitialCatalog.write(storage.catalog, storage.transactions, verifier, beforeCatalog);
       } catch (RuntimeException e) {
         LOG.debug("first catalog not written yet", e);
         if (closed) {

@@ -132,7 +132,7 @@ final class SqlPart {
             new SequenceStore(catalog.entries()),
             new NotificationHub(transactions, clock, scheduler, this::tellOfNotifications),
             cluster.backends,
-            new RangeBorders(storage.sender, storage.status::gather),
+            new ManualSplits(storage.sender, storage.status::gather),
             new NodeSystemState(node, new RelationSizes(storage.sender), clock.wallMillis() * 1000),
             metrics,
             memory,
@@ -220,7 +220,7 @@ final class SqlPart {
     Transport transport = seams.transport();
     transport.register(Channel.FLOW, services.flows().handler());
     transport.register(Channel.CATALOG, this::serveCatalog);
-    transport.register(Channel.NOTIFICATIONS, (_, _, _) -> services.notifications().look());
+    transport.register(Channel.NOTIFICATIONS, (_, _, _) -> services.notifications().wakeUp());
   }
 
   private void serveCatalog(NodeId from, byte[] payload, Transport.Reply reply) {

@@ -207,7 +207,7 @@ final class StoragePart {
             failure);
     localRanges.set(store);
     this.placements = new CatalogPlacements(catalog::latest);
-    store.keepBorders(placements::isBorder);
+    store.keepBoundaries(placements::isBoundary);
     holds.retainBy(placements::retention);
     this.dropped =
         new DroppedData(

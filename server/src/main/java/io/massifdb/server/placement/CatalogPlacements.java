@@ -57,9 +57,9 @@ public final class CatalogPlacements {
   }
 
   /** Whether the ranges on both sides of the key must stay apart. */
-  public boolean isBorder(Key key) {
+  public boolean isBoundary(Key key) {
     SpanPlacements placements = current();
-    return placements == null || placements.isBorder(key);
+    return placements == null || placements.isBoundary(key);
   }
 
   /** The name of the database whose table has the key; null if there is none. */

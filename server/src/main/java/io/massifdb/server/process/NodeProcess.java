@@ -29,7 +29,7 @@ import io.massifdb.server.configuration.Advertised;
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.console.Console;
 import io.massifdb.server.diagnostics.NodeDiagnostics;
-import io.massifdb.server.embedded.network.NodeCable;
+import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.gateway.SqlServer;
 import io.massifdb.server.lifecycle.Drain;
 import io.massifdb.server.lifecycle.Readiness;
@@ -93,7 +93,7 @@ public final class NodeProcess implements AutoCloseable {
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
-  private final @Nullable NodeCable cable;
+  private final @Nullable NodeNetworkFaults cable;
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
@@ -112,7 +112,7 @@ public final class NodeProcess implements AutoCloseable {
   private NodeProcess(
       NodeConfiguration configuration,
       @Nullable AddressBook routes,
-      @Nullable NodeCable cable,
+      @Nullable NodeNetworkFaults cable,
       @Nullable NodeProcess killed)
       throws IOException {
     this.cable = cable;
@@ -233,7 +233,7 @@ public final class NodeProcess implements AutoCloseable {
   private static NodeProcess start(
       NodeConfiguration configuration,
       @Nullable AddressBook routes,
-      @Nullable NodeCable cable,
+      @Nullable NodeNetworkFaults cable,
       @Nullable NodeProcess killed) {
     try {
       NodeProcess process = new NodeProcess(configuration, routes, cable, killed);
@@ -252,17 +252,17 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   /** A node of the demo, whose messages pass through {@code cable}. */
-  public static NodeProcess startBehind(NodeCable cable, NodeConfiguration configuration) {
+  public static NodeProcess startBehind(NodeNetworkFaults cable, NodeConfiguration configuration) {
     return start(configuration, null, cable, null);
   }
 
   private void run(Identity identity) {
     try {
-      sql.startsBecause(() -> "the node is starting");
+      sql.setStartingReason(() -> "the node is starting");
       console.watch(this::trouble);
       Node member = open(identity);
       Readiness start = Objects.requireNonNull(readiness);
-      sql.startsBecause(start::starting);
+      sql.setStartingReason(start::starting);
       if (configuration.acceptsClock()) {
         member.acceptClock();
       }

@@ -91,7 +91,7 @@ class LogTest {
     LogEntry entry = entry(Severity.WARN, null, "query_id={}", new QueryId(Long.MIN_VALUE + 1));
 
     assertThat(LineFormat.JSON.write(entry)).contains("{\"query_id\":\"-9223372036854775807\"}");
-    assertThat(Anonymous.line(entry)).endsWith("query_id=-9223372036854775807\n");
+    assertThat(LogRedactor.line(entry)).endsWith("query_id=-9223372036854775807\n");
   }
 
   @Test

@@ -51,13 +51,13 @@ public enum PlantedBug {
       no("rangestore.loop.GroupLease", "drop")),
   TERM_KEPT(
       "a leader whose hand-over came to nothing goes on in its term",
-      without("rangestore.loop.HandOver", "watch", "step", false)),
+      without("rangestore.loop.LeadershipTransfer", "watch", "step", false)),
   VOTE_WITHIN_PROMISE(
       "a voter votes although it promised the leader not to",
       no("rangestore.loop.Group", "isRefusedVote")),
   NO_LEASE_CHECK_AFTER_READ(
       "the lease is not looked at again after a read",
-      yes("rangestore.lease.TenureKeeper", "holds")),
+      yes("rangestore.lease.LeaseStateKeeper", "holds")),
 
   // ---- members
   NEW_VOTERS_ALONE(
@@ -73,13 +73,13 @@ public enum PlantedBug {
   // ---- timestamps
   ORACLE_WITHOUT_LEASE_CHECK(
       "the oracle goes on drawing after it has lost its lease",
-      new Redirects("io.massifdb.txnlayer.oracle.OracleServer", "tryDraw", "leaseTerm")),
+      new Redirects("io.massifdb.txnlayer.oracle.OracleServer", "tryAllocate", "leaseTerm")),
   ORACLE_STARTS_AT_CLOCK(
       "a new oracle begins at its clock and not at the durable end",
       without("txnlayer.oracle.TimestampOracle", "grant", "max", false)),
   NO_LOW_WATER_MARK(
       "a new leaseholder knows nothing of the reads before it",
-      no("rangestore.lease.TenureKeeper", "lowWaterMark")),
+      no("rangestore.lease.LeaseStateKeeper", "lowWaterMark")),
   READS_NOT_REMEMBERED(
       "reads do not enter the timestamp cache", no("rangestore.lease.TimestampCache", "add")),
   CACHE_NOT_ASKED(
@@ -128,7 +128,7 @@ public enum PlantedBug {
       without("rangestore.evaluation.CommitEvaluation", "onePhase", "readsElsewhere", false)),
   READS_OF_COLLECTED_VERSIONS(
       "reads below what was collected are answered",
-      no("rangestore.evaluation.Turn", "isBelowGcThreshold")),
+      no("rangestore.evaluation.BatchEvaluation", "isBelowGcThreshold")),
   SNAPSHOT_OVER_OLD_STATE(
       "a snapshot does not take away what the replica had",
       without("rangestore.snapshot.StagedSnapshot", "delete", "deleteRange", false)),
@@ -181,7 +181,7 @@ public enum PlantedBug {
       without("rangestore.evaluation.IntentEvaluation", "resolveAnnounced", "resolve", false)),
   RIDER_OF_LOST_COMMAND(
       "clean-up counts as done although its command was not applied",
-      yes("rangestore.replica.Riders", "isApplied")),
+      yes("rangestore.replica.PiggybackedCleanup", "isApplied")),
   NOBODY_SILENT(
       "coordinators that are gone count as alive",
       no("rangestore.lease.RecordLiveness", "isSilent")),
@@ -203,10 +203,10 @@ public enum PlantedBug {
       no("catalog.layout.IndexLayout", "mayConflict")),
   PLAN_OF_OLD_TABLE(
       "a plan is used although the tables that it reads have changed",
-      yes("catalog.CatalogDependencies", "holdIn")),
+      yes("catalog.CatalogDependencies", "areValidIn")),
   CHANGE_DOES_NOT_WAIT(
       "a definition changes beneath the transactions that use it",
-      no("ddl.lock.Holder", "hasWeak")),
+      no("ddl.lock.OwnerLocks", "hasWeak")),
   OLD_DEFINITION_USED(
       "a transaction begins to use a table that has changed since",
       yes("sqlengine.transaction.CatalogGap", "permits")),
@@ -223,7 +223,7 @@ public enum PlantedBug {
   // ---- placement
   VOTERS_NEVER_EXCHANGED(
       "the allocator keeps voters although others would suit the zones better",
-      no("cluster.allocator.Fit", "isBetterThan")),
+      no("cluster.allocator.VoterScore", "isBetterThan")),
 
   // ---- sessions
   FINISHED_PORTAL_RUN_AGAIN(
@@ -354,7 +354,7 @@ public enum PlantedBug {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String announced = "rangestore.replica.AnnouncedCommitTest#";
-    String tenures = "rangestore.loop.TenureTest#";
+    String tenures = "rangestore.loop.LeaseStateTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
 
     return switch (this) {

@@ -8,7 +8,7 @@ import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.ddl.Names;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.write.row.DuplicateKeys;
-import io.massifdb.execution.write.row.Exclusion;
+import io.massifdb.execution.write.row.ExclusionCheck;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.planner.plan.Locking;
@@ -109,8 +109,8 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       KeyEvents keys, TableDescriptor table, IndexDescriptor index, EvaluationContext evaluation) {
     TableLayout layout =
         table.expressionsOf(index).isEmpty() ? layout(table) : statements.indexedLayout(table);
-    Exclusion exclusion =
-        new Exclusion(layout, layout.index(index.id()), statements.guardedData(), evaluation);
+    ExclusionCheck exclusion =
+        new ExclusionCheck(layout, layout.index(index.id()), statements.guardedData(), evaluation);
     keys.spooled()
         .forEach(batch -> {
           List<@Nullable Object[]> values = new ArrayList<>();

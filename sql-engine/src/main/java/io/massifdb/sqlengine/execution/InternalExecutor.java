@@ -93,7 +93,7 @@ public final class InternalExecutor {
               executor.open(
                   plan.withBatchedWrites(), executor.evaluation(List.of()), /* guards= */ true)) {
             cursor.drain();
-            executor.consequences(cursor.references());
+            executor.runKeyActionsAndTriggers(cursor.references());
             return cursor.rowCount();
           }
         });
@@ -101,21 +101,21 @@ public final class InternalExecutor {
 
   /// Runs a statement without foreign key actions, which are the caller's responsibility, under a
   /// catalog that shows more than the transaction's. Returns the number of rows written.
-  public long runUnwatched(RunAs role, String sql, CatalogSnapshot catalog) {
+  public long runWithoutKeyActions(RunAs role, String sql, CatalogSnapshot catalog) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql);
-    return roles.get(role, () -> runUnwatched(plan, Arguments.NONE));
+    return roles.get(role, () -> runWithoutKeyActions(plan, Arguments.NONE));
   }
 
   /// Runs a statement that contains a user's query, under that user's policies.
-  public long runUnwatched(
+  public long runWithoutKeyActions(
       RunAs role, String sql, Arguments arguments, CatalogSnapshot catalog, Rights user) {
     transaction.ensure();
     PlannedStatement plan = plans.under(catalog, sql, arguments.types(), user);
-    return roles.get(role, () -> runUnwatched(plan, arguments));
+    return roles.get(role, () -> runWithoutKeyActions(plan, arguments));
   }
 
-  private long runUnwatched(PlannedStatement plan, Arguments arguments) {
+  private long runWithoutKeyActions(PlannedStatement plan, Arguments arguments) {
     try (ResultCursor cursor =
         executor.open(
             plan.withBatchedWrites(),

@@ -116,7 +116,7 @@ public final class PlanExecutor {
     return retries;
   }
 
-  public InternalExecutor own() {
+  public InternalExecutor internal() {
     return own;
   }
 
@@ -357,7 +357,7 @@ public final class PlanExecutor {
    * Runs the checks and actions of keys and the AFTER triggers once a statement has written its
    * rows.
    */
-  public void consequences(ReferenceEvents events) {
+  public void runKeyActionsAndTriggers(ReferenceEvents events) {
     if (!events.isEmpty()) {
       try (StatementTriggers queued = events.takeTriggers()) {
         new ReferentialActions(own, transaction, queued).run(events);
@@ -373,7 +373,7 @@ public final class PlanExecutor {
     requireWritable(plan);
     try (ResultCursor cursor =
         retries.drained(() -> open(plan, evaluation(List.of())), sink, canUndo, undo)) {
-      consequences(cursor.references());
+      runKeyActionsAndTriggers(cursor.references());
     }
   }
 
@@ -412,7 +412,7 @@ public final class PlanExecutor {
       try (ResultCursor cursor =
           retries.drained(
               () -> Executor.execute(plan.plan(), context), _ -> {}, () -> true, () -> {})) {
-        consequences(cursor.references());
+        runKeyActionsAndTriggers(cursor.references());
       }
       atEnd.run();
     } finally {

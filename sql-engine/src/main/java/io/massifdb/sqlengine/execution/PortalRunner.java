@@ -101,7 +101,7 @@ public final class PortalRunner {
     boolean more = fetchWithRetries(portal, plan, evaluation, encoder, maxRows);
     ResultCursor ended = portal.cursor();
     if (more) {
-      transaction.seen();
+      transaction.markSeenByClient();
       results.portalSuspended();
     } else {
       String tag = ended == null ? "SELECT 0" : ended.commandTag();
@@ -109,7 +109,7 @@ public final class PortalRunner {
       results.commandComplete(tag);
     }
     if (transaction.inBlock()) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 
@@ -202,7 +202,7 @@ public final class PortalRunner {
     if (more) {
       portal.suspend(transaction.open(), plan);
     }
-    executor.consequences(Objects.requireNonNull(portal.cursor()).references());
+    executor.runKeyActionsAndTriggers(Objects.requireNonNull(portal.cursor()).references());
     transaction.open().statementEnded();
     return more;
   }

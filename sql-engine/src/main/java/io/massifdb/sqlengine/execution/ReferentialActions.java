@@ -136,13 +136,13 @@ public final class ReferentialActions {
           (isDeferred ? deferred.keys() : unchecked).add(keys);
         } else if (!isDeferred) {
           // Check now, or the action of a later part would delete or change the new row unnoticed.
-          guarded(keys, () -> withLeaving(reference, it -> requirePresent(it, keys)));
+          guarded(keys, () -> withDetachingCopies(reference, it -> requirePresent(it, keys)));
         }
       }
-      case RESTRICT -> guarded(keys, () -> withLeaving(reference, it -> restrict(it, keys)));
+      case RESTRICT -> guarded(keys, () -> withDetachingCopies(reference, it -> restrict(it, keys)));
       case CASCADE -> {
         cascade(reference, keys);
-        for (Reference copy : leaving(reference, actedUnder)) {
+        for (Reference copy : detachingCopies(reference, actedUnder)) {
           // A change of keys must not be applied twice.
           if (keys.kind() == KeyEvents.Kind.DELETED
               || holder.groups().stream()
@@ -151,9 +151,9 @@ public final class ReferentialActions {
           }
         }
       }
-      case SET_NULL -> withLeaving(reference, it -> assign(it, "NULL", keys));
+      case SET_NULL -> withDetachingCopies(reference, it -> assign(it, "NULL", keys));
       case SET_DEFAULT -> {
-        withLeaving(reference, it -> assign(it, "DEFAULT", keys));
+        withDetachingCopies(reference, it -> assign(it, "DEFAULT", keys));
         // The default must be a key too, which the assignment has checked; a row that keeps the
         // removed key because it is the default is found here.
         holder.remove(keys);
@@ -162,14 +162,14 @@ public final class ReferentialActions {
     }
   }
 
-  private void withLeaving(Reference reference, Consumer<Reference> work) {
+  private void withDetachingCopies(Reference reference, Consumer<Reference> work) {
     work.accept(reference);
-    leaving(reference, transaction.catalog()).forEach(work);
+    detachingCopies(reference, transaction.catalog()).forEach(work);
   }
 
   /// Returns the copies of the foreign key in partitions whose detach is pending. The events may
   /// come from a plan that did not know of these copies.
-  private static List<Reference> leaving(Reference reference, CatalogSnapshot catalog) {
+  private static List<Reference> detachingCopies(Reference reference, CatalogSnapshot catalog) {
     if (!reference.child().isPartitioned()) {
       return List.of();
     }
@@ -302,7 +302,7 @@ public final class ReferentialActions {
     }
     Reference reference = find(keys.keyOid());
     if (reference != null && !isRetyped(reference, keys)) {
-      withLeaving(reference, it -> verify(it, keys, locks));
+      withDetachingCopies(reference, it -> verify(it, keys, locks));
     }
   }
 

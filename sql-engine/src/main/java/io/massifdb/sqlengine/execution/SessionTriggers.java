@@ -190,6 +190,6 @@ public final class SessionTriggers implements TriggerSession {
   private boolean holds(Trigger trigger) {
     String query = trigger.conditionSql();
     return query == null
-        || executor.own().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query)) > 0;
+        || executor.internal().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query)) > 0;
   }
 }

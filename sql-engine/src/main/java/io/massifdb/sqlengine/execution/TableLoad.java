@@ -115,7 +115,7 @@ public final class TableLoad implements AutoCloseable {
     if (existing != null) {
       existing.finish(() -> executor.beginInsert(statement));
     }
-    executor.consequences(unchecked);
+    executor.runKeyActionsAndTriggers(unchecked);
     return rows;
   }
 

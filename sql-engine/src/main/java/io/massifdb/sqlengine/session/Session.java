@@ -7,7 +7,7 @@ import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.SessionPort;
 import io.massifdb.pgwire.StreamingClient;
-import io.massifdb.pgwire.Upcoming;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.retry.Attempts;
@@ -230,17 +230,17 @@ public final class Session implements SessionPort {
   }
 
   @Override
-  public void execute(FrontendMessage.Execute message, Upcoming upcoming) {
+  public void execute(FrontendMessage.Execute message, MessageLookahead upcoming) {
     extended.execute(message, upcoming);
   }
 
   @Override
-  public boolean isUnsettled() {
+  public boolean hasDeferredChecks() {
     return extended.isUnsettled();
   }
 
   @Override
-  public void settle() {
+  public void runDeferredChecks() {
     extended.settle();
   }
 
@@ -260,7 +260,7 @@ public final class Session implements SessionPort {
     if (!transaction.inBlock()) {
       portals.closeUnheld();
     }
-    activity.rests(transaction.protocolStatus());
+    activity.becomeIdle(transaction.protocolStatus());
   }
 
   @Override
@@ -273,7 +273,7 @@ public final class Session implements SessionPort {
     if (!block || transaction.savepoints().isEmpty()) {
       portals.closeUnheld();
     }
-    activity.rests(transaction.protocolStatus());
+    activity.becomeIdle(transaction.protocolStatus());
   }
 
   // ---- rounds

@@ -81,7 +81,7 @@ public final class SessionStart {
     try {
       apply(name, value);
     } catch (SqlException e) {
-      LOG.warn("default of {} is passed over: {}", name, e.getMessage());
+      LOG.warn("ignoring the default of {}: {}", name, e.getMessage());
       notices.add(Ignored.UNSUPPORTED_VALUE.of("default of parameter", name));
     }
   }

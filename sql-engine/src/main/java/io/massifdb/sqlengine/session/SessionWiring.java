@@ -154,9 +154,9 @@ final class SessionWiring {
             services.planner(),
             services.version(),
             transaction,
-            executor.own());
+            executor.internal());
     var ddl = ddlRunner(contexts);
-    var deferred = new DeferredChecks(executor.own(), transaction, session);
+    var deferred = new DeferredChecks(executor.internal(), transaction, session);
     temporary =
         new TemporaryTables(
             session,
@@ -165,7 +165,7 @@ final class SessionWiring {
             services.planner(),
             services.spill(),
             transaction,
-            executor.own(),
+            executor.internal(),
             contexts);
     commit =
         new SessionCommit(

@@ -27,7 +27,7 @@ final class OlderNodeFences {
     this.transaction = transaction;
   }
 
-  void repeat(List<LockRequest> locks, CatalogLease lease, boolean waits) {
+  void mirror(List<LockRequest> locks, CatalogLease lease, boolean waits) {
     Set<Long> used = new TreeSet<>();
     Set<Long> fenced = new TreeSet<>();
     for (LockRequest lock : locks) {

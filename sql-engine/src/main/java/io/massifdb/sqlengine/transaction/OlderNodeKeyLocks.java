@@ -44,7 +44,7 @@ final class OlderNodeKeyLocks {
     try {
       own.clearCancel();
       own.beginStatement();
-      session.waitAside(
+      session.waitInAuxiliary(
           own,
           () ->
               own.lock(
@@ -62,7 +62,7 @@ final class OlderNodeKeyLocks {
 
   private Lent begin() {
     Transaction own = coordinator.begin(IsolationLevel.READ_COMMITTED, false);
-    return new Lent(own, session.shown().lendTo(own));
+    return new Lent(own, session.shown().trackAdvisoryLock(own));
   }
 
   void releaseUnheld() {

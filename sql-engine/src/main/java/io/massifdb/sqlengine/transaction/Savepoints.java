@@ -37,7 +37,7 @@ public final class Savepoints {
 
   public void create(String name) {
     push(name);
-    transaction.seen();
+    transaction.markSeenByClient();
   }
 
   private void push(String name) {

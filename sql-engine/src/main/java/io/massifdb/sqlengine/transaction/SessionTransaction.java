@@ -169,7 +169,7 @@ public final class SessionTransaction {
   }
 
   /// Runs a wait of an auxiliary transaction under the session's lock timeout and cancellation.
-  void waitAside(Transaction other, Runnable wait) {
+  void waitInAuxiliary(Transaction other, Runnable wait) {
     other.setLockTimeout(lockTimeout());
     waitingAside = other;
     try {
@@ -252,7 +252,7 @@ public final class SessionTransaction {
   void readImported(Supplier<Transaction> begin) {
     readPast(begin);
     open();
-    seen(); // a silent retry might no longer find the exporter
+    markSeenByClient(); // a silent retry might no longer find the exporter
   }
 
   /// Exports the snapshot. Except at READ COMMITTED, this freezes the transaction's view of rows
@@ -385,7 +385,7 @@ public final class SessionTransaction {
 
   /// Notes that results may have reached the client, so that the transaction cannot be retried
   /// silently.
-  public void seen() {
+  public void markSeenByClient() {
     clientHasSeen = true;
   }
 
@@ -479,7 +479,7 @@ public final class SessionTransaction {
     try {
       endLookup();
     } finally {
-      locks.passOn();
+      locks.handOverRetained();
     }
   }
 

@@ -136,7 +136,7 @@ public final class TransactionLocks {
 
   /// Locks a sequence for `nextval` or `setval`, and returns its newest definition, since its
   /// values do not belong to a snapshot.
-  public SequenceDescriptor lockToDraw(SequenceDescriptor seen) {
+  public SequenceDescriptor lockSequence(SequenceDescriptor seen) {
     LockRequest lock = LockName.object(seen.id()).in(LockMode.ROW_EXCLUSIVE);
     if (!owner.holds(lock)) {
       var _ = acquire(List.of(lock), true);
@@ -189,7 +189,7 @@ public final class TransactionLocks {
       List<LockRequest> locks, CatalogLease lease, int mark, boolean waits, boolean mayMove) {
     try {
       if (store.needsFences()) {
-        fences.repeat(locks, lease, waits);
+        fences.mirror(locks, lease, waits);
       }
       CatalogSnapshot newest = store.latest();
       if (newest.version() == lease.snapshot().version()
@@ -197,7 +197,7 @@ public final class TransactionLocks {
           || owner.mark() == mark) {
         return true;
       }
-      if (mayMove && transaction.schema().movesFreely() && transaction.schema().tryToMove()) {
+      if (mayMove && transaction.schema().canMoveWithoutRefresh() && transaction.schema().tryToMove()) {
         return false;
       }
       CatalogGap gap =
@@ -298,7 +298,7 @@ public final class TransactionLocks {
     afterRelease.run();
   }
 
-  void passOn() {
+  void handOverRetained() {
     retained = 0;
   }
 
@@ -322,6 +322,6 @@ public final class TransactionLocks {
   void abandon(CatalogLease lease) {
     lease.abandon();
     owner.abandon(lease.expiry());
-    fences.handOver().forEach(store::forsake);
+    fences.handOver().forEach(store::stopRenewing);
   }
 }

@@ -108,7 +108,7 @@ public final class TransactionSchema {
   }
 
   /// Whether the transaction can move to a newer catalog without having to advance a snapshot.
-  boolean movesFreely() {
+  boolean canMoveWithoutRefresh() {
     return transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isUntouched();
   }
 
@@ -122,7 +122,7 @@ public final class TransactionSchema {
     CatalogSnapshot newest = catalogStore.latest();
     if (newest.version() == before.version()
         || (draft != null && draft.conflictWith(newest).isPresent())
-        || !(movesFreely() || transaction.tryToMoveSnapshot(ddlIsFirst))
+        || !(canMoveWithoutRefresh() || transaction.tryToMoveSnapshot(ddlIsFirst))
         || !held.advance(newest)) {
       return false;
     }
@@ -230,7 +230,7 @@ public final class TransactionSchema {
     List<LockRequest> taken = transaction.locks().owner().since(mark);
     if (!taken.isEmpty() && catalogStore.latest().version() > draft().base().version()) {
       if (!catalogStore.needsFences()
-          && (movesFreely() || transaction.mayMoveSnapshot(ddlIsFirst))) {
+          && (canMoveWithoutRefresh() || transaction.mayMoveSnapshot(ddlIsFirst))) {
         throw new StaleCatalogException("the catalog was changed by another transaction");
       }
       draft().setGuardedByLocks(false);

@@ -148,7 +148,7 @@ final class AlterParser {
     BiConsumer<String, @Nullable Object> note =
         (option, value) -> {
           if (value != null) {
-            given.merge(option, value, StatementParser::agreed);
+            given.merge(option, value, StatementParser::requireNoConflict);
           }
         };
     for (AlterAction action : actions) {

@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.StatementParser.agreed;
+import static io.massifdb.sqlfrontend.parser.StatementParser.requireNoConflict;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
@@ -107,20 +107,20 @@ final class RoleParser {
   private void option() throws ParseException {
     SqlToken word = in.next();
     switch (word.value) {
-      case "login" -> login = agreed(login, true);
-      case "nologin" -> login = agreed(login, false);
-      case "superuser" -> superuser = agreed(superuser, true);
-      case "nosuperuser" -> superuser = agreed(superuser, false);
-      case "createdb" -> createDatabase = agreed(createDatabase, true);
-      case "nocreatedb" -> createDatabase = agreed(createDatabase, false);
-      case "createrole" -> createRole = agreed(createRole, true);
-      case "nocreaterole" -> createRole = agreed(createRole, false);
-      case "inherit" -> inherit = agreed(inherit, true);
-      case "noinherit" -> inherit = agreed(inherit, false);
-      case "replication" -> replication = agreed(replication, true);
-      case "noreplication" -> replication = agreed(replication, false);
-      case "bypassrls" -> bypassRowSecurity = agreed(bypassRowSecurity, true);
-      case "nobypassrls" -> bypassRowSecurity = agreed(bypassRowSecurity, false);
+      case "login" -> login = requireNoConflict(login, true);
+      case "nologin" -> login = requireNoConflict(login, false);
+      case "superuser" -> superuser = requireNoConflict(superuser, true);
+      case "nosuperuser" -> superuser = requireNoConflict(superuser, false);
+      case "createdb" -> createDatabase = requireNoConflict(createDatabase, true);
+      case "nocreatedb" -> createDatabase = requireNoConflict(createDatabase, false);
+      case "createrole" -> createRole = requireNoConflict(createRole, true);
+      case "nocreaterole" -> createRole = requireNoConflict(createRole, false);
+      case "inherit" -> inherit = requireNoConflict(inherit, true);
+      case "noinherit" -> inherit = requireNoConflict(inherit, false);
+      case "replication" -> replication = requireNoConflict(replication, true);
+      case "noreplication" -> replication = requireNoConflict(replication, false);
+      case "bypassrls" -> bypassRowSecurity = requireNoConflict(bypassRowSecurity, true);
+      case "nobypassrls" -> bypassRowSecurity = requireNoConflict(bypassRowSecurity, false);
       case "encrypted" -> {
         in.expect("password");
         password();
@@ -132,11 +132,11 @@ final class RoleParser {
         if (limit != (int) limit) {
           throw in.syntaxError(word);
         }
-        connectionLimit = agreed(connectionLimit, (int) limit);
+        connectionLimit = requireNoConflict(connectionLimit, (int) limit);
       }
       case "valid" -> {
         in.expect("until");
-        validUntil = agreed(validUntil, statements.string());
+        validUntil = requireNoConflict(validUntil, statements.string());
       }
       case "in" -> {
         if (!in.accept("role")) {

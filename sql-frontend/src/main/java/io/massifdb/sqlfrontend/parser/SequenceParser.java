@@ -1,6 +1,6 @@
 package io.massifdb.sqlfrontend.parser;
 
-import static io.massifdb.sqlfrontend.parser.StatementParser.agreed;
+import static io.massifdb.sqlfrontend.parser.StatementParser.requireNoConflict;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.type.SqlType;
@@ -68,24 +68,24 @@ final class SequenceParser {
 
   private boolean option() throws ParseException {
     if (in.accept(AS)) {
-      type = agreed(type, TypeNames.read(in).type());
+      type = requireNoConflict(type, TypeNames.read(in).type());
     } else if (in.accept("start")) {
       in.accept(WITH);
-      start = agreed(start, statements.integer());
+      start = requireNoConflict(start, statements.integer());
     } else if (in.accept("increment")) {
       in.accept("by");
-      increment = agreed(increment, statements.integer());
+      increment = requireNoConflict(increment, statements.integer());
     } else if (in.accept("minvalue")) {
-      minimum = agreed(minimum, statements.integer());
+      minimum = requireNoConflict(minimum, statements.integer());
     } else if (in.accept("maxvalue")) {
-      maximum = agreed(maximum, statements.integer());
+      maximum = requireNoConflict(maximum, statements.integer());
     } else if (in.accept("cache")) {
-      cache = agreed(cache, statements.integer());
+      cache = requireNoConflict(cache, statements.integer());
     } else if (in.accept("cycle")) {
-      cycle = agreed(cycle, true);
+      cycle = requireNoConflict(cycle, true);
     } else if (in.accept("no")) {
       if (in.accept("cycle")) {
-        cycle = agreed(cycle, false);
+        cycle = requireNoConflict(cycle, false);
       } else if (in.accept("minvalue")) {
         noMinimum = true;
       } else {

@@ -98,7 +98,7 @@ final class StatementParser {
     if (ScheduleParser.applies(in)) {
       return new ScheduleParser(this).statement();
     }
-    Statement absent = AbsentObjects.read(this);
+    Statement absent = UnsupportedObjects.read(this);
     if (absent != null) {
       return absent;
     }
@@ -319,7 +319,7 @@ final class StatementParser {
   /// The value of an option that may be repeated, but not contradicted.
   ///
   /// @param earlier null if the statement has not given the option yet
-  static <T> T agreed(@Nullable T earlier, T value) {
+  static <T> T requireNoConflict(@Nullable T earlier, T value) {
     if (earlier != null && !earlier.equals(value)) {
       throw conflictingOptions();
     }

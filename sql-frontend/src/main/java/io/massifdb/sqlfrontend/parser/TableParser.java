@@ -455,13 +455,13 @@ final class TableParser {
       if (in.at(NOT) && in.peek(2).kind == DEFERRABLE) {
         in.next();
         in.next();
-        deferrable = StatementParser.agreed(deferrable, false);
+        deferrable = StatementParser.requireNoConflict(deferrable, false);
       } else if (in.accept(DEFERRABLE)) {
-        deferrable = StatementParser.agreed(deferrable, true);
+        deferrable = StatementParser.requireNoConflict(deferrable, true);
       } else if (in.accept(INITIALLY)) {
-        deferred = StatementParser.agreed(deferred, in.accept("deferred"));
+        deferred = StatementParser.requireNoConflict(deferred, in.accept("deferred"));
         if (deferred) {
-          deferrable = StatementParser.agreed(deferrable, true);
+          deferrable = StatementParser.requireNoConflict(deferrable, true);
         } else {
           in.expect("immediate");
         }
@@ -503,13 +503,13 @@ final class TableParser {
     List<SqlIdentifier> setOnDelete = List.of();
     while (in.accept(ON)) {
       if (in.accept("delete")) {
-        onDelete = StatementParser.agreed(onDelete, action());
+        onDelete = StatementParser.requireNoConflict(onDelete, action());
         if (onDelete == ForeignKey.Action.SET_NULL || onDelete == ForeignKey.Action.SET_DEFAULT) {
           setOnDelete = statements.optionalColumnList();
         }
       } else {
         in.expect("update");
-        onUpdate = StatementParser.agreed(onUpdate, action());
+        onUpdate = StatementParser.requireNoConflict(onUpdate, action());
       }
     }
     return new TableConstraint.Reference(

@@ -91,14 +91,14 @@ final class TypeParser {
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
         defaultValue = statements.defaultValue();
-        defaultText = StatementParser.agreed(defaultText, in.textSince(first));
+        defaultText = StatementParser.requireNoConflict(defaultText, in.textSince(first));
       } else {
         SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
         if (in.accept(NOT)) {
           in.expect(NULL);
-          notNull = StatementParser.agreed(notNull, true);
+          notNull = StatementParser.requireNoConflict(notNull, true);
         } else if (in.accept(NULL)) {
-          notNull = StatementParser.agreed(notNull, false);
+          notNull = StatementParser.requireNoConflict(notNull, false);
         } else {
           checks.add(check(constraint));
         }

@@ -95,7 +95,7 @@ final class UtilityParser {
       do {
         String name = in.next().value;
         boolean bare = in.at(COMMA) || in.at(RPAREN);
-        options.merge(name, bare ? "true" : optionValue(), StatementParser::agreed);
+        options.merge(name, bare ? "true" : optionValue(), StatementParser::requireNoConflict);
       } while (in.accept(COMMA));
       in.expect(RPAREN);
     } else {
@@ -123,12 +123,12 @@ final class UtilityParser {
     while (!in.at(EOF)) {
       SqlToken option = in.next();
       switch (option.value) {
-        case "binary", "csv" -> options.merge("format", option.value, StatementParser::agreed);
-        case "header", "freeze" -> options.merge(option.value, "true", StatementParser::agreed);
+        case "binary", "csv" -> options.merge("format", option.value, StatementParser::requireNoConflict);
+        case "header", "freeze" -> options.merge(option.value, "true", StatementParser::requireNoConflict);
         case "delimiter", "delimiters", "null", "quote", "escape", "encoding" -> {
           in.accept(AS);
           String name = option.value.equals("delimiters") ? "delimiter" : option.value;
-          options.merge(name, statements.string(), StatementParser::agreed);
+          options.merge(name, statements.string(), StatementParser::requireNoConflict);
         }
         default -> throw in.syntaxError(option);
       }

@@ -34,21 +34,21 @@ public sealed interface Command {
   record Branch(Sql condition, List<Line> body) {}
 
   /// @param mayCommit the body has a statement that may end the transaction
-  record Loop(int id, Turns turns, List<Line> body, boolean mayCommit) implements Command {}
+  record Loop(int id, Iteration turns, List<Line> body, boolean mayCommit) implements Command {}
 
   /// The values or condition that a loop iterates over.
-  sealed interface Turns {
+  sealed interface Iteration {
     /// @param condition null for an unconditional loop
-    record While(@Nullable Sql condition) implements Turns {}
+    record While(@Nullable Sql condition) implements Iteration {}
 
     record Integers(int slot, boolean reverse, Sql from, Sql to, @Nullable Sql step)
-        implements Turns {}
+        implements Iteration {}
 
-    record Rows(List<Place> targets, Query query) implements Turns {}
+    record Rows(List<Place> targets, Query query) implements Iteration {}
 
-    record CursorRows(int slot, Open open) implements Turns {}
+    record CursorRows(int slot, Open open) implements Iteration {}
 
-    record Elements(List<Place> targets, int slice, Sql array) implements Turns {}
+    record Elements(List<Place> targets, int slice, Sql array) implements Iteration {}
   }
 
   /// A statement as it is written, or as EXECUTE computes it.

@@ -11,18 +11,18 @@ final class LoopHeads {
     this.in = in;
   }
 
-  Command.Turns read() {
+  Command.Iteration read() {
     if (in.at("loop")) {
-      return new Command.Turns.While(null);
+      return new Command.Iteration.While(null);
     }
     return switch (in.next().value) {
-      case "while" -> new Command.Turns.While(in.expressionUntil("loop"));
+      case "while" -> new Command.Iteration.While(in.expressionUntil("loop"));
       case "foreach" -> elements();
       default -> forLoop();
     };
   }
 
-  private Command.Turns elements() {
+  private Command.Iteration elements() {
     List<Place> targets = in.targets();
     int slice = 0;
     if (in.accept("slice")) {
@@ -33,11 +33,11 @@ final class LoopHeads {
     }
     in.expect("in");
     in.expect("array");
-    return new Command.Turns.Elements(targets, slice, in.expressionUntil("loop"));
+    return new Command.Iteration.Elements(targets, slice, in.expressionUntil("loop"));
   }
 
   /// Only what follows IN tells whether the names before it are declared here.
-  private Command.Turns forLoop() {
+  private Command.Iteration forLoop() {
     int targets = in.mark();
     String name = in.name();
     boolean single = in.textUntil("in").isEmpty();
@@ -52,7 +52,7 @@ final class LoopHeads {
                   variable,
                   new Variable.Cursor(
                       variable.cursor().parameters(), variable.cursor().query(), false));
-      return new Command.Turns.CursorRows(
+      return new Command.Iteration.CursorRows(
           in.declare(name, new Variable.Type.Named(SqlType.RECORD)).slot(), open);
     }
     in.reset(source);
@@ -75,13 +75,13 @@ final class LoopHeads {
     in.reset(targets);
     List<Place> places = in.targets();
     in.expect("in");
-    return new Command.Turns.Rows(places, SqlStatements.query(in, "loop"));
+    return new Command.Iteration.Rows(places, SqlStatements.query(in, "loop"));
   }
 
-  private Command.Turns integers(String name, boolean reverse, Sql from) {
+  private Command.Iteration integers(String name, boolean reverse, Sql from) {
     Sql to = in.upperBound();
     Sql step = in.accept("by") ? in.expressionUntil("loop") : null;
-    return new Command.Turns.Integers(
+    return new Command.Iteration.Integers(
         in.declare(name, new Variable.Type.Named(SqlType.INT4)).slot(), reverse, from, to, step);
   }
 }

@@ -249,7 +249,7 @@ public final class PlParser {
   private Command loop(String label) {
     Names outside = in.names;
     in.names = outside.enter(label);
-    Command.Turns turns = new LoopHeads(in).read();
+    Command.Iteration turns = new LoopHeads(in).read();
     in.expect("loop");
     int id = ids++;
     int endsBefore = transactionEnds;
@@ -352,12 +352,12 @@ public final class PlParser {
       case Command.Diagnostics it -> it.stacked() ? "GET STACKED DIAGNOSTICS" : "GET DIAGNOSTICS";
       case Command.Loop loop ->
           switch (loop.turns()) {
-            case Command.Turns.While _ -> word.toUpperCase(Locale.ROOT);
-            case Command.Turns.Integers _ -> "FOR with integer loop variable";
-            case Command.Turns.Rows it ->
+            case Command.Iteration.While _ -> word.toUpperCase(Locale.ROOT);
+            case Command.Iteration.Integers _ -> "FOR with integer loop variable";
+            case Command.Iteration.Rows it ->
                 it.query().dynamic() ? "FOR over EXECUTE statement" : "FOR over SELECT rows";
-            case Command.Turns.CursorRows _ -> "FOR over cursor";
-            case Command.Turns.Elements _ -> "FOREACH over array";
+            case Command.Iteration.CursorRows _ -> "FOR over cursor";
+            case Command.Iteration.Elements _ -> "FOREACH over array";
           };
       default -> word.toUpperCase(Locale.ROOT);
     };

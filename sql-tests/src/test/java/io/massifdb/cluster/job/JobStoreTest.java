@@ -26,7 +26,7 @@ class JobStoreTest {
       assertThat(store.update(7, job -> job.with(new Job.Claim(8, 2, Long.MAX_VALUE)))).isPresent();
       assertThatThrownBy(() -> former.checkpoint(new byte[] {3}, JobProgress.NONE))
           .isInstanceOf(JobStoppedException.class);
-      assertThatThrownBy(former::commitTo).isInstanceOf(JobStoppedException.class);
+      assertThatThrownBy(former::markCommitted).isInstanceOf(JobStoppedException.class);
       assertThat(store.checkpoints(7)).containsExactly(new byte[] {2});
 
       long now = store.nowMillis();

@@ -9,7 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.cluster.version.VersionRange;
-import io.massifdb.ddl.lease.LeaseBook;
+import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.NodeId;
@@ -38,7 +38,7 @@ class CatalogStoreTest {
   private static SqlServices services;
 
   private final CatalogCache cache =
-      new CatalogCache(services.transactions(), new LeaseBook(services.clock()));
+      new CatalogCache(services.transactions(), new CatalogLeaseRegistry(services.clock()));
 
   @BeforeAll
   static void start() {

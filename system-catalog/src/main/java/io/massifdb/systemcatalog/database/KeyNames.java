@@ -139,7 +139,7 @@ public final class KeyNames {
 
   /// Like [#values], for a key in any index of the table. A secondary index's key is prefixed with
   /// the index name.
-  public @Nullable String border(TableDescriptor table, Key key) {
+  public @Nullable String formatBoundary(TableDescriptor table, Key key) {
     IndexDescriptor index = index(table, key);
     if (index == null) {
       return null;

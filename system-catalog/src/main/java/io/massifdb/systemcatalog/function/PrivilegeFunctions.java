@@ -57,11 +57,11 @@ final class PrivilegeFunctions {
   }
 
   /// One privilege of a comma-separated list.
-  private record Asked(String name, boolean option) {}
+  private record RequestedPrivilege(String name, boolean option) {}
 
   /// The arguments are: optionally a role, the object by oid or name, (a column,) the privilege.
   @Nullable Boolean call(String function, List<@Nullable Object> arguments) {
-    List<Asked> asked = asked(text(arguments, arguments.size() - 1));
+    List<RequestedPrivilege> asked = asked(text(arguments, arguments.size() - 1));
     int objectParts = function.equals("has_column_privilege") ? 2 : 1;
     boolean named = arguments.size() == objectParts + 2;
     Rights rights = named ? rightsOf(arguments.getFirst()) : database.context().rights();
@@ -85,7 +85,7 @@ final class PrivilegeFunctions {
   private Rights rightsOf(@Nullable Object nameOrOid) {
     String name =
         nameOrOid instanceof Long oid
-            ? today().role(oid).map(RoleDescriptor::name).orElse("")
+            ? currentCatalog().role(oid).map(RoleDescriptor::name).orElse("")
             : String.valueOf(nameOrOid);
     if (name.equals("public")) {
       return database.context().rights().ofRole(name);
@@ -94,12 +94,12 @@ final class PrivilegeFunctions {
   }
 
   /// Policies and views call these functions, so even a historical read uses the current catalog.
-  private CatalogSnapshot today() {
+  private CatalogSnapshot currentCatalog() {
     return database.context().rights().catalog();
   }
 
-  private static List<Asked> asked(String list) {
-    List<Asked> all = new ArrayList<>();
+  private static List<RequestedPrivilege> asked(String list) {
+    List<RequestedPrivilege> all = new ArrayList<>();
     for (String part : list.split(",", -1)) {
       String name = part.strip().toUpperCase(Locale.ROOT);
       boolean option = name.endsWith(" WITH GRANT OPTION") || name.endsWith(" WITH ADMIN OPTION");
@@ -110,28 +110,28 @@ final class PrivilegeFunctions {
             "unrecognized privilege type: \"" + part.strip() + "\"");
       }
       String lower = plain.equals("TEMP") ? "temporary" : plain.toLowerCase(Locale.ROOT);
-      all.add(new Asked(lower, option));
+      all.add(new RequestedPrivilege(lower, option));
     }
     return all;
   }
 
   private RoleDescriptor role(String name) {
-    return today()
+    return currentCatalog()
         .role(name)
         .orElseThrow(() ->
             new SqlException(SqlState.UNDEFINED_OBJECT, "role \"" + name + "\" does not exist"));
   }
 
-  private boolean hasRole(Rights rights, @Nullable Object nameOrOid, Asked asked) {
+  private boolean hasRole(Rights rights, @Nullable Object nameOrOid, RequestedPrivilege asked) {
     Optional<RoleDescriptor> wanted;
     if (nameOrOid instanceof String name) {
       // Some of PostgreSQL's predefined roles are missing; a superuser has their rights anyway.
-      if (name.startsWith("pg_") && today().role(name).isEmpty()) {
+      if (name.startsWith("pg_") && currentCatalog().role(name).isEmpty()) {
         return rights.isUnrestricted();
       }
       wanted = Optional.of(role(name));
     } else {
-      wanted = today().role(nameOrOid instanceof Long oid ? oid : 0);
+      wanted = currentCatalog().role(nameOrOid instanceof Long oid ? oid : 0);
     }
     if (wanted.isEmpty()) {
       return rights.isUnrestricted();
@@ -143,7 +143,7 @@ final class PrivilegeFunctions {
             : rights.isMember(wanted.get());
   }
 
-  private boolean may(String function, Rights rights, long oid, Asked asked) {
+  private boolean may(String function, Rights rights, long oid, RequestedPrivilege asked) {
     return switch (function) {
       case "has_table_privilege", "has_sequence_privilege", "has_any_column_privilege" ->
           mayOnRelation(function.equals("has_any_column_privilege"), rights, oid, asked);
@@ -158,7 +158,7 @@ final class PrivilegeFunctions {
                       : rights.may(asked.name(), it))
               .orElse(asked.name().equals("usage") || rights.isUnrestricted());
       case "has_database_privilege" ->
-          today()
+          currentCatalog()
               .database(oid)
               .map(it -> may(rights, asked, it.owner(), it.privileges()))
               .orElse(false);
@@ -178,13 +178,13 @@ final class PrivilegeFunctions {
     };
   }
 
-  private static boolean may(Rights rights, Asked asked, Owner owner, List<Privilege> held) {
+  private static boolean may(Rights rights, RequestedPrivilege asked, Owner owner, List<Privilege> held) {
     return asked.option()
         ? rights.mayGrant(asked.name(), 0, owner, held)
         : rights.may(asked.name(), owner, held);
   }
 
-  private boolean mayOnRelation(boolean anyColumn, Rights rights, long oid, Asked asked) {
+  private boolean mayOnRelation(boolean anyColumn, Rights rights, long oid, RequestedPrivilege asked) {
     return switch (database.catalog().relation(oid).map(rights::governing).orElse(null)) {
       case TableDescriptor table ->
           asked.option()
@@ -201,7 +201,7 @@ final class PrivilegeFunctions {
   }
 
   private @Nullable Boolean mayOnColumn(
-      Rights rights, long oid, @Nullable Object nameOrNumber, List<Asked> asked) {
+      Rights rights, long oid, @Nullable Object nameOrNumber, List<RequestedPrivilege> asked) {
     TableDescriptor table = database.catalog().table(oid).orElse(null);
     if (table == null) {
       return asked.stream()

@@ -38,7 +38,7 @@ public enum Counter {
 
   /// Whether the value is a time in microseconds since 1970 (0 for never). Times merge across nodes
   /// by maximum, not by sum.
-  boolean isMoment() {
+  boolean isTimestamp() {
     return this == LAST_ANALYSIS || this == LAST_AUTOMATIC_ANALYSIS || this == LAST_RESET;
   }
 }

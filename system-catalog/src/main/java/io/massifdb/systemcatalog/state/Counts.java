@@ -13,7 +13,7 @@ public final class Counts {
   public void add(long oid, Counter counter, long value) {
     long[] values = byOid.computeIfAbsent(oid, _ -> new long[COUNTERS]);
     long known = values[counter.number()];
-    values[counter.number()] = counter.isMoment() ? Math.max(known, value) : known + value;
+    values[counter.number()] = counter.isTimestamp() ? Math.max(known, value) : known + value;
   }
 
   public void clear() {

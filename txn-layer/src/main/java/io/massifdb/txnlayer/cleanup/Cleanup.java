@@ -111,7 +111,7 @@ public final class Cleanup {
   }
 
   /// Releases some locks of a transaction that continues, and waits for the release.
-  public void giveBackLocks(TransactionHeader header, List<Request> releases) {
+  public void releaseSomeLocks(TransactionHeader header, List<Request> releases) {
     if (!releases.isEmpty()) {
       sendAndWait(header, releases, GIVE_BACK_WAIT);
     }

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockStrength;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.WaitPolicy;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 final class BufferedTransaction implements Transaction {
   private final TransactionState state;
   private final PointReads points;
-  private final RowsBehindEntries behind;
+  private final PrefetchedRows behind;
   private final SnapshotMover mover;
   private final SpeculativeLocks speculative;
   private final Committer committer;
@@ -66,7 +66,7 @@ final class BufferedTransaction implements Transaction {
     this.mover = new SnapshotMover(state, refresher);
     this.speculative = new SpeculativeLocks(state, mover);
     this.points = new PointReads(state, mover, speculative);
-    this.behind = new RowsBehindEntries(state);
+    this.behind = new PrefetchedRows(state);
     this.committer = new Committer(state, refresher);
   }
 
@@ -314,12 +314,12 @@ final class BufferedTransaction implements Transaction {
   public void unlockSince(long step) {
     state.ahead.end();
     state.forgetGuardsSince(step);
-    state.held.giveBackSince(Math.max(step, state.lastingStep));
+    state.held.releaseSince(Math.max(step, state.lastingStep));
   }
 
   @Override
   public void unlockUnwritten(List<Key> keys, long step) {
-    state.held.giveBack(
+    state.held.releaseNew(
         keys.stream().filter(key -> state.buffer.visible(key, Integer.MAX_VALUE) == null).toList(),
         step);
   }
@@ -400,7 +400,7 @@ final class BufferedTransaction implements Transaction {
   public void put(Key key, byte[] value, @Nullable Timestamp readAt) {
     beforeWrite(key);
     limitRow(key, value);
-    state.gateway.sender().writeGate().pass(key);
+    state.gateway.sender().writeGate().requireOpen(key);
     state.buffer.put(key, value, state.guards.handToWrite(key, readAt));
     limitBuffer();
   }
@@ -409,7 +409,7 @@ final class BufferedTransaction implements Transaction {
   public void insert(Key key, byte[] value) {
     beforeWrite(key);
     limitRow(key, value);
-    state.gateway.sender().writeGate().pass(key);
+    state.gateway.sender().writeGate().requireOpen(key);
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own == null) {
       if (isLockedAndAbsent(key)) {
@@ -446,7 +446,7 @@ final class BufferedTransaction implements Transaction {
     WriteBuffer.Write own = state.buffer.visible(key, Integer.MAX_VALUE);
     if (own != null && own.onlyIfAbsent()) {
       // The delete replaces an insert whose uniqueness condition has not been checked yet.
-      byte[] existing = points.getBeneath(key);
+      byte[] existing = points.getIgnoringBuffer(key);
       if (existing != null) {
         throw new ConditionFailedException(key, existing);
       }
@@ -455,13 +455,13 @@ final class BufferedTransaction implements Transaction {
       state.buffer.put(key, null, state.guards.handToWrite(key, readAt));
     }
     if (readAt != null) {
-      state.left.add(key, RowFate.Gone.DELETED);
+      state.left.add(key, RowOutcome.Gone.DELETED);
     }
     limitBuffer();
   }
 
   @Override
-  public void moved(Key from, RowFate fate) {
+  public void moved(Key from, RowOutcome fate) {
     state.left.add(from, fate);
     limitBuffer();
   }

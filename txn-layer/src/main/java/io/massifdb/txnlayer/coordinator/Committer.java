@@ -9,7 +9,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.CommitResult;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionCancelledException;
 import io.massifdb.txnlayer.TransactionException;
@@ -73,9 +73,9 @@ final class Committer {
       }
       return new CommitResult.ReadOnly();
     }
-    state.checks.takeTurn();
+    state.checks.serializeCommits();
     Timestamp at = state.snapshot();
-    CommitPlan plan = CommitPlan.of(state.buffer, state.left.fates(), state.held.toConfirm());
+    CommitPlan plan = CommitPlan.of(state.buffer, state.left.outcomes(), state.held.toConfirm());
     // Validates the guards of earlier statements at READ COMMITTED. At other levels all reads are
     // already valid at the read timestamp.
     if (!refresher.refreshForCommit(at)) {
@@ -86,7 +86,7 @@ final class Committer {
     if (attempt.metLooseChange) {
       // Rereading and repeating the one-phase commit is cheaper than intents, a record and their
       // cleanup.
-      Timestamp fresh = state.draw();
+      Timestamp fresh = state.allocateTimestamp();
       if (!refresher.refreshForCommit(fresh)) {
         throw conflict();
       }
@@ -119,7 +119,7 @@ final class Committer {
           new Attempt(CommitPlan.flushed(anchor), state.lastHeader(), ahead.written());
       return failed == null
           ? attempt.commitRecordAt(Timestamp.max(ahead.highest(), state.snapshot()))
-          : attempt.settled(attempt.record.abort(), failed);
+          : attempt.finishWith(attempt.record.abort(), failed);
     } finally {
       ahead.stopHeartbeat();
     }
@@ -271,24 +271,24 @@ final class Committer {
         Request request = requests.get(Math.min(i, requests.size() - 1));
         routed.add(new RoutedAnswer(i, request, answers.get(i)));
       }
-      return switch (Verdict.of(routed)) {
-        case Verdict.Committed(Timestamp at) -> onePhaseDone(at);
-        case Verdict.InPlace(Timestamp highest, boolean _) -> {
+      return switch (WriteRoundResult.of(routed)) {
+        case WriteRoundResult.Committed(Timestamp at) -> onePhaseDone(at);
+        case WriteRoundResult.InPlace(Timestamp highest, boolean _) -> {
           // The commit was pushed. The range has written intents and a record marked as finishing.
           try (Heartbeat _ = heartbeat()) {
             yield commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
           }
         }
-        case Verdict.Aborted() ->
+        case WriteRoundResult.Aborted() ->
             throw new TransactionAbortedException("the transaction was aborted by another");
-        case Verdict.Refused(TransactionException why) -> {
+        case WriteRoundResult.Refused(TransactionException why) -> {
           if (!afterLoss) {
             throw why; // nothing was written
           }
           // A lost attempt may still arrive and succeed. An ABORTED record prevents that.
-          yield settled(record.abort(), why);
+          yield finishWith(record.abort(), why);
         }
-        case Verdict.Unknown _ -> afterLoss();
+        case WriteRoundResult.Unknown _ -> afterLoss();
       };
     }
 
@@ -308,7 +308,7 @@ final class Committer {
     /// Finds out whether a one-phase commit without a reply happened. If not, the anchor gets an
     /// ABORTED record.
     private CommitResult afterLoss() {
-      return settled(record.abort(), lostReply());
+      return finishWith(record.abort(), lostReply());
     }
 
     // ---- parallel commit ----------------------------------------------------------------------
@@ -317,22 +317,22 @@ final class Committer {
       CommitForm stage =
           new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), state.limit.get());
       try (Heartbeat _ = heartbeat()) {
-        Verdict verdict =
-            Verdict.of(state.sendPatiently(header, plan.with(stage), state.cancellation));
+        WriteRoundResult verdict =
+            WriteRoundResult.of(state.sendWaitingForLocks(header, plan.with(stage), state.cancellation));
         return switch (verdict) {
-          case Verdict.Committed(Timestamp at) -> done(at, false);
-          case Verdict.InPlace(Timestamp highest, boolean staged) -> {
+          case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
+          case WriteRoundResult.InPlace(Timestamp highest, boolean staged) -> {
             Timestamp wanted = header.readTimestamp();
             if (staged && !highest.isAfter(wanted)) {
               yield done(wanted, true); // implicitly committed
             }
             yield commitRecordAt(Timestamp.max(highest, wanted));
           }
-          case Verdict.Aborted() -> throw aborted();
+          case WriteRoundResult.Aborted() -> throw aborted();
           // One write is definitely missing, so aborting is allowed. The abort may still find
           // COMMITTED.
-          case Verdict.Refused(TransactionException why) -> settled(record.abort(), why);
-          case Verdict.Unknown _ -> settled(record.recover(), lostReply());
+          case WriteRoundResult.Refused(TransactionException why) -> finishWith(record.abort(), why);
+          case WriteRoundResult.Unknown _ -> finishWith(record.recover(), lostReply());
         };
       }
     }
@@ -342,15 +342,15 @@ final class Committer {
     CommitResult twoRounds() {
       try (Heartbeat _ = heartbeat()) {
         List<RoutedAnswer> answers =
-            state.sendPatiently(header, plan.with(new CommitForm.Prepare()), state.cancellation);
-        return switch (Verdict.of(answers)) {
-          case Verdict.Committed(Timestamp at) -> done(at, false);
-          case Verdict.InPlace(Timestamp highest, boolean _) ->
+            state.sendWaitingForLocks(header, plan.with(new CommitForm.Prepare()), state.cancellation);
+        return switch (WriteRoundResult.of(answers)) {
+          case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
+          case WriteRoundResult.InPlace(Timestamp highest, boolean _) ->
               commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
-          case Verdict.Aborted() -> throw aborted();
-          case Verdict.Refused(TransactionException why) -> settled(record.abort(), why);
+          case WriteRoundResult.Aborted() -> throw aborted();
+          case WriteRoundResult.Refused(TransactionException why) -> finishWith(record.abort(), why);
           // Aborting is safe, because only this coordinator can commit a PENDING record.
-          case Verdict.Unknown _ -> settled(record.abort(), lostReply());
+          case WriteRoundResult.Unknown _ -> finishWith(record.abort(), lostReply());
         };
       }
     }
@@ -364,7 +364,7 @@ final class Committer {
       while (true) {
         RuntimeException invalid = refreshed(target);
         if (invalid != null) {
-          return settled(record.abort(), invalid);
+          return finishWith(record.abort(), invalid);
         }
         Answer answer = record.commit(commitForm(target));
         switch (answer) {
@@ -377,10 +377,10 @@ final class Committer {
           case Answer.Pushed(Timestamp floor) -> target = Timestamp.max(target, floor);
           case Answer.Aborted() -> throw aborted();
           case Answer.Refused refused -> {
-            return settled(record.abort(), Refusals.exception(refused));
+            return finishWith(record.abort(), Refusals.exception(refused));
           }
           case Answer.Unknown _ -> {
-            return settled(record.recover(), lostReply());
+            return finishWith(record.recover(), lostReply());
           }
           case Answer.Value _,
               Answer.Pairs _,
@@ -413,14 +413,14 @@ final class Committer {
     }
 
     /// Ends the commit according to its outcome, and throws `otherwise` if it was aborted.
-    private CommitResult settled(Fate fate, RuntimeException otherwise) {
+    private CommitResult finishWith(TransactionOutcome fate, RuntimeException otherwise) {
       return switch (fate) {
-        case Fate.Committed(Timestamp at) -> done(at, false);
-        case Fate.Aborted() -> {
+        case TransactionOutcome.Committed(Timestamp at) -> done(at, false);
+        case TransactionOutcome.Aborted() -> {
           state.gateway.cleanup().aborted(header, written);
           throw otherwise;
         }
-        case Fate.Unknown(String message) ->
+        case TransactionOutcome.Unknown(String message) ->
             throw new CommitAmbiguousException(
                 new TransactionToken(header.id(), plan.anchor()),
                 "the outcome of the commit is unknown: " + message);

@@ -34,23 +34,23 @@ record Flush(
     Timestamp highest = Timestamp.ZERO;
     for (int i = 0; i < layers.size(); i++) {
       List<Request> requests = requests(layers.get(i), i == 0);
-      Verdict verdict = Verdict.of(state.sendPatiently(header, requests, cancellation));
+      WriteRoundResult verdict = WriteRoundResult.of(state.sendWaitingForLocks(header, requests, cancellation));
       highest = Timestamp.max(highest, placedAt(verdict, cancellation));
     }
     return highest;
   }
 
-  private static Timestamp placedAt(Verdict verdict, Cancellation cancellation) {
+  private static Timestamp placedAt(WriteRoundResult verdict, Cancellation cancellation) {
     return switch (verdict) {
-      case Verdict.InPlace(Timestamp at, boolean _) -> at;
-      case Verdict.Refused(TransactionException why) -> throw why;
-      case Verdict.Aborted() ->
+      case WriteRoundResult.InPlace(Timestamp at, boolean _) -> at;
+      case WriteRoundResult.Refused(TransactionException why) -> throw why;
+      case WriteRoundResult.Aborted() ->
           throw new TransactionAbortedException("the transaction was aborted by another");
-      case Verdict.Unknown(String message) ->
+      case WriteRoundResult.Unknown(String message) ->
           throw cancellation.isCancelled()
               ? new TransactionCancelledException("canceling statement due to user request")
               : new TransactionUnavailableException(message);
-      case Verdict.Committed(Timestamp at) ->
+      case WriteRoundResult.Committed(Timestamp at) ->
           throw new AssertionError("committed at " + at + " without a commit");
     };
   }

@@ -24,7 +24,7 @@ final class FoundRows {
 
   /// The caller must already have recorded the read for validation.
   void add(Key key) {
-    if (state.readOnly || state.writeThrough.mayHaveLaid(key)) {
+    if (state.readOnly || state.writeThrough.mayHaveFlushed(key)) {
       return;
     }
     if (!isCurrent() || keys.size() == KEYS_MAX) {
@@ -36,7 +36,7 @@ final class FoundRows {
 
   /// Returns whether the row is known to exist at the read timestamp, ignoring buffered writes.
   boolean contains(Key key) {
-    return keys.contains(key) && isCurrent() && !state.writeThrough.mayHaveLaid(key);
+    return keys.contains(key) && isCurrent() && !state.writeThrough.mayHaveFlushed(key);
   }
 
   /// Returns whether a foreign key check needs neither a read nor a lock for the key.

@@ -10,7 +10,7 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.txnlayer.ExportedSnapshot;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionLimits;
@@ -121,7 +121,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
   }
 
   @Override
-  public Fate fate(TransactionToken token) {
+  public TransactionOutcome outcome(TransactionToken token) {
     TransactionHeader header =
         new TransactionHeader(token.id(), token.anchor(), gateway.self(), token.id().begin());
     return new OwnRecord(gateway, header, token.anchor(), List.of()).recover();
@@ -141,7 +141,7 @@ public final class GatewayTransactions implements TransactionCoordinator {
   @Override
   public Timestamp now() {
     try {
-      return gateway.oracle().draw(gateway.limits().requestBudget());
+      return gateway.oracle().allocate(gateway.limits().requestBudget());
     } catch (TimestampUnavailableException e) {
       throw new TransactionUnavailableException(
           "the timestamp oracle cannot be reached: " + e.getMessage());

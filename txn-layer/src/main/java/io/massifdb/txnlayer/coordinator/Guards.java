@@ -49,7 +49,7 @@ final class Guards {
       return readAt != null
               && readAt.isBefore(replacedUpTo)
               && TransactionState.isOfTable(key)
-              && state.writeThrough.mayHaveLaid(key)
+              && state.writeThrough.mayHaveFlushed(key)
           ? replacedUpTo
           : readAt;
     }

@@ -85,7 +85,7 @@ final class Heartbeat implements AutoCloseable {
     while (true) {
       if (isAborted()) {
         throw new TransactionAbortedException(
-            "the transaction was silent for too long and was aborted");
+            "the transaction was aborted because its heartbeats stopped");
       }
       if (isTrusted()) {
         return;

@@ -238,7 +238,7 @@ final class HeldLocks {
 
   /// Forgets the locks whose intents are now in place. Until now a new leaseholder had to be able
   /// to reclaim them.
-  void intentsAreLaid() {
+  void intentsWritten() {
     if (!replaced.isEmpty()) {
       replaced.forEach(granted::remove);
       replaced.forEach(unwritten::remove);
@@ -249,7 +249,7 @@ final class HeldLocks {
   }
 
   /// Releases or weakens locks until those of the given step remain.
-  void giveBackSince(long step) {
+  void releaseSince(long step) {
     Set<Request> releases = new LinkedHashSet<>();
     while (!asked.isEmpty() && asked.getLast().step > step) {
       undo(asked.removeLast(), step, releases);
@@ -301,7 +301,7 @@ final class HeldLocks {
   }
 
   /// Releases the locks and guards of those keys that were not locked at the step.
-  void giveBack(List<Key> keys, long step) {
+  void releaseNew(List<Key> keys, long step) {
     Set<Request> releases = new LinkedHashSet<>();
     for (Key key : keys) {
       Grant grant = granted.get(key);
@@ -333,7 +333,7 @@ final class HeldLocks {
           && grant.strength == LockStrength.NO_KEY_EXCLUSIVE
           && fullSince == Long.MAX_VALUE
           && !isBuffered(key)
-          && !state.writeThrough.mayHaveLaid(key)) {
+          && !state.writeThrough.mayHaveFlushed(key)) {
         Grant kept = revert(key, grant.step - 1);
         state.guards.forget(key, step);
         releases.add(
@@ -346,7 +346,7 @@ final class HeldLocks {
 
   private void send(Set<Request> releases) {
     if (!releases.isEmpty()) {
-      state.gateway.cleanup().giveBackLocks(state.lastHeader(), List.copyOf(releases));
+      state.gateway.cleanup().releaseSomeLocks(state.lastHeader(), List.copyOf(releases));
     }
   }
 

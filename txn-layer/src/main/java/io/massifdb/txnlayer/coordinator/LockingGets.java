@@ -34,7 +34,7 @@ final class LockingGets {
         || first.waitPolicy() != WaitPolicy.WAIT) {
       while (true) {
         ReclaimHistory.Moment sent = state.gateway.registry().now();
-        List<RoutedAnswer> answers = state.sendPatiently(header, gets, state.cancellation);
+        List<RoutedAnswer> answers = state.sendWaitingForLocks(header, gets, state.cancellation);
         if (accept(answers, sent)) {
           return answers;
         }
@@ -46,7 +46,7 @@ final class LockingGets {
     if (answers.stream().noneMatch(it -> isRefused(it, Answer.Reason.LOCK_NOT_AVAILABLE))) {
       return answers;
     }
-    state.held.giveBackSince(step);
+    state.held.releaseSince(step);
     int half = gets.size() / 2;
     List<RoutedAnswer> inOrder = new ArrayList<>(send(header, gets.subList(0, half)));
     if (inOrder.stream().allMatch(LockingGets::isAnswered)) {
@@ -83,7 +83,7 @@ final class LockingGets {
       }
     }
     if (missed) {
-      state.held.giveBackSince(step);
+      state.held.releaseSince(step);
       state.ahead.end();
     }
     return !missed;

@@ -12,7 +12,7 @@ import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.routing.RoutedAnswer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,69 +46,69 @@ final class OwnRecord {
   }
 
   /// Tries to abort the record, and reports a commit that came first.
-  Fate abort() {
+  TransactionOutcome abort() {
     Deadline deadline = deadline();
-    Fate fate = new Fate.Unknown("no reply from the transaction's record");
+    TransactionOutcome fate = new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = abortOnce(deadline.remaining());
-      if (!(fate instanceof Fate.Unknown) || !RETRY.tryPause(deadline, 1)) {
+      if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
         return fate;
       }
     }
     return fate;
   }
 
-  private Fate abortOnce(Duration budget) {
+  private TransactionOutcome abortOnce(Duration budget) {
     CommitForm form = new CommitForm.Abort(written);
     Answer answer =
         gateway
             .sender()
             .send(header, List.of(new Request.EndTransaction(anchor, form)), budget)
             .getFirst();
-    return fate(answer);
+    return outcome(answer);
   }
 
-  private static Fate fate(Answer answer) {
+  private static TransactionOutcome outcome(Answer answer) {
     if (answer instanceof Answer.Aborted) {
-      return new Fate.Aborted();
+      return new TransactionOutcome.Aborted();
     }
     if (answer instanceof Answer.Committed(Timestamp at)) {
-      return new Fate.Committed(at);
+      return new TransactionOutcome.Committed(at);
     }
     if (answer instanceof Answer.AlreadyCommitted(Timestamp at)) {
-      return new Fate.Committed(at);
+      return new TransactionOutcome.Committed(at);
     }
     if (answer instanceof Answer.Refused(Answer.Reason reason, String _)
         && reason == Answer.Reason.ABORTED) {
-      return new Fate.Aborted();
+      return new TransactionOutcome.Aborted();
     }
-    return new Fate.Unknown(String.valueOf(answer));
+    return new TransactionOutcome.Unknown(String.valueOf(answer));
   }
 
   /// Determines the outcome after STAGING may have been written.
-  Fate recover() {
+  TransactionOutcome recover() {
     Deadline deadline = deadline();
-    Fate fate = new Fate.Unknown("no reply from the transaction's record");
+    TransactionOutcome fate = new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = recoverOnce(deadline.remainingUpTo(ROUND));
-      if (!(fate instanceof Fate.Unknown) || !RETRY.tryPause(deadline, 1)) {
+      if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
         return fate;
       }
     }
     return fate;
   }
 
-  private Fate recoverOnce(Duration budget) {
+  private TransactionOutcome recoverOnce(Duration budget) {
     TransactionId id = header.id();
     Request ask = new Request.PushTransaction(anchor, id, Timestamp.ZERO, false);
     Answer answer = gateway.sender().send(ask, budget);
     if (!(answer instanceof Answer.State(RecordState state))) {
-      return new Fate.Unknown(String.valueOf(answer));
+      return new TransactionOutcome.Unknown(String.valueOf(answer));
     }
     return switch (state) {
-      case RecordState.Committed(Timestamp at) -> new Fate.Committed(at);
-      case RecordState.Aborted() -> new Fate.Aborted();
-      case RecordState.Unknown() -> new Fate.Unknown("the record is too old to be known");
+      case RecordState.Committed(Timestamp at) -> new TransactionOutcome.Committed(at);
+      case RecordState.Aborted() -> new TransactionOutcome.Aborted();
+      case RecordState.Unknown() -> new TransactionOutcome.Unknown("the record is too old to be known");
       // The record is not STAGING. Either the commit was pushed, or the request has not arrived and
       // will find ABORTED.
       case RecordState.Absent() -> abortOnce(budget);
@@ -117,7 +117,7 @@ final class OwnRecord {
     };
   }
 
-  private Fate recoverStaging(RecordState.Staging staging, Duration budget) {
+  private TransactionOutcome recoverStaging(RecordState.Staging staging, Duration budget) {
     List<Request> queries = new ArrayList<>();
     for (StagedWrite write : staging.writes()) {
       queries.add(
@@ -126,19 +126,19 @@ final class OwnRecord {
     boolean all = true;
     for (RoutedAnswer answer : gateway.sender().sendAcross(null, queries, budget, null)) {
       if (!(answer.answer() instanceof Answer.InPlace(boolean inPlace))) {
-        return new Fate.Unknown(String.valueOf(answer.answer()));
+        return new TransactionOutcome.Unknown(String.valueOf(answer.answer()));
       }
       all &= inPlace;
     }
     Request decide = new Request.RecoverTransaction(anchor, header.id(), staging.at(), all);
     Answer answer = gateway.sender().send(decide, budget);
     if (answer instanceof Answer.State(RecordState.Committed(Timestamp at))) {
-      return new Fate.Committed(at);
+      return new TransactionOutcome.Committed(at);
     }
     if (answer instanceof Answer.State(RecordState.Aborted())) {
-      return new Fate.Aborted();
+      return new TransactionOutcome.Aborted();
     }
-    return new Fate.Unknown(String.valueOf(answer)); // the caller retries
+    return new TransactionOutcome.Unknown(String.valueOf(answer)); // the caller retries
   }
 
   /// Asks to change the record from PENDING or STAGING to COMMITTED. The range may refuse or push.

@@ -2,14 +2,14 @@ package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.Answer.Reason;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
@@ -42,7 +42,7 @@ final class PointReads {
   private final SpeculativeLocks speculative;
 
   /// The deletions and moves that the ranges reported to [#lockNewest].
-  private final Map<Key, Departure> departures = new HashMap<>();
+  private final Map<Key, DepartedRow> departures = new HashMap<>();
 
   PointReads(TransactionState state, SnapshotMover mover, SpeculativeLocks speculative) {
     this.speculative = speculative;
@@ -85,7 +85,7 @@ final class PointReads {
             missing, LockStrength.KEY_SHARED, WaitPolicy.WAIT, LockCondition.IF_SAME_ROW);
     if (gets.send(state.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
             instanceof Answer.Outdated outdated
-        && outdated.departures().getFirst().fate() == RowFate.Gone.TO_OTHER_PARTITION) {
+        && outdated.departures().getFirst().fate() == RowOutcome.Gone.TO_OTHER_PARTITION) {
       throw new RowMovedException();
     }
   }
@@ -153,7 +153,7 @@ final class PointReads {
     List<Integer> open = fillKnown(keys, values, Integer.MAX_VALUE, spec);
     for (boolean first = true; !open.isEmpty(); first = false) {
       state.readingAt(
-          first ? state.snapshot() : state.draw(),
+          first ? state.snapshot() : state.allocateTimestamp(),
           () -> open.retainAll(round(keys, open, values, Integer.MAX_VALUE, spec, true)));
     }
     return Arrays.asList(values);
@@ -338,7 +338,7 @@ final class PointReads {
   }
 
   /// Reads the value in the ranges as a guard, ignoring the write buffer.
-  byte @Nullable [] getBeneath(Key key) {
+  byte @Nullable [] getIgnoringBuffer(Key key) {
     byte[] @Nullable [] value = new byte[1] @Nullable [];
     Spec spec = new Spec(LockStrength.NONE, WaitPolicy.WAIT, true, false);
     round(List.of(key), List.of(0), value, Integer.MIN_VALUE, spec, true);
@@ -352,7 +352,7 @@ final class PointReads {
     while (true) {
       boolean begun = state.idIfBegun() != null;
       TransactionId id = state.id();
-      Timestamp at = begun ? state.draw() : id.begin();
+      Timestamp at = begun ? state.allocateTimestamp() : id.begin();
       TransactionHeader header =
           new TransactionHeader(id, state.anchor(), state.gateway.self(), at, 0);
       if (lock != LockStrength.NONE) {
@@ -360,7 +360,7 @@ final class PointReads {
         state.noteLocked(get.span(), lock);
       }
       Answer answer =
-          state.sendPatiently(header, List.of(get), state.cancellation).getFirst().answer();
+          state.sendWaitingForLocks(header, List.of(get), state.cancellation).getFirst().answer();
       if (answer instanceof Answer.Value found) {
         return new NewestValue(found.value(), at);
       }

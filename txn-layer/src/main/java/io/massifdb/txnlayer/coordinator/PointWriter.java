@@ -8,7 +8,7 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.CommitAmbiguousException;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.RowMovedException;
@@ -82,7 +82,7 @@ final class PointWriter {
     return switch (answers.getFirst()) {
       case Answer.Rewritten(var _, long rows, byte[] output) when committed -> {
         PointWriteResult done = new PointWriteResult.Done(rows, output);
-        yield rows > 0 || !afterLoss ? done : stopped(done);
+        yield rows > 0 || !afterLoss ? done : abortLostAttempt(done);
       }
       case Answer.ProgramFailed _ ->
           afterLoss ? afterLoss(lostReply()) : new PointWriteResult.Declined();
@@ -121,19 +121,19 @@ final class PointWriter {
   }
 
   /// No row was written. Aborts the record, so that a lost attempt cannot write one later.
-  private PointWriteResult stopped(PointWriteResult nothingDone) {
+  private PointWriteResult abortLostAttempt(PointWriteResult nothingDone) {
     return switch (record.abort()) {
-      case Fate.Aborted() -> nothingDone;
-      case Fate.Committed _ -> output();
-      case Fate.Unknown(String message) -> throw ambiguous(message);
+      case TransactionOutcome.Aborted() -> nothingDone;
+      case TransactionOutcome.Committed _ -> output();
+      case TransactionOutcome.Unknown(String message) -> throw ambiguous(message);
     };
   }
 
   private PointWriteResult afterLoss(TransactionException otherwise) {
     return switch (record.abort()) {
-      case Fate.Aborted() -> throw otherwise;
-      case Fate.Committed _ -> output();
-      case Fate.Unknown(String message) -> throw ambiguous(message);
+      case TransactionOutcome.Aborted() -> throw otherwise;
+      case TransactionOutcome.Committed _ -> output();
+      case TransactionOutcome.Unknown(String message) -> throw ambiguous(message);
     };
   }
 

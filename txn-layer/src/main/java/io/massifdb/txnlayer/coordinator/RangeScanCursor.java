@@ -1,7 +1,7 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeySpans;
@@ -20,9 +20,9 @@ import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
-import io.massifdb.txnlayer.prefetch.EarlyPages;
-import io.massifdb.txnlayer.prefetch.PagesAhead;
-import io.massifdb.txnlayer.prefetch.RangesAhead;
+import io.massifdb.txnlayer.prefetch.PrefetchQueue;
+import io.massifdb.txnlayer.prefetch.PagePrefetcher;
+import io.massifdb.txnlayer.prefetch.RangePrefetcher;
 import io.massifdb.txnlayer.prefetch.ScanPart;
 import io.massifdb.txnlayer.routing.Cancellation;
 import io.massifdb.txnlayer.routing.RangeLocation;
@@ -54,13 +54,13 @@ final class RangeScanCursor implements ScanCursor {
 
   private final TransactionState state;
   private final SnapshotMover mover;
-  private final RowsBehindEntries behind;
+  private final PrefetchedRows behind;
   private final byte @Nullable [] rowKeys;
   private final SpeculativeLocks.@Nullable Read speculation;
   private final ScanSpec spec;
   private final int position;
-  private final PagesAhead ahead;
-  private final RangesAhead rangesAhead;
+  private final PagePrefetcher ahead;
+  private final RangePrefetcher rangesAhead;
   private @Nullable KeySpans rest;
   private long rowsLeft;
   private long visitedRows;
@@ -86,18 +86,18 @@ final class RangeScanCursor implements ScanCursor {
   RangeScanCursor(
       TransactionState state,
       SnapshotMover mover,
-      RowsBehindEntries behind,
+      PrefetchedRows behind,
       SpeculativeLocks speculative,
       ScanSpec spec) {
     this.behind = behind;
     this.speculative = speculative;
-    this.rowKeys = behind.areOfUse() ? spec.rowKeys() : null;
+    this.rowKeys = behind.areUsable() ? spec.rowKeys() : null;
     this.state = state;
     this.mover = mover;
     this.spec = spec;
     this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
-    this.ahead = new PagesAhead(state.gateway.sender().cache(), state.gateway.scheduler());
-    this.rangesAhead = new RangesAhead(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.ahead = new PagePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.rangesAhead = new RangePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
     boolean plain =
@@ -170,7 +170,7 @@ final class RangeScanCursor implements ScanCursor {
       return;
     }
     advance(part, page.resume(), 0, page.visited());
-    Map<Key, Departure> departures = new HashMap<>();
+    Map<Key, DepartedRow> departures = new HashMap<>();
     page.departures().forEach(it -> departures.put(it.key(), it));
     // A scan of several spans must be in key order, so the rows are cut into ascending runs.
     List<List<Key>> runs = new ArrayList<>();
@@ -213,7 +213,7 @@ final class RangeScanCursor implements ScanCursor {
       return first;
     }
     TransactionHeader header = state.header(position);
-    EarlyPages.Early early = early(todo.hull().start(), header.readTimestamp());
+    PrefetchQueue.Prefetched early = early(todo.hull().start(), header.readTimestamp());
     if (early != null) {
       state.writeThrough.requireAlive();
       return answered(early.part(), early.answer());
@@ -249,7 +249,7 @@ final class RangeScanCursor implements ScanCursor {
       case SendOutcome.Answered(List<Answer> answers, boolean _, var _) -> {
         state.writeThrough.requireAlive();
         if (spec.lock() != LockStrength.NONE && !acceptLocks(answers.getFirst(), sent)) {
-          state.held.giveBackSince(step);
+          state.held.releaseSince(step);
           yield null;
         }
         yield answered(part, answers.getFirst());
@@ -336,8 +336,8 @@ final class RangeScanCursor implements ScanCursor {
     return null;
   }
 
-  private EarlyPages.@Nullable Early early(Key start, Timestamp snapshot) {
-    EarlyPages.Early page = ahead.take(start, snapshot);
+  private PrefetchQueue.@Nullable Prefetched early(Key start, Timestamp snapshot) {
+    PrefetchQueue.Prefetched page = ahead.take(start, snapshot);
     return page != null ? page : rangesAhead.take(start, snapshot);
   }
 

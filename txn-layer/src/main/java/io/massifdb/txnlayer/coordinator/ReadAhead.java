@@ -244,6 +244,6 @@ final class ReadAhead {
     List<Request> releases =
         unclaimedLocks.stream().map(key -> HeldLocks.release(KeySpan.of(key))).toList();
     unclaimedLocks.clear();
-    state.gateway.cleanup().giveBackLocks(state.lastHeader(), releases);
+    state.gateway.cleanup().releaseSomeLocks(state.lastHeader(), releases);
   }
 }

@@ -11,7 +11,7 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.cleanup.SpanSweep;
-import io.massifdb.txnlayer.footprint.ManyParents;
+import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
 import io.massifdb.txnlayer.footprint.PartialReads;
 import io.massifdb.txnlayer.footprint.ReadSpans.ReadSpan;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -60,7 +60,7 @@ final class Refresher {
     if (!areUnchanged(state.checks.reads(), to)) {
       state.checks.repeatAt(to);
     }
-    ManyParents parents = state.manyParents;
+    ParentKeyOverflow parents = state.manyParents;
     // This transaction may have inserted the parent, or deleted it since the check.
     if (!areUnchanged(parents.spans.all(), to)
         && !parents.allPages(
@@ -174,7 +174,7 @@ final class Refresher {
             .filter(read -> !read.holdsFor(rows.get(read.key())))
             .map(read -> new Request.Refresh(KeySpan.of(read.key()), read.validAt(), to));
     Request first = Stream.concat(gone, changed).findFirst().orElseThrow();
-    Work.waits().met(Contention.changed(first.span().start(), null));
+    Work.waits().recordConflict(Contention.changed(first.span().start(), null));
     TransactionHeader header =
         new TransactionHeader(state.id(), state.anchor(), state.gateway.self(), to, 0);
     var _ = state.gateway.sender().sendAcross(header, List.of(first), ASKING, cancellation);
@@ -203,7 +203,7 @@ final class Refresher {
     List<Request> rest = new ArrayList<>();
     List<RoutedAnswer> answers =
         isPatient()
-            ? state.sendPatiently(header, requests, cancellation)
+            ? state.sendWaitingForLocks(header, requests, cancellation)
             : gateway.sender().sendAcross(header, requests, budget, cancellation);
     for (RoutedAnswer routed : answers) {
       if (routed.answer() instanceof Answer.Value row) {

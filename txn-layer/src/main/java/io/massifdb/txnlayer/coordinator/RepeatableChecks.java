@@ -84,7 +84,7 @@ final class RepeatableChecks {
   /// Must be called before the commit writes intents. Two transactions that both write into a span
   /// that both have checked would deadlock on each other's intents when they repeat their checks. A
   /// lock on a key that no row can have makes them commit one after the other.
-  void takeTurn() {
+  void serializeCommits() {
     if (reads.isEmpty()) {
       return;
     }

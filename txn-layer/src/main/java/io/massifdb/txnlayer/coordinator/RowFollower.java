@@ -1,13 +1,13 @@
 package io.massifdb.txnlayer.coordinator;
 
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.Departure;
+import io.massifdb.kvapi.DepartedRow;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockCondition;
 import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.RowMovedException;
@@ -53,16 +53,16 @@ final class RowFollower {
   /// valid only after [#finish].
   ///
   /// @param first how the row left `found`; null if the read has locked that key
-  @Nullable Key follow(Key found, @Nullable Departure first) {
+  @Nullable Key follow(Key found, @Nullable DepartedRow first) {
     Key key = found;
     Timestamp since = foundAt;
-    Departure departure = first;
+    DepartedRow departure = first;
     while (departure != null) {
-      if (departure.fate() == RowFate.Gone.TO_OTHER_PARTITION) {
+      if (departure.fate() == RowOutcome.Gone.TO_OTHER_PARTITION) {
         throw new RowMovedException();
       }
-      if (!(departure.fate() instanceof RowFate.Moved(Key to))) {
-        if (departure.fate() == RowFate.Gone.UNKNOWN) {
+      if (!(departure.fate() instanceof RowOutcome.Moved(Key to))) {
+        if (departure.fate() == RowOutcome.Gone.UNKNOWN) {
           vanished();
         }
         stays.add(new Stay(key, since, departure.at()));

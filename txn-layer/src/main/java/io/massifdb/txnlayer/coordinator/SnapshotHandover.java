@@ -17,7 +17,7 @@ public record SnapshotHandover(GarbageHorizon horizon, TransactionStatusSource g
     // This call registers the importer. If the exporter is still open afterwards, the protection
     // had no gap.
     var _ = horizon.oldestNeeded(budget);
-    return switch (gateways.standing(snapshot.gateway(), snapshot.exporter())) {
+    return switch (gateways.status(snapshot.gateway(), snapshot.exporter())) {
       // A busy node must not fail a dump. If versions were collected, a read reports that.
       case ALIVE, SILENT -> true;
       case ENDED, UNREACHABLE -> false;

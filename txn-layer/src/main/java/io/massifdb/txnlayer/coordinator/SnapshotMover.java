@@ -48,7 +48,7 @@ final class SnapshotMover {
         if (state.exported) {
           throw conflict();
         }
-        Timestamp fresh = state.draw();
+        Timestamp fresh = state.allocateTimestamp();
         List<Key> wanted =
             state.writeThrough.hasBegun() || locked.size() > BROUGHT_MAX ? List.of() : locked;
         Map<Key, byte @Nullable []> rows = new TreeMap<>();
@@ -66,7 +66,7 @@ final class SnapshotMover {
         if (state.hasRead) {
           throw conflict();
         }
-        state.moveSnapshot(state.draw());
+        state.moveSnapshot(state.allocateTimestamp());
       }
       case READ_COMMITTED -> {
         if (state.readsPresent) {
@@ -74,7 +74,7 @@ final class SnapshotMover {
         } else if (state.statementHasRead || state.keptSnapshot != null) {
           throw conflict();
         } else {
-          state.moveSnapshot(state.draw());
+          state.moveSnapshot(state.allocateTimestamp());
         }
       }
     }
@@ -83,7 +83,7 @@ final class SnapshotMover {
   /// Returns the header for a locking read of the key. If the key's range can validate all earlier
   /// reads by itself, the header allows it to advance the read timestamp.
   TransactionHeader offerMove(TransactionHeader header, Key key) {
-    if (!restsOnFewSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
+    if (!hasFewReadSpans() || state.buffer.visible(key, Integer.MAX_VALUE) != null) {
       return header;
     }
     RangeLocation range = state.gateway.sender().cache().find(key);
@@ -99,11 +99,11 @@ final class SnapshotMover {
     return header.withEarlierReads(spans);
   }
 
-  private boolean restsOnFewSpans() {
+  private boolean hasFewReadSpans() {
     return state.isolation == IsolationLevel.SERIALIZABLE
         && !state.readOnly
         && !state.exported
-        && !state.hasStandIn()
+        && !state.hasSnapshotOverride()
         && !state.writeThrough.hasBegun()
         && state.present.isEmpty()
         && state.partialReads.all().isEmpty()
@@ -124,7 +124,7 @@ final class SnapshotMover {
     if (state.exported || (state.isolation != IsolationLevel.SERIALIZABLE && state.hasRead)) {
       return false;
     }
-    Timestamp fresh = state.draw();
+    Timestamp fresh = state.allocateTimestamp();
     try {
       if (!fresh.isBefore(state.limit.get()) || !refresher.refresh(fresh, state.cancellation)) {
         return false;

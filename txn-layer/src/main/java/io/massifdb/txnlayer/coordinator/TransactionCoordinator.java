@@ -3,7 +3,7 @@ package io.massifdb.txnlayer.coordinator;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionToken;
@@ -34,7 +34,7 @@ public interface TransactionCoordinator {
 
   /// Returns the outcome of a transaction whose coordinator or connection was lost. The call aborts
   /// a transaction that has not committed, so the answer is final. Blocks.
-  Fate fate(TransactionToken token);
+  TransactionOutcome outcome(TransactionToken token);
 
   /** Writes sorted entries outside of any transaction. */
   Ingester ingester(Ingester.Target target);

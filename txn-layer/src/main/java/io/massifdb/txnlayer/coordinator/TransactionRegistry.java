@@ -24,7 +24,7 @@ public final class TransactionRegistry {
       new ConcurrentSkipListMap<>();
 
   private final Map<TransactionId, HeldLocks> locking = new ConcurrentSkipListMap<>();
-  private final Beginnings beginnings = new Beginnings();
+  private final PendingBegins beginnings = new PendingBegins();
   private final ReclaimHistory reclaims = new ReclaimHistory();
 
   void register(TransactionId id, Timestamp oldestSnapshot) {
@@ -64,7 +64,7 @@ public final class TransactionRegistry {
 
   /// Call this before asking a range to begin a transaction, and close the result after registering
   /// that transaction.
-  Beginnings.OnItsWay beginning() {
+  PendingBegins.InFlight beginning() {
     return beginnings.send();
   }
 
@@ -108,6 +108,6 @@ public final class TransactionRegistry {
 
   /// Returns a client for the registries of all nodes. In doubt it treats a transaction as alive.
   public TransactionStatusSource statusSource(Transport transport, Clock clock) {
-    return new GatewayInquiries(this, transport, clock);
+    return new GatewayStatusClient(this, transport, clock);
   }
 }

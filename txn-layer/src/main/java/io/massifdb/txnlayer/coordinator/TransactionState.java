@@ -25,7 +25,7 @@ import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.TransactionWatcher;
 import io.massifdb.txnlayer.footprint.LockedRows;
-import io.massifdb.txnlayer.footprint.ManyParents;
+import io.massifdb.txnlayer.footprint.ParentKeyOverflow;
 import io.massifdb.txnlayer.footprint.PartialReads;
 import io.massifdb.txnlayer.footprint.ReadSpans;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -71,9 +71,9 @@ final class TransactionState {
   final ReadSpans reads;
   final Guards guards = new Guards(this);
   final RepeatableChecks checks;
-  final ManyParents manyParents;
+  final ParentKeyOverflow manyParents;
   final HeldLocks held = new HeldLocks(this);
-  final LeftKeys left = new LeftKeys(this);
+  final VacatedKeys left = new VacatedKeys(this);
 
   /** See {@link Transaction#locksExplicitly}. */
   boolean locksExplicitly;
@@ -197,7 +197,7 @@ final class TransactionState {
     this.validatesPlainReads = isolation == IsolationLevel.SERIALIZABLE;
     this.reads = new ReadSpans(gateway.limits().readSpansMax());
     this.checks = new RepeatableChecks(this);
-    this.manyParents = new ManyParents(gateway.limits().readSpansMax());
+    this.manyParents = new ParentKeyOverflow(gateway.limits().readSpansMax());
   }
 
   /// Creates a read-only transaction with a fresh id at a fixed past snapshot (AS OF SYSTEM TIME,
@@ -233,7 +233,7 @@ final class TransactionState {
 
   TransactionId id() {
     if (id == null) {
-      Timestamp begin = withinLimit(draw());
+      Timestamp begin = withinLimit(allocateTimestamp());
       id = new TransactionId(begin);
       snapshot = begin;
       snapshotStale = false;
@@ -265,13 +265,13 @@ final class TransactionState {
       return keptSnapshot;
     }
     if (snapshot == null || snapshotStale) {
-      snapshot = withinLimit(draw());
+      snapshot = withinLimit(allocateTimestamp());
       snapshotStale = false;
     }
     return snapshot;
   }
 
-  boolean hasStandIn() {
+  boolean hasSnapshotOverride() {
     return fixedSnapshot != null || keptSnapshot != null;
   }
 
@@ -295,7 +295,7 @@ final class TransactionState {
     if (keptSnapshot == null) {
       keptSnapshot = snapshot();
     }
-    moveSnapshot(draw());
+    moveSnapshot(allocateTimestamp());
   }
 
   <T extends @Nullable Object> T atPresent(Supplier<T> work) {
@@ -363,14 +363,14 @@ final class TransactionState {
     snapshotStale |= isolation == IsolationLevel.READ_COMMITTED;
   }
 
-  Timestamp draw() {
+  Timestamp allocateTimestamp() {
     Cancellation.enter(cancellation);
     WaitAccount account = Work.waits();
     long begun = account.begin(WaitEvent.ORACLE);
     long since = gateway.clock().monotonicNanos();
     try {
       failIfCancelled();
-      return gateway.oracle().draw(gateway.limits().requestBudget());
+      return gateway.oracle().allocate(gateway.limits().requestBudget());
     } catch (TimestampUnavailableException e) {
       failIfCancelled();
       throw new TransactionUnavailableException(
@@ -497,7 +497,7 @@ final class TransactionState {
     // The row may be this transaction's flushed intent, which validation would not see.
     if (readOnly
         || present.size() >= parentsMax(gateway.limits().readSpansMax())
-        || writeThrough.mayHaveLaid(key)) {
+        || writeThrough.mayHaveFlushed(key)) {
       boolean listed =
           isolation == IsolationLevel.READ_COMMITTED
               && !readOnly
@@ -565,7 +565,7 @@ final class TransactionState {
   /// Sends requests to their ranges, and resends those that only timed out waiting for another
   /// transaction. It stops at the lock timeout, if there is one. The caller handles all other
   /// refusals.
-  List<RoutedAnswer> sendPatiently(
+  List<RoutedAnswer> sendWaitingForLocks(
       TransactionHeader header, List<Request> requests, @Nullable Cancellation cancellable) {
     boolean bounded = !lockTimeout.isZero();
     Deadline patience = Deadline.in(gateway.clock(), lockTimeout);

@@ -76,13 +76,13 @@ final class WriteThrough {
   }
 
   /// Returns false only if no flush has written the key.
-  boolean mayHaveLaid(Key key) {
+  boolean mayHaveFlushed(Key key) {
     return written.cover(key);
   }
 
   void failIfDoomed() {
     if (doom != null) {
-      throw new TransactionAbortedException("writing ahead of the commit failed before: " + doom);
+      throw new TransactionAbortedException("an earlier flush of the transaction's writes failed: " + doom);
     }
   }
 
@@ -173,7 +173,7 @@ final class WriteThrough {
     if (!flush.done.isCompletedExceptionally()) {
       highest = Timestamp.max(highest, flush.done.resultNow());
       running = null;
-      state.held.intentsAreLaid();
+      state.held.intentsWritten();
       doom = null;
       return;
     }

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Request;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import io.massifdb.kvapi.StagedWrite;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.footprint.WriteBuffer.Write;
@@ -27,7 +27,7 @@ public record CommitPlan(
   }
 
   public static CommitPlan of(
-      WriteBuffer buffer, Map<Key, RowFate> fates, Map<Key, Timestamp> lockedSince) {
+      WriteBuffer buffer, Map<Key, RowOutcome> fates, Map<Key, Timestamp> lockedSince) {
     Key anchor = buffer.firstKey();
     if (anchor == null) {
       throw new AssertionError("a commit without writes");
@@ -57,7 +57,7 @@ public record CommitPlan(
   }
 
   public static Request request(
-      Write write, @Nullable RowFate fate, @Nullable Timestamp lockedSince) {
+      Write write, @Nullable RowOutcome fate, @Nullable Timestamp lockedSince) {
     byte[] value = write.value();
     if (value == null) {
       return new Request.Delete(write.key(), write.sequence(), write.readAt(), fate, lockedSince);

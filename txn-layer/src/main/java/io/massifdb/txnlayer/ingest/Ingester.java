@@ -73,7 +73,7 @@ public final class Ingester implements AutoCloseable {
 
   /// The key must be greater than all keys added before.
   public void add(Key key, byte[] value) {
-    sender.writeGate().pass(key);
+    sender.writeGate().requireOpen(key);
     long size = (long) key.length() + value.length;
     if (size > limits.onePhaseBytesMax()) {
       throw new WriteBufferFullException(

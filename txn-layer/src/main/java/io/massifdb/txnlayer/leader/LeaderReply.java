@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The reply of a service on the system range's leaseholder.
 public sealed interface LeaderReply {
   /** Consecutive timestamps, issued to the caller alone. */
-  record Drawn(Timestamp first, int count) implements LeaderReply {}
+  record Allocated(Timestamp first, int count) implements LeaderReply {}
 
   /// The waiters that were chosen as deadlock victims.
   record Victims(Set<TransactionId> waiters) implements LeaderReply {}

@@ -31,11 +31,11 @@ public final class MessageCodec {
 
   private MessageCodec() {}
 
-  public static byte[] drawRequest(int count) {
+  public static byte[] allocationRequest(int count) {
     return TxnLayerProto.DrawRequest.newBuilder().setCount(count).build().toByteArray();
   }
 
-  public static int drawCount(byte[] bytes) {
+  public static int allocationCount(byte[] bytes) {
     return parse(() -> TxnLayerProto.DrawRequest.parseFrom(bytes).getCount());
   }
 
@@ -64,7 +64,7 @@ public final class MessageCodec {
   public static byte[] encode(LeaderReply reply) {
     TxnLayerProto.LeaderReply.Builder builder = TxnLayerProto.LeaderReply.newBuilder();
     switch (reply) {
-      case LeaderReply.Drawn(Timestamp first, int count) ->
+      case LeaderReply.Allocated(Timestamp first, int count) ->
           builder.setDrawn(
               TxnLayerProto.Drawn.newBuilder().setFirst(first.value()).setCount(count));
       case LeaderReply.Victims(Set<TransactionId> waiters) -> {
@@ -93,7 +93,7 @@ public final class MessageCodec {
   private static LeaderReply leaderReply(TxnLayerProto.LeaderReply reply) {
     return switch (reply.getKindCase()) {
       case DRAWN ->
-          new LeaderReply.Drawn(
+          new LeaderReply.Allocated(
               new Timestamp(reply.getDrawn().getFirst()), reply.getDrawn().getCount());
       case VICTIMS -> {
         Set<TransactionId> waiters = new LinkedHashSet<>();

@@ -52,19 +52,19 @@ public final class OracleClient implements TimestampSource {
             Transport.Channel.ORACLE,
             clock,
             cache,
-            (request, deadline) -> local.draw(MessageCodec.drawCount(request), deadline));
+            (request, deadline) -> local.allocate(MessageCodec.allocationCount(request), deadline));
   }
 
   @Override
-  public Timestamp draw(Duration budget) {
+  public Timestamp allocate(Duration budget) {
     try (Span _ = Span.child("oracle timestamp")) {
-      return drawBy(Deadline.in(clock, budget));
+      return allocateBy(Deadline.in(clock, budget));
     }
   }
 
-  private Timestamp drawBy(Deadline deadline) {
+  private Timestamp allocateBy(Deadline deadline) {
     if (transport.self().equals(cache.system().leaseholder())
-        && local.draw(1, deadline) instanceof LeaderReply.Drawn(Timestamp first, int _)) {
+        && local.allocate(1, deadline) instanceof LeaderReply.Allocated(Timestamp first, int _)) {
       return first;
     }
     String trouble = "the timestamp oracle did not answer in time";
@@ -122,8 +122,8 @@ public final class OracleClient implements TimestampSource {
   /// meanwhile.
   private void send(List<CompletableFuture<Timestamp>> batch, Deadline deadline) {
     try {
-      LeaderReply reply = leader.call(MessageCodec.drawRequest(batch.size()), deadline);
-      if (reply instanceof LeaderReply.Drawn(Timestamp first, int count) && count >= batch.size()) {
+      LeaderReply reply = leader.call(MessageCodec.allocationRequest(batch.size()), deadline);
+      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count) && count >= batch.size()) {
         for (int i = 0; i < batch.size(); i++) {
           batch.get(i).complete(new Timestamp(first.value() + i));
         }
@@ -137,7 +137,7 @@ public final class OracleClient implements TimestampSource {
       batch.forEach(waiter -> waiter.completeExceptionally(e));
       throw e;
     } finally {
-      passOn();
+      sendNextBatch();
     }
   }
 
@@ -150,7 +150,7 @@ public final class OracleClient implements TimestampSource {
         waiter -> waiter.completeExceptionally(new TimestampUnavailableException(message)));
   }
 
-  private void passOn() {
+  private void sendNextBatch() {
     List<CompletableFuture<Timestamp>> next;
     lock.lock();
     try {

@@ -14,7 +14,7 @@ import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.leader.LeaderReply;
 import io.massifdb.txnlayer.leader.MessageCodec;
-import io.massifdb.txnlayer.oracle.TimestampOracle.Draw;
+import io.massifdb.txnlayer.oracle.TimestampOracle.Allocation;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -90,13 +90,13 @@ public final class OracleServer {
     return (from, payload, reply) -> {
       int count;
       try {
-        count = MessageCodec.drawCount(payload);
+        count = MessageCodec.allocationCount(payload);
       } catch (RuntimeException e) {
         reply.error("malformed draw");
         return;
       }
       drawnElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(count);
-      CompletableFuture<LeaderReply> fast = tryDraw(count);
+      CompletableFuture<LeaderReply> fast = tryAllocate(count);
       if (fast != null) {
         var _ =
             fast.thenAccept(drawn -> reply.ok(MessageCodec.encode(withHint(drawn, leaderHint))));
@@ -105,7 +105,7 @@ public final class OracleServer {
       scheduler.spawn(
           "oracle-draw",
           () -> {
-            LeaderReply drawn = drawPatiently(count, Deadline.in(clock, WINDOW_BUDGET));
+            LeaderReply drawn = allocateBlocking(count, Deadline.in(clock, WINDOW_BUDGET));
             reply.ok(MessageCodec.encode(withHint(drawn, leaderHint)));
           });
     };
@@ -118,21 +118,21 @@ public final class OracleServer {
   }
 
   /// Allocates `count` timestamps for this node. It blocks while a window is made durable.
-  public LeaderReply draw(int count, Deadline deadline) {
+  public LeaderReply allocate(int count, Deadline deadline) {
     drawnHere.add(count);
-    return drawPatiently(count, deadline);
+    return allocateBlocking(count, deadline);
   }
 
   /// Returns the counts by node. The oracle is best placed on the node that requests the most.
-  public DrawnTimestamps drawn() {
+  public IssuedTimestamps issued() {
     Map<NodeId, Long> elsewhere = new HashMap<>();
     drawnElsewhere.forEach((node, count) -> elsewhere.put(node, count.sum()));
-    return new DrawnTimestamps(drawnHere.sum(), elsewhere);
+    return new IssuedTimestamps(drawnHere.sum(), elsewhere);
   }
 
-  private LeaderReply drawPatiently(int count, Deadline deadline) {
+  private LeaderReply allocateBlocking(int count, Deadline deadline) {
     while (true) {
-      CompletableFuture<LeaderReply> reply = tryDraw(count);
+      CompletableFuture<LeaderReply> reply = tryAllocate(count);
       if (reply != null) {
         return awaited(reply, deadline);
       }
@@ -168,7 +168,7 @@ public final class OracleServer {
   }
 
   /// Allocates without blocking. Returns null if the window must advance first.
-  private @Nullable CompletableFuture<LeaderReply> tryDraw(int count) {
+  private @Nullable CompletableFuture<LeaderReply> tryAllocate(int count) {
     if (count < 1 || count > COUNT_MAX) {
       return CompletableFuture.completedFuture(
           new LeaderReply.Unavailable("a draw of " + count + " timestamps"));
@@ -177,12 +177,12 @@ public final class OracleServer {
     if (term.isEmpty()) {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
-    Draw draw;
+    Allocation draw;
     boolean extend;
     lock.lock();
     try {
       long millis = presentMillis();
-      draw = core.draw(term.getAsLong(), count, millis);
+      draw = core.allocate(term.getAsLong(), count, millis);
       extend = !extending && core.wantsExtension(term.getAsLong(), millis);
       extending |= extend;
     } finally {
@@ -197,12 +197,12 @@ public final class OracleServer {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
     return switch (draw) {
-      case Draw.Issued(Timestamp first, int issued) ->
+      case Allocation.Issued(Timestamp first, int issued) ->
           lease
               .confirmLeadership(RangeId.SYSTEM, term.getAsLong())
               .thenApply(leads ->
-                  leads ? new LeaderReply.Drawn(first, issued) : new LeaderReply.NotLeader(null));
-      case Draw.WindowNeeded() -> null;
+                  leads ? new LeaderReply.Allocated(first, issued) : new LeaderReply.NotLeader(null));
+      case Allocation.WindowNeeded() -> null;
     };
   }
 
@@ -238,7 +238,7 @@ public final class OracleServer {
       }
       OptionalLong latestMillis = voters.compare();
       if (latestMillis.isEmpty()) {
-        return new LeaderReply.Unavailable("too few voters told the oracle their time");
+        return new LeaderReply.Unavailable("too few voters reported their time to the oracle");
       }
       Answer read = sender.send(new Request.MetaGet(Keys.ORACLE_WINDOW), deadline.remaining());
       if (!(read instanceof Answer.Value value)) {

@@ -43,12 +43,12 @@ final class TimestampOracle {
   }
 
   /// The result of an allocation.
-  sealed interface Draw {
+  sealed interface Allocation {
     /// `count` consecutive timestamps were issued, starting at `first`.
-    record Issued(Timestamp first, int count) implements Draw {}
+    record Issued(Timestamp first, int count) implements Allocation {}
 
     /// Nothing was issued. The caller must first make a window durable up to [#windowEnd].
-    record WindowNeeded() implements Draw {}
+    record WindowNeeded() implements Allocation {}
   }
 
   /// Computes the time that the other methods take, from the wall clock and a monotonic clock.
@@ -56,16 +56,16 @@ final class TimestampOracle {
     return time.millis(wallMillis, nanos, new Timestamp(next).millis());
   }
 
-  Draw draw(long currentTerm, int count, long presentMillis) {
+  Allocation allocate(long currentTerm, int count, long presentMillis) {
     if (currentTerm != term) {
-      return new Draw.WindowNeeded();
+      return new Allocation.WindowNeeded();
     }
     long first = skipNeverIssued(Math.max(next, Timestamp.ofMillis(presentMillis).value()), count);
     if (first + count > end) {
-      return new Draw.WindowNeeded();
+      return new Allocation.WindowNeeded();
     }
     next = first + count;
-    return new Draw.Issued(new Timestamp(first), count);
+    return new Allocation.Issued(new Timestamp(first), count);
   }
 
   /// Returns the first value at or above `from` that starts `count` values without the reserved

@@ -1,6 +1,6 @@
 package io.massifdb.txnlayer.peers;
 
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
@@ -17,8 +17,8 @@ public record WatchedGateways(
     TransactionStatusSource gateways, PeerWatch peers, LockReclaim reclaim, LockLosses losses)
     implements TransactionStatusSource {
   @Override
-  public CoordinatorStanding standing(NodeId gateway, TransactionId transaction) {
-    return gateways.standing(gateway, transaction);
+  public CoordinatorStatus status(NodeId gateway, TransactionId transaction) {
+    return gateways.status(gateway, transaction);
   }
 
   @Override

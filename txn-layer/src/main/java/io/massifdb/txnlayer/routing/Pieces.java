@@ -57,7 +57,7 @@ final class Pieces {
           Request.Upkeep.Ingest _,
           Request.Upkeep.AnnounceCommit _,
           Request.Upkeep.ReadChanges _,
-          Request.Upkeep.ReleaseBorder _,
+          Request.Upkeep.Unsplit _,
           Request.Upkeep.ChangeVoters _,
           Request.Upkeep.Merging _ ->
           throw new AssertionError("a point request was cut: " + request);

@@ -138,7 +138,7 @@ public final class RangeSender implements KvSender {
     Deadline deadline = Deadline.in(clock, budget);
     SendOutcome outcome = sendToOneRange(transaction, requests, deadline, null);
     if (outcome instanceof SendOutcome.Split) {
-      return new AcrossRanges(this, transaction, deadline, null)
+      return new MultiRangeCall(this, transaction, deadline, null)
           .send(requests).stream().map(RoutedAnswer::answer).toList();
     }
     // Callers of the port see a lock timeout as an ordinary deadline.
@@ -184,7 +184,7 @@ public final class RangeSender implements KvSender {
     }
     Cancellation.enter(cancellation);
     try {
-      return new AcrossRanges(this, transaction, deadline, cancellation).send(requests);
+      return new MultiRangeCall(this, transaction, deadline, cancellation).send(requests);
     } finally {
       Cancellation.exit(cancellation);
     }
@@ -401,7 +401,7 @@ public final class RangeSender implements KvSender {
         }
         case BatchResult.RangeNotFound() -> {
           trouble = range.id() + " is not on " + node;
-          elsewhere(range);
+          tryNextReplica(range);
           if (replicaTurn >= range.replicas().size()) {
             cache.evict(range);
             replicaTurn = 0;
@@ -410,7 +410,7 @@ public final class RangeSender implements KvSender {
         }
         case BatchResult.Unavailable(String message) -> {
           trouble = message;
-          elsewhere(range);
+          tryNextReplica(range);
           yield null;
         }
         case BatchResult.Ambiguous(String message) -> {
@@ -419,7 +419,7 @@ public final class RangeSender implements KvSender {
           if (tries.silentNodes().contains(node)) {
             cache.forgetLeasesOf(node);
           }
-          elsewhere(range);
+          tryNextReplica(range);
           yield idempotent ? null : new SendOutcome.Lost(message);
         }
       };
@@ -466,7 +466,7 @@ public final class RangeSender implements KvSender {
         cache.noteLeaseholder(now == null ? range : now.descriptor(), hint);
         retries.shortPause(deadline, cancellation);
       } else {
-        elsewhere(range);
+        tryNextReplica(range);
       }
     }
 
@@ -474,7 +474,7 @@ public final class RangeSender implements KvSender {
       trouble = "range " + range.id() + " changed";
       for (RangeDescriptor descriptor : current) {
         if (descriptor.id().equals(range.id()) && range.epoch().isNewerThan(descriptor.epoch())) {
-          elsewhere(range); // this replica lags behind the cache
+          tryNextReplica(range); // this replica lags behind the cache
           return;
         }
       }
@@ -483,7 +483,7 @@ public final class RangeSender implements KvSender {
       retries.shortPause(deadline, cancellation);
     }
 
-    private void elsewhere(RangeDescriptor range) {
+    private void tryNextReplica(RangeDescriptor range) {
       cache.noteLeaseholder(range, null);
       replicaTurn++;
       // The other replicas are tried quickly. After all have failed, the pauses grow.

@@ -69,13 +69,13 @@ final class WaitReports {
       noteUnexplained(account, batch.requests(), result.answers());
       return false;
     }
-    result.contention().forEach(account::met);
+    result.contention().forEach(account::recordConflict);
     Contention last = result.contention().getLast();
     boolean waitsOn =
         last.kind() == Contention.Kind.GAVE_UP
             && isRefused(result.answers().getFirst(), Answer.Reason.DEADLINE);
     if (waitsOn) {
-      account.waitsOn(last, clock.wallMillis());
+      account.continueLongWait(last, clock.wallMillis());
     }
     return waitsOn;
   }
@@ -90,7 +90,7 @@ final class WaitReports {
           || isRefused(answer, Answer.Reason.NEWER_VERSION)) {
         Request request = requests.get(i);
         boolean isRow = request.span().isPoint() && !(request instanceof Request.EndTransaction);
-        account.met(Contention.changed(isRow ? request.span().start() : Key.MIN, null));
+        account.recordConflict(Contention.changed(isRow ? request.span().start() : Key.MIN, null));
         return;
       }
     }

@@ -44,7 +44,7 @@ public final class WriteGate {
   }
 
   /** Throws {@link DiskFullException} if no value may be written under the key. */
-  public void pass(Key key) {
+  public void requireOpen(Key key) {
     String reason = refusal(key);
     if (reason != null) {
       throw new DiskFullException(reason);

@@ -2,7 +2,7 @@ package io.massifdb.txnlayer.coordinator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.massifdb.kvapi.CoordinatorStanding;
+import io.massifdb.kvapi.CoordinatorStatus;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Timestamp;
@@ -70,7 +70,7 @@ final class World {
             new SnapshotHandover(
                 _ -> reported = registry.oldestNeeded().orElse(Timestamp.MAX),
                 (_, id) ->
-                    registry.isAlive(id) ? CoordinatorStanding.ALIVE : CoordinatorStanding.ENDED),
+                    registry.isAlive(id) ? CoordinatorStatus.ALIVE : CoordinatorStatus.ENDED),
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
   }
 

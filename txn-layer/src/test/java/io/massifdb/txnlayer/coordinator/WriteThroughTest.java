@@ -14,7 +14,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
-import io.massifdb.txnlayer.Fate;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -262,7 +262,7 @@ class WriteThroughTest implements InWorld.Inhabited {
     transaction.commit();
     world.settle();
     assertThat(world.ranges.store.records).isEmpty();
-    assertThat(world.transactions.fate(token)).isInstanceOf(Fate.Committed.class);
+    assertThat(world.transactions.outcome(token)).isInstanceOf(TransactionOutcome.Committed.class);
   }
 
   @Test

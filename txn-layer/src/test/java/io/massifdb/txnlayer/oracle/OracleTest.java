@@ -32,7 +32,7 @@ class OracleTest {
   void f13ACallerNeverGetsAValueOfARequestThatLeftBeforeItCame() {
     world.run(() -> {
       OracleNode remote = world.nodes.get(1);
-      remote.client.draw(Duration.ofSeconds(5)); // finds the leader
+      remote.client.allocate(Duration.ofSeconds(5)); // finds the leader
       // Requests are quick, replies slow: all that may be in flight have been served ...
       world.network.set(
           new NodeId(1),
@@ -43,14 +43,14 @@ class OracleTest {
       for (int i = 0; i < 2; i++) {
         tasks.add(
             remote.scheduler.spawn(
-                "early", () -> early.add(remote.client.draw(Duration.ofSeconds(5)))));
+                "early", () -> early.add(remote.client.allocate(Duration.ofSeconds(5)))));
         remote.pause(1);
       }
       remote.pause(2);
       // ... when another transaction begins elsewhere, and only then the late caller comes.
-      Timestamp elsewhere = world.nodes.getFirst().client.draw(Duration.ofSeconds(5));
+      Timestamp elsewhere = world.nodes.getFirst().client.allocate(Duration.ofSeconds(5));
       assertThat(early).isEmpty();
-      Timestamp late = remote.client.draw(Duration.ofSeconds(5));
+      Timestamp late = remote.client.allocate(Duration.ofSeconds(5));
       assertThat(late).isGreaterThan(elsewhere);
       assertThat(early).hasSize(2).allMatch(value -> value.isBefore(elsewhere));
       assertThat(tasks).hasSize(2);
@@ -66,7 +66,7 @@ class OracleTest {
       for (int i = 0; i < 50; i++) {
         tasks.add(
             remote.scheduler.spawn(
-                "drawer", () -> values.add(remote.client.draw(Duration.ofSeconds(5)))));
+                "drawer", () -> values.add(remote.client.allocate(Duration.ofSeconds(5)))));
       }
       for (Scheduler.Task task : tasks) {
         try {
@@ -84,7 +84,7 @@ class OracleTest {
   void aCrowdSharesRequestsAlsoWhileTheOracleMoves() {
     world.run(() -> {
       OracleNode remote = world.nodes.get(2);
-      remote.client.draw(Duration.ofSeconds(5));
+      remote.client.allocate(Duration.ofSeconds(5));
       int[] requests = {0};
       world.network.setListener(
           (_, channel, _) -> requests[0] += channel == Transport.Channel.ORACLE ? 1 : 0);
@@ -94,7 +94,7 @@ class OracleTest {
             "drawer",
             () -> {
               for (int j = 0; j < 20; j++) {
-                values.add(remote.client.draw(Duration.ofSeconds(5)));
+                values.add(remote.client.allocate(Duration.ofSeconds(5)));
               }
             });
       }
@@ -113,14 +113,14 @@ class OracleTest {
     world.run(() -> {
       OracleNode node = world.nodes.getFirst();
       Deadline deadline = Deadline.in(node.clock, Duration.ofSeconds(1));
-      Timestamp before = drawn(node.server.draw(1, deadline));
+      Timestamp before = drawn(node.server.allocate(1, deadline));
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
-      assertThat(node.server.draw(1, deadline)).isInstanceOf(LeaderReply.Unavailable.class);
+      assertThat(node.server.allocate(1, deadline)).isInstanceOf(LeaderReply.Unavailable.class);
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(-10_000)));
-      assertThat(drawn(node.server.draw(1, deadline))).isGreaterThan(before);
+      assertThat(drawn(node.server.allocate(1, deadline))).isGreaterThan(before);
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
       node.server.confirmClock(node.clock.wallMillis());
-      assertThat(drawn(node.server.draw(1, Deadline.in(node.clock, Duration.ofSeconds(1)))))
+      assertThat(drawn(node.server.allocate(1, Deadline.in(node.clock, Duration.ofSeconds(1)))))
           .isGreaterThan(before);
     });
   }
@@ -131,7 +131,7 @@ class OracleTest {
       OracleNode leader = world.nodes.getFirst();
       for (int minutes : new int[] {-10, 10, 10_000_000}) {
         leader.clock.setWallOffset(Duration.ofMinutes(minutes));
-        Timestamp now = leader.client.draw(Duration.ofSeconds(20));
+        Timestamp now = leader.client.allocate(Duration.ofSeconds(20));
         assertThat(now.millis() - world.nodes.get(1).clock.wallMillis()).isBetween(-1_000L, 1_000L);
         // From here on it is one against one.
         world.network.isolate(new NodeId(3));
@@ -145,16 +145,16 @@ class OracleTest {
     world.run(() -> {
       OracleNode before = world.nodes.getFirst();
       Deadline deadline = Deadline.in(before.clock, Duration.ofSeconds(1));
-      Timestamp last = drawn(before.server.draw(1, deadline));
+      Timestamp last = drawn(before.server.allocate(1, deadline));
       world.leader = 1;
       world.term++;
-      assertThat(drawn(world.nodes.get(1).server.draw(1, deadline))).isGreaterThan(last);
-      assertThat(before.server.draw(1, deadline)).isInstanceOf(LeaderReply.NotLeader.class);
+      assertThat(drawn(world.nodes.get(1).server.allocate(1, deadline))).isGreaterThan(last);
+      assertThat(before.server.allocate(1, deadline)).isInstanceOf(LeaderReply.NotLeader.class);
     });
   }
 
   private static Timestamp drawn(LeaderReply reply) {
-    if (reply instanceof LeaderReply.Drawn(Timestamp first, int _)) {
+    if (reply instanceof LeaderReply.Allocated(Timestamp first, int _)) {
       return first;
     }
     throw new AssertionError("not drawn: " + reply);

@@ -178,7 +178,7 @@ final class OracleWorld {
                   for (int j = 0; j < 25; j++) {
                     long floor = received[0];
                     try {
-                      Timestamp value = node.client.draw(Duration.ofSeconds(20));
+                      Timestamp value = node.client.allocate(Duration.ofSeconds(20));
                       assertThat(value.value()).isGreaterThan(floor);
                       assertThat(all.add(value)).isTrue();
                       assertThat(value.counter()).isNotEqualTo((1 << 18) - 1);

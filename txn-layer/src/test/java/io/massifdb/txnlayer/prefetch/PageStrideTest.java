@@ -10,7 +10,7 @@ class PageStrideTest {
   /** Otherwise the scan crawls through the rest of the key space in tiny steps. */
   @Test
   void emptyPagesGrowAfterFullPagesWithoutRows() {
-    PagesAhead ahead = new PagesAhead(null, null);
+    PagePrefetcher ahead = new PagePrefetcher(null, null);
     ahead.learn(new KeySpan(Key.of(1), Key.of(2)), 0, true);
     ahead.learn(new KeySpan(Key.of(2), Key.of(3)), 0, true);
     KeyStride first = ahead.stride();

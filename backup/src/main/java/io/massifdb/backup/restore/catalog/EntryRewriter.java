@@ -183,7 +183,7 @@ public final class EntryRewriter {
   }
 
   /// Returns a split point for the restored index at or near the new position of the key.
-  public Key border(Key key) {
+  public Key splitPoint(Key key) {
     if (!key.startsWith(oldPrefix) || key.equals(oldPrefix)) {
       return newPrefix;
     }

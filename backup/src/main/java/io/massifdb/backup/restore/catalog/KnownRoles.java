@@ -67,11 +67,11 @@ final class KnownRoles {
                 .formatted(
                     role,
                     target.role(role).isEmpty() ? "does not exist" : "is not the backup's role",
-                    heir(role)))
+                    replacementOwner(role)))
         .toList();
   }
 
-  private String heir(String role) {
+  private String replacementOwner(String role) {
     return standIns.getOrDefault(role, selection.request().user());
   }
 
@@ -173,7 +173,7 @@ final class KnownRoles {
     if (matched.isEmpty()) {
       missing.add(name);
     }
-    return Owner.named(matched.orElseGet(() -> heir(name)));
+    return Owner.named(matched.orElseGet(() -> replacementOwner(name)));
   }
 
   private List<Privilege> grants(List<Privilege> privileges) {

@@ -101,7 +101,7 @@ final class MissingObjects {
     if (!table.isPartition() || chosen.containsKey(table.partitioning().parentId())) {
       return table;
     }
-    remarks.add(describe(table) + " is no partition any more: its parent is not restored");
+    remarks.add(describe(table) + " is no longer a partition: its parent is not restored");
     return table.withPartitioning(table.partitioning().withParent(0));
   }
 

@@ -44,7 +44,7 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
               List.copyOf(byPrefix.subMap(from, piece.span().end()).values()),
               details.ids(),
               first != null && apart
-                  ? border(first.getValue(), start, reached, details.ids())
+                  ? splitPoint(first.getValue(), start, reached, details.ids())
                   : null);
       reached = Collections.max(Each.map(piece.files(), DataFile::last));
       checks.add(new RestoreTask(jobId, details.source(), piece.ownFiles(), null));
@@ -56,10 +56,10 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
   /// Returns the split point for a piece.
   ///
   /// @param reached the last key of the preceding pieces
-  private static Key border(EntryRewriter index, Key start, Key reached, IdMap ids) {
+  private static Key splitPoint(EntryRewriter index, Key start, Key reached, IdMap ids) {
     long owner = KeyCodec.tableId(index.span().start().bytes());
     boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
-    return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.border(start);
+    return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.splitPoint(start);
   }
 
   public List<DataFile> files() {

@@ -66,7 +66,7 @@ final class FlowOutbox {
 
   /// Answers a waiting pull if there are rows. Returns true if a pull is still waiting for its
   /// first row.
-  boolean starves() {
+  boolean hasStarvedPull() {
     lock.lock();
     try {
       answer(!batches.isEmpty());
@@ -76,7 +76,7 @@ final class FlowOutbox {
     }
   }
 
-  void finish(List<FlowFrame.Effort> efforts, long lockWaitNanos) {
+  void finish(List<FlowFrame.StageStats> efforts, long lockWaitNanos) {
     change(() -> end = new FlowFrame(List.of(), true, efforts, lockWaitNanos), false);
   }
 

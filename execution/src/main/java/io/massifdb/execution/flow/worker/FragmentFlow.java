@@ -118,12 +118,12 @@ public final class FragmentFlow extends Flow {
               task.spans(), inputs(flows, fragment), new OperatorFactory(context), context);
       if (task.wiring().partitions() == 0) {
         produce(rows, batch -> send(batch, (_, encoded) -> outbox.add(encoded)));
-        outbox.finish(profile == null ? List.of() : fragment.efforts(profile), lockWaitNanos.get());
+        outbox.finish(profile == null ? List.of() : fragment.stageStats(profile), lockWaitNanos.get());
       } else {
         shuffle(flows, fragment, rows, context);
       }
     } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
-      LOG.debug("a flow is left to its gateway", e);
+      LOG.debug("a flow failed, so its gateway computes that part", e);
       fail();
     } catch (AssertionError e) {
       fail();
@@ -171,7 +171,7 @@ public final class FragmentFlow extends Flow {
       // are.
       PlanProfile profile = context.profile();
       outbox.finish(
-          profile == null ? List.of() : fragment.efforts(profile, writer.spilledBytes()),
+          profile == null ? List.of() : fragment.stageStats(profile, writer.spilledBytes()),
           lockWaitNanos.get());
       writer.finish();
     }

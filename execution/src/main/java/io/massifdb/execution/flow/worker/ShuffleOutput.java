@@ -77,7 +77,7 @@ final class ShuffleOutput {
 
     private boolean someoneStarves() {
       for (FlowOutbox outbox : outboxes) {
-        if (outbox.starves()) {
+        if (outbox.hasStarvedPull()) {
           return true;
         }
       }

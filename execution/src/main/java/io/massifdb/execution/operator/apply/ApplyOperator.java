@@ -5,7 +5,7 @@ import io.massifdb.execution.context.ExecutionContext;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ScopedEvaluation;
-import io.massifdb.execution.operator.apply.KnownResults.Result;
+import io.massifdb.execution.operator.apply.SubQueryResultCache.Result;
 import io.massifdb.execution.operator.join.InputGroups;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -36,7 +36,7 @@ public final class ApplyOperator implements Operator {
   private final Operator right;
   private final OuterRow outer;
   private final ExecutionContext context;
-  private final KnownResults known;
+  private final SubQueryResultCache known;
   private final List<SqlType> types;
   private final Vector[] noRight;
 
@@ -84,9 +84,9 @@ public final class ApplyOperator implements Operator {
     this.right = right;
     this.outer = outer;
     this.context = context;
-    this.known = new KnownResults(plan.right().types(), BatchedReads.bytesMax(context));
+    this.known = new SubQueryResultCache(plan.right().types(), BatchedReads.bytesMax(context));
     this.types = new ArrayList<>(plan.left().types());
-    if (plan.kind().showsRight()) {
+    if (plan.kind().outputsBothSides()) {
       types.addAll(plan.right().types());
     }
     this.noRight = Batch.vectors(plan.right().types(), 0);
@@ -199,7 +199,7 @@ public final class ApplyOperator implements Operator {
         if (!known.add(needed(found))) {
           return false;
         }
-        if (!plan.kind().showsRight()) {
+        if (!plan.kind().outputsBothSides()) {
           break;
         }
       }
@@ -208,7 +208,7 @@ public final class ApplyOperator implements Operator {
   }
 
   private Batch needed(Batch found) {
-    return plan.kind().showsRight() ? found : found.part(0, 1);
+    return plan.kind().outputsBothSides() ? found : found.part(0, 1);
   }
 
   private void adapt(boolean paid) {
@@ -240,13 +240,13 @@ public final class ApplyOperator implements Operator {
   private void finish(int leftRow, boolean matched, BatchBuilder builder) {
     if (plan.kind() == JoinKind.LEFT && !matched) {
       builder.append(rows.columns(), leftRow, noRight, -1);
-    } else if (!plan.kind().showsRight() && matched == (plan.kind() == JoinKind.SEMI)) {
+    } else if (!plan.kind().outputsBothSides() && matched == (plan.kind() == JoinKind.SEMI)) {
       builder.append(rows.columns(), leftRow);
     }
   }
 
   private boolean repeat(Result result, int leftRow, BatchBuilder builder) {
-    for (int row = result.start(); row < result.end() && plan.kind().showsRight(); row++) {
+    for (int row = result.start(); row < result.end() && plan.kind().outputsBothSides(); row++) {
       builder.append(rows.columns(), leftRow, known.columns(), row);
     }
     return result.start() < result.end();
@@ -260,7 +260,7 @@ public final class ApplyOperator implements Operator {
     if (found != null) {
       current.matched = true;
       current.keeps = current.keeps && known.add(needed(found));
-      if (plan.kind().showsRight()) {
+      if (plan.kind().outputsBothSides()) {
         for (int i = 0; i < found.size(); i++) {
           builder.append(rows.columns(), current.leftRow, found.columns(), found.row(i));
         }
@@ -277,7 +277,7 @@ public final class ApplyOperator implements Operator {
   /// Trials and real runs must use the same value, so that a run finds the pages that were fetched
   /// for it.
   private int rightRowsWanted() {
-    return plan.kind().showsRight() ? rightRows : 1;
+    return plan.kind().outputsBothSides() ? rightRows : 1;
   }
 
   private void endRun() {

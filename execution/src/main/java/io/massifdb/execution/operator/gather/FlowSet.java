@@ -147,7 +147,7 @@ final class FlowSet implements AutoCloseable {
   }
 
   private void tell(Started flow, FlowRequest.Action action) {
-    flows.tell(flow.part().node(), new FlowRequest(flow.id(), action));
+    flows.send(flow.part().node(), new FlowRequest(flow.id(), action));
   }
 
   @Override

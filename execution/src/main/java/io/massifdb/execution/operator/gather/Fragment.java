@@ -71,18 +71,18 @@ public record Fragment(
   }
 
   /// Returns the statistics of the stages, from the root to the scan.
-  public List<FlowFrame.Effort> efforts(PlanProfile profile) {
+  public List<FlowFrame.StageStats> stageStats(PlanProfile profile) {
     return Distribution.stages(root).stream()
-        .map(stage -> profile.measure(stage).toEffort())
+        .map(stage -> profile.measure(stage).toStageStats())
         .toList();
   }
 
   /// Returns the statistics of the Shuffle above, followed by those of the stages.
-  public List<FlowFrame.Effort> efforts(PlanProfile profile, long spilledBytes) {
-    List<FlowFrame.Effort> efforts = new ArrayList<>(efforts(profile));
-    FlowFrame.Effort top = efforts.getFirst();
+  public List<FlowFrame.StageStats> stageStats(PlanProfile profile, long spilledBytes) {
+    List<FlowFrame.StageStats> efforts = new ArrayList<>(stageStats(profile));
+    FlowFrame.StageStats top = efforts.getFirst();
     efforts.addFirst(
-        new FlowFrame.Effort(top.rows(), top.nanosToFirst(), top.nanos(), spilledBytes));
+        new FlowFrame.StageStats(top.rows(), top.nanosToFirst(), top.nanos(), spilledBytes));
     return efforts;
   }
 }

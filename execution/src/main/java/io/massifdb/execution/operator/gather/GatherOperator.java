@@ -189,7 +189,7 @@ public final class GatherOperator implements Operator {
     return file;
   }
 
-  private void note(List<FlowFrame.Effort> efforts) {
+  private void note(List<FlowFrame.StageStats> efforts) {
     PlanProfile profile = context.profile();
     for (int i = 0; profile != null && i < efforts.size(); i++) {
       profile.measure(plan.stages().get(i)).addRun(efforts.get(i));

@@ -144,7 +144,7 @@ final class ShuffleSet implements AutoCloseable {
   }
 
   private void tellAll(FlowRequest.Action action) {
-    started.forEach(flow -> flows.tell(flow.node(), new FlowRequest(flow.id(), action)));
+    started.forEach(flow -> flows.send(flow.node(), new FlowRequest(flow.id(), action)));
   }
 
   @Override

@@ -201,7 +201,7 @@ public final class ShuffledGatherOperator implements Operator {
   }
 
   /// A Shuffle shows the statistics of the flows that feed it, not of those that read it.
-  private void note(List<PhysicalPlan> nodes, List<FlowFrame.Effort> efforts, int firstStage) {
+  private void note(List<PhysicalPlan> nodes, List<FlowFrame.StageStats> efforts, int firstStage) {
     PlanProfile profile = Objects.requireNonNull(context.profile());
     for (int i = 0; i < efforts.size(); i++) {
       if (i < firstStage || !(nodes.get(i) instanceof Shuffle)) {

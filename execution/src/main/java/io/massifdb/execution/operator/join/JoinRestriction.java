@@ -16,11 +16,11 @@ record JoinRestriction(
     JoinKind kind, int leftWidth, List<Expression> leftKeys, List<Expression> rightKeys) {
 
   void restrict(int column, KeyFilter keys, Restrictable left, Restrictable right) {
-    boolean ofRight = kind.marksRight() || column >= leftWidth;
+    boolean ofRight = kind.outputsRightOnly() || column >= leftWidth;
     if (!mayLeaveOut(ofRight)) {
       return;
     }
-    int own = column >= leftWidth && !kind.marksRight() ? column - leftWidth : column;
+    int own = column >= leftWidth && !kind.outputsRightOnly() ? column - leftWidth : column;
     (ofRight ? right : left).restrict(own, keys);
     if (kind == JoinKind.INNER || kind == JoinKind.SEMI || kind == JoinKind.RIGHT_SEMI) {
       restrictPartners(ofRight, own, keys, ofRight ? left : right);

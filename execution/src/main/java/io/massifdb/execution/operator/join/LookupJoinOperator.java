@@ -173,7 +173,7 @@ public final class LookupJoinOperator implements Operator {
   /// Returns twice the input rows expected to produce `wanted` matches, so that one round usually
   /// suffices.
   private int inputRowsFor(int wanted) {
-    return wanted == ALL || !plan.kind().showsRight()
+    return wanted == ALL || !plan.kind().outputsBothSides()
         ? wanted
         : (int) Math.min(wanted, 2 * Math.ceil(wanted / plan.partners()));
   }

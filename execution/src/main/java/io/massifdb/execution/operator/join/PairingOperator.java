@@ -105,9 +105,9 @@ abstract class PairingOperator implements Operator {
     while (true) {
       context.evaluation().checkCancelled();
       if (leftBatch == null) {
-        Batch batch = isWithoutRight(rows) && rightDecides() ? null : left.next(wanted);
+        Batch batch = isWithoutRight(rows) && needsRightRows() ? null : left.next(wanted);
         if (batch == null) {
-          return kind.marksRight()
+          return kind.outputsRightOnly()
               ? markedRight(rows)
               : kind.keepsRight() ? unmatchedRight(rows) : null;
         }
@@ -121,11 +121,11 @@ abstract class PairingOperator implements Operator {
   }
 
   /// Whether an empty right side makes the result empty.
-  private boolean rightDecides() {
+  private boolean needsRightRows() {
     return kind == JoinKind.INNER
         || kind == JoinKind.SEMI
         || kind == JoinKind.RIGHT
-        || kind.marksRight();
+        || kind.outputsRightOnly();
   }
 
   private void start(Batch batch) {
@@ -159,14 +159,14 @@ abstract class PairingOperator implements Operator {
         room += kind == JoinKind.LEFT && (condition != null || lastCandidate < 0) ? 1 : 0;
         leftIndex++;
         lastCandidate = -1;
-      } else if (kind.marksRight() && (condition == null || rightMatched.get(candidate))) {
+      } else if (kind.outputsRightOnly() && (condition == null || rightMatched.get(candidate))) {
         lastCandidate = candidate;
         rightMatched.set(candidate);
       } else {
         lastCandidate = candidate;
         lefts[count] = leftIndex;
         rights[count++] = candidate;
-        if (condition == null && !kind.showsRight()) {
+        if (condition == null && !kind.outputsBothSides()) {
           leftMatched.set(leftIndex);
         }
       }
@@ -205,11 +205,11 @@ abstract class PairingOperator implements Operator {
   }
 
   private boolean isDecided(int index) {
-    return !kind.showsRight() && !kind.marksRight() && leftMatched.get(index);
+    return !kind.outputsBothSides() && !kind.outputsRightOnly() && leftMatched.get(index);
   }
 
   private @Nullable Batch pairs(Batch batch, RowStore rows, int[] lefts, int[] rights, int count) {
-    if (condition == null && !kind.showsRight()) {
+    if (condition == null && !kind.outputsBothSides()) {
       return null;
     }
     Batch joined = gathered(batch, rows, lefts, rights, count);
@@ -221,11 +221,11 @@ abstract class PairingOperator implements Operator {
     for (int i = 0; kind != JoinKind.INNER && i < joined.size(); i++) {
       int pair = joined.row(i);
       leftMatched.set(lefts[pair]);
-      if (kind.keepsRight() || kind.marksRight()) {
+      if (kind.keepsRight() || kind.outputsRightOnly()) {
         rightMatched.set(rights[pair]);
       }
     }
-    return kind.showsRight() && joined.size() > 0 ? joined : null;
+    return kind.outputsBothSides() && joined.size() > 0 ? joined : null;
   }
 
   /// A negative right row number stands for NULLs.

@@ -6,7 +6,7 @@ import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Expressions;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.Portions;
+import io.massifdb.execution.operator.WantedRowsOperator;
 import io.massifdb.execution.usage.Reads;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.eval.CompiledExpression;
@@ -40,7 +40,7 @@ public final class KeyLookupOperator implements Operator {
   public KeyLookupOperator(
       KeyLookup plan, Operator input, DataAccess data, EvaluationContext context) {
     this.plan = plan;
-    this.input = new Portions(input);
+    this.input = new WantedRowsOperator(input);
     this.context = context;
     this.locker =
         new RowLocker(plan.index(), new Expressions(plan.keys()), plan.locking(), data, context);

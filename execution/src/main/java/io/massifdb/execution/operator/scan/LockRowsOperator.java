@@ -3,7 +3,7 @@ package io.massifdb.execution.operator.scan;
 import io.massifdb.execution.access.DataAccess;
 import io.massifdb.execution.operator.BatchBuilder;
 import io.massifdb.execution.operator.Operator;
-import io.massifdb.execution.operator.Portions;
+import io.massifdb.execution.operator.WantedRowsOperator;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
@@ -26,7 +26,7 @@ public final class LockRowsOperator implements Operator {
       Retester retester,
       DataAccess data,
       EvaluationContext context) {
-    this.input = new Portions(input);
+    this.input = new WantedRowsOperator(input);
     this.types = plan.types();
     this.retester = retester;
     this.tables = Each.map(plan.locked(), it -> new TableLocker(it, plan.retest(), data, context));

@@ -73,8 +73,8 @@ public final class LookupInput {
         !get.index().primary()
             && hasFewKeys(get.spans())
             && (filter == null
-                || (ExpressionTree.isPushable(filter) && OlderNodes.areNoObstacle(filter)))
-            && get.projections().stream().allMatch(OlderNodes::areNoObstacle)
+                || (ExpressionTree.isPushable(filter) && OlderNodes.isAlwaysSendable(filter)))
+            && get.projections().stream().allMatch(OlderNodes::isAlwaysSendable)
             && get.projections().stream().allMatch(ExpressionTree::isPushable);
     return fits
         ? new IndexScan(

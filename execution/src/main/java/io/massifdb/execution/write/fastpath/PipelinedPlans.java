@@ -5,13 +5,13 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.Expressions;
-import io.massifdb.execution.operator.GivenRows;
+import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.ValuesOperator;
 import io.massifdb.execution.operator.scan.SpanEncoder;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ParentKeys;
-import io.massifdb.execution.write.ConflictHolders;
+import io.massifdb.execution.write.ConflictingRows;
 import io.massifdb.execution.write.row.GeneratedColumns;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.call.EvaluationContext;
@@ -117,7 +117,7 @@ public final class PipelinedPlans {
 
   private static void addReadsOfUpsert(
       Insert insert, EvaluationContext context, List<KeyRead> reads) {
-    LockStrength strength = ConflictHolders.strength(insert);
+    LockStrength strength = ConflictingRows.strength(insert);
     Operator values = given(insert.input(), context);
     values.open();
     for (Batch given = values.next(); given != null; given = values.next()) {
@@ -178,7 +178,7 @@ public final class PipelinedPlans {
   }
 
   private static boolean areGiven(PhysicalPlan rows) {
-    Values values = GivenRows.of(rows);
+    Values values = ValuesRecognizer.of(rows);
     if (values != null) {
       return values.rows().size() <= KeyEvents.FEW_MAX // missing parents stay in memory
           && values.rows().stream().allMatch(PipelinedPlans::areHarmless);
@@ -190,7 +190,7 @@ public final class PipelinedPlans {
   }
 
   private static Operator given(PhysicalPlan rows, EvaluationContext context) {
-    Values values = GivenRows.of(rows);
+    Values values = ValuesRecognizer.of(rows);
     return values != null
         ? new ValuesOperator(values, context)
         : new ComputeOperator((Compute) rows, given(rows.children().getFirst(), context), context);

@@ -151,7 +151,7 @@ public record PointWrite(
   private static @Nullable PointWrite pushable(PointWrite write) {
     return write
             .expressions()
-            .allMatch(it -> ExpressionTree.isPushable(it) && OlderNodes.areNoObstacle(it))
+            .allMatch(it -> ExpressionTree.isPushable(it) && OlderNodes.isAlwaysSendable(it))
         ? write
         : null;
   }
@@ -279,13 +279,13 @@ public record PointWrite(
   private static boolean isBound(WriteProgram program) {
     List<Expression> row = program.row();
     List<Expression> returning = program.returning();
-    return (program.filter() == null || canTravel(program.filter()))
-        && (row == null || Each.all(row, PointWrite::canTravel))
-        && Each.all(program.checks(), PointWrite::canTravel)
-        && (returning == null || Each.all(returning, PointWrite::canTravel));
+    return (program.filter() == null || canRunAtRange(program.filter()))
+        && (row == null || Each.all(row, PointWrite::canRunAtRange))
+        && Each.all(program.checks(), PointWrite::canRunAtRange)
+        && (returning == null || Each.all(returning, PointWrite::canRunAtRange));
   }
 
-  private static boolean canTravel(Expression expression) {
+  private static boolean canRunAtRange(Expression expression) {
     return io.massifdb.expression.program.ScanProgram.isPushable(expression);
   }
 }

@@ -1,6 +1,6 @@
 package io.massifdb.execution.write.fastpath;
 
-import io.massifdb.execution.operator.GivenRows;
+import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
@@ -34,7 +34,7 @@ public final class VectorInsert {
   ///
   /// @param insert one that [PipelinedPlans#mayShareOperators]
   public static @Nullable VectorInsert of(Insert insert, List<SqlType> parameterTypes) {
-    Values values = GivenRows.of(insert.input());
+    Values values = ValuesRecognizer.of(insert.input());
     if (values == null || values.rows().size() != 1 || insert.returning() != null) {
       return null;
     }

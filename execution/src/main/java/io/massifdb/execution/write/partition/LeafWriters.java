@@ -41,7 +41,7 @@ public final class LeafWriters {
 
   /// Whether the last run of the plan returned a row for the given row at this place.
   boolean hasReturned(PhysicalPlan.Insert plan, int place) {
-    return ((InsertOperator) MeasuredOperator.bare(Objects.requireNonNull(operators.get(plan))))
+    return ((InsertOperator) MeasuredOperator.unwrap(Objects.requireNonNull(operators.get(plan))))
         .hasReturned(place);
   }
 

@@ -10,9 +10,9 @@ import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.spill.RowSpool;
 import io.massifdb.execution.write.ChangedRows;
 import io.massifdb.execution.write.KeyChanges;
-import io.massifdb.execution.write.LeavingKeys;
+import io.massifdb.execution.write.RemovedKeyLocks;
 import io.massifdb.execution.write.WritingOperator;
-import io.massifdb.execution.write.row.ReferenceWatch;
+import io.massifdb.execution.write.row.ForeignKeyChecker;
 import io.massifdb.execution.write.row.RowConstraints;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -313,7 +313,7 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private void noteMoved(PartitionTarget target, Batch pairs) {
     Batch rows = oldRows(target, pairs);
-    LeavingKeys keys = leavingKeys(target);
+    RemovedKeyLocks keys = leavingKeys(target);
     IntStream.range(0, pairs.size()).forEach(i -> keys.noteMoved(rows.datums(i)));
   }
 
@@ -321,13 +321,13 @@ public final class PartitionedWriteOperator extends WritingOperator {
   /// reference their keys.
   private void lockLeaving(PartitionTarget target, Batch pairs) {
     Batch rows = oldRows(target, pairs);
-    LeavingKeys keys = leavingKeys(target);
+    RemovedKeyLocks keys = leavingKeys(target);
     IntStream.range(0, pairs.size()).forEach(i -> keys.moved(rows.datums(i)));
     keys.lock();
   }
 
-  private LeavingKeys leavingKeys(PartitionTarget target) {
-    return new LeavingKeys(
+  private RemovedKeyLocks leavingKeys(PartitionTarget target) {
+    return new RemovedKeyLocks(
         target.table(),
         Stream.concat(
                 requireNonNull(target.update()).referenced().stream(),
@@ -338,8 +338,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   private Batch moveIn(Update update, Batch pairs) {
     Batch inserted = insert(new Batch(pairs.size(), Arrays.copyOf(pairs.columns(), width)));
-    ReferenceWatch references =
-        new ReferenceWatch(table, List.of(), update.referenced(), List.of(), context);
+    ForeignKeyChecker references =
+        new ForeignKeyChecker(table, List.of(), update.referenced(), List.of(), context);
     if (inserted.size() == 0) {
       // A trigger skipped the insert of the only row, so the row is deleted.
       references.removed(pairs.datums(0, width, 2 * width), null);

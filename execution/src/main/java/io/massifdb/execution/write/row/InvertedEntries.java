@@ -19,7 +19,7 @@ final class InvertedEntries {
   private final TableLayout table;
   private final DataAccess data;
   private final List<IndexLayout> indexes;
-  private final List<Exclusion> exclusions = new ArrayList<>();
+  private final List<ExclusionCheck> exclusions = new ArrayList<>();
 
   InvertedEntries(TableLayout table, DataAccess data, EvaluationContext context) {
     this.table = table;
@@ -29,13 +29,13 @@ final class InvertedEntries {
       if (index.excludes()
           && index.state().isWritten()
           && !Objects.requireNonNull(index.inverted()).deferrable()) {
-        exclusions.add(new Exclusion(table, index, data, context));
+        exclusions.add(new ExclusionCheck(table, index, data, context));
       }
     }
   }
 
   /// The exclusion constraints that are not deferrable.
-  List<Exclusion> exclusions() {
+  List<ExclusionCheck> exclusions() {
     return exclusions;
   }
 
@@ -55,7 +55,7 @@ final class InvertedEntries {
         only(index, newRow, oldRow).forEach(key -> data.writeEntry(key, value));
       }
     }
-    for (Exclusion exclusion : exclusions) {
+    for (ExclusionCheck exclusion : exclusions) {
       if (oldRow == null || !isSame(exclusion.index(), oldRow, newRow)) {
         exclusion.note(newRow);
       }
@@ -64,7 +64,7 @@ final class InvertedEntries {
 
   /// Call this once the added rows can be read.
   void check() {
-    exclusions.forEach(Exclusion::claimAndCheckNoted);
+    exclusions.forEach(ExclusionCheck::claimAndCheckNoted);
   }
 
   /// The keys that one version of a row has and the other lacks.

@@ -35,7 +35,7 @@ final class RowJournal {
   private final JournalEntry heading;
   private final DataAccess data;
   private final List<IndexLayout> unique;
-  private final List<Exclusion> exclusions;
+  private final List<ExclusionCheck> exclusions;
   private final List<Pending> pending = new ArrayList<>();
   private long pendingBytes;
   private boolean hasUpdates;
@@ -70,13 +70,13 @@ final class RowJournal {
   }
 
   /// Null unless the table's changes are recorded.
-  static @Nullable RowJournal of(TableLayout table, DataAccess data, List<Exclusion> exclusions) {
+  static @Nullable RowJournal of(TableLayout table, DataAccess data, List<ExclusionCheck> exclusions) {
     JournalEntry heading = data.journal().heading(table.tableId());
     return heading == null ? null : new RowJournal(table, heading, data, exclusions);
   }
 
   private RowJournal(
-      TableLayout table, JournalEntry heading, DataAccess data, List<Exclusion> exclusions) {
+      TableLayout table, JournalEntry heading, DataAccess data, List<ExclusionCheck> exclusions) {
     this.table = table;
     this.heading = heading;
     this.data = data;
@@ -199,7 +199,7 @@ final class RowJournal {
     for (Pending row : pending) {
       keysOnlyOf(row.newRow, row.oldRow).forEach(key -> needs.accept(row, key));
     }
-    for (Exclusion exclusion : exclusions) {
+    for (ExclusionCheck exclusion : exclusions) {
       IdentityHashMap<@Nullable Object[], Pending> byNewRow = new IdentityHashMap<>();
       List<@Nullable Object[]> moved = new ArrayList<>();
       for (Pending row : pending) {
@@ -208,7 +208,7 @@ final class RowJournal {
           moved.add(row.newRow);
         }
       }
-      exclusion.findEarlierRivals(
+      exclusion.findEarlierConflicts(
           moved,
           (newRow, rival) -> {
             Pending row = requireNonNull(byNewRow.get(newRow));

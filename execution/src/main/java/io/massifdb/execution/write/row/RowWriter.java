@@ -8,7 +8,7 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeyValue;
-import io.massifdb.kvapi.RowFate;
+import io.massifdb.kvapi.RowOutcome;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -233,7 +233,7 @@ public final class RowWriter {
       }
       if (!index.includes(oldRow) || replaces(index, oldRow, newRow)) {
         if (index.primary()) {
-          data.moved(index.key(oldRow), new RowFate.Moved(index.key(newRow)));
+          data.moved(index.key(oldRow), new RowOutcome.Moved(index.key(newRow)));
         }
         insert(index, newRow);
         continue;

@@ -217,7 +217,7 @@ public final class StepsOperator implements MutationOperator {
   }
 
   static long rows(Operator operator, long delivered) {
-    return MeasuredOperator.bare(operator) instanceof MutationOperator mutation
+    return MeasuredOperator.unwrap(operator) instanceof MutationOperator mutation
         ? mutation.affectedRows()
         : delivered;
   }
@@ -241,7 +241,7 @@ public final class StepsOperator implements MutationOperator {
 
     OnDemand(Part part) {
       this.part = part;
-      if (MeasuredOperator.bare(part.operator()) instanceof WritingOperator write) {
+      if (MeasuredOperator.unwrap(part.operator()) instanceof WritingOperator write) {
         write.pauseAfterEachRow();
       }
     }

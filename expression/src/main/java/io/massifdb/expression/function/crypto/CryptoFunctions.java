@@ -28,14 +28,14 @@ public final class CryptoFunctions {
     registry.strict(
         "crypt(text,text) text", (a, _) -> PasswordHashes.crypt(text(a, 0), text(a, 1)));
     for (String rounds : List.of("", ",int4")) {
-      drawing(
+      registerRandom(
           registry,
           "gen_salt(text" + rounds + ") text",
           (a, site) ->
               PasswordHashes.salt(
                   text(a, 0), a.length > 1 ? small(a, 1) : 0, random(16, site.context())));
     }
-    drawing(
+    registerRandom(
         registry,
         "gen_random_bytes(int4) bytea",
         (a, site) -> {
@@ -62,7 +62,7 @@ public final class CryptoFunctions {
       for (String options : List.of("", ",text")) {
         for (String key : List.of("text", "bytea")) {
           String name = key.equals("text") ? "pgp_sym_" : "pgp_pub_";
-          drawing(
+          registerRandom(
               registry,
               name + "encrypt" + suffix + data + "," + key + options + ") bytea",
               (a, site) ->
@@ -97,7 +97,7 @@ public final class CryptoFunctions {
   }
 
   /// Registers a function that uses random bytes.
-  static void drawing(FunctionRegistry registry, String signature, Function.Scalar code) {
+  static void registerRandom(FunctionRegistry registry, String signature, Function.Scalar code) {
     registry.strict(signature, code).with(Flag.VOLATILE, Flag.GATEWAY_ONLY);
   }
 

@@ -8,7 +8,7 @@ import io.massifdb.cluster.membership.NodeStates;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.console.history.ChartHistory;
-import io.massifdb.server.console.history.ClusterWatch.Sight;
+import io.massifdb.server.console.history.ClusterWatch.Observation;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.NodeFigures;
 import io.massifdb.server.console.history.RangeMap;
@@ -65,7 +65,7 @@ public record Overview(
       @Nullable Long heapUsedBytes,
       @Nullable Long heapMaxBytes) {}
 
-  public static Overview of(Node node, Sight sight, ChartHistory charts) {
+  public static Overview of(Node node, Observation sight, ChartHistory charts) {
     RangeMap map = sight.map();
     Ranges ranges =
         new Ranges(
@@ -89,7 +89,7 @@ public record Overview(
   }
 
   /** The worst first. */
-  private static List<Problem> problems(Node node, Sight sight, Ranges ranges) {
+  private static List<Problem> problems(Node node, Observation sight, Ranges ranges) {
     List<Problem> problems = new ArrayList<>();
     int self = node.id().value();
     node.health()
@@ -116,7 +116,7 @@ public record Overview(
     return problems;
   }
 
-  private static void problems(NodeId member, String state, Sight sight, List<Problem> problems) {
+  private static void problems(NodeId member, String state, Observation sight, List<Problem> problems) {
     int id = member.value();
     if (state.equals(NodeStates.UNREACHABLE)) {
       problems.add(new Problem(WARNING, "node_down", id, "Node " + id + " does not answer"));
@@ -139,7 +139,7 @@ public record Overview(
   }
 
   private static Member member(
-      NodeDescriptor member, NodeId self, Sight sight, ChartHistory charts) {
+      NodeDescriptor member, NodeId self, Observation sight, ChartHistory charts) {
     NodeId id = member.id();
     List<MappedRange> held =
         sight.map().ranges().stream().filter(range -> range.replicas().contains(id)).toList();

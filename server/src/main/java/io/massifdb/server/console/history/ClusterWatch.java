@@ -32,13 +32,13 @@ public final class ClusterWatch implements AutoCloseable {
   private final ChartHistory charts = new ChartHistory();
   private final RangeHistory ranges = new RangeHistory();
   private final Thread sampler = Thread.ofPlatform().daemon().name("console").unstarted(this::run);
-  private @Nullable Sight latest;
+  private @Nullable Observation latest;
   private long latestNanos;
   private volatile long askedNanos = System.nanoTime() - UNWATCHED_NANOS;
   private volatile boolean closed;
 
   /** The cluster at one time. A dead or older node has no figures. */
-  public record Sight(
+  public record Observation(
       List<NodeDescriptor> members, RangeMap map, Map<NodeId, NodeFigures> figures) {}
 
   /**
@@ -61,7 +61,7 @@ public final class ClusterWatch implements AutoCloseable {
   }
 
   /** The latest sample; the first caller after a pause waits for a new one. */
-  public synchronized Optional<Sight> look() {
+  public synchronized Optional<Observation> look() {
     long asked = System.nanoTime();
     askedNanos = asked;
     LockSupport.unpark(sampler);
@@ -80,7 +80,7 @@ public final class ClusterWatch implements AutoCloseable {
   private void run() {
     // The first sample comes a second after the node's start, or when somebody looks.
     long began = System.nanoTime() - UNWATCHED_NANOS + WATCHED_NANOS;
-    Sight last = null;
+    Observation last = null;
     while (!closed) {
       long now = System.nanoTime();
       // The requests of one page come together, and share a sample.
@@ -99,7 +99,7 @@ public final class ClusterWatch implements AutoCloseable {
     }
   }
 
-  private @Nullable Sight sample(@Nullable Sight before) {
+  private @Nullable Observation sample(@Nullable Observation before) {
     Node node = viewpoint.get();
     long wall = System.currentTimeMillis();
     long time = before == null ? wall : Math.max(wall, before.map().time() + 1);
@@ -124,7 +124,7 @@ public final class ClusterWatch implements AutoCloseable {
             figures,
             map.count(RangeHealth.State.UNAVAILABLE),
             map.count(RangeHealth.State.UNDER_REPLICATED)));
-    Sight sight = new Sight(report.members(), map, figures);
+    Observation sight = new Observation(report.members(), map, figures);
     publish(sight);
     return sight;
   }
@@ -138,7 +138,7 @@ public final class ClusterWatch implements AutoCloseable {
     return Map.copyOf(figures);
   }
 
-  private synchronized void publish(Sight sight) {
+  private synchronized void publish(Observation sight) {
     latest = sight;
     latestNanos = System.nanoTime();
     notifyAll();

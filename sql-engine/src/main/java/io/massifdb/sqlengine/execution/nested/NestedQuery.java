@@ -73,7 +73,7 @@ final class NestedQuery {
       Outcome outcome;
       try (ResultCursor cursor = run.cursor()) {
         outcome = outcome(cursor.rowCount(), cursor.commandTag());
-        executor.consequences(cursor.references());
+        executor.runKeyActionsAndTriggers(cursor.references());
       }
       deliver(rows.reader(), sink);
       return outcome;

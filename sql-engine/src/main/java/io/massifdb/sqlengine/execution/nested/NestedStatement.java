@@ -51,7 +51,7 @@ public final class NestedStatement {
   private record Use(int parameter, SqlType type) {}
 
   /// Records in the variant each name that the binder looks up.
-  private record Noting(Bindings bindings, Variant variant) implements Variables {
+  private record RecordingVariables(Bindings bindings, Variant variant) implements Variables {
     @Override
     public @Nullable Found find(List<String> name) {
       Found found = bindings.names().find(name);
@@ -148,7 +148,7 @@ public final class NestedStatement {
       variant.uses.add(new Use(i, bindings.types().get(i)));
     }
     Variables names =
-        bindings.names().equals(Variables.NONE) ? Variables.NONE : new Noting(bindings, variant);
+        bindings.names().equals(Variables.NONE) ? Variables.NONE : new RecordingVariables(bindings, variant);
     KeptPlan kept = plans.keep(parsed, new ArrayList<>(bindings.types()), names);
     variant.kept = kept;
     if (variants.size() == VARIANTS_MAX) {

@@ -95,7 +95,7 @@ public final class NestedStatements {
     current = invocation;
     transaction.nesting().setNested(true);
     try (invocation) {
-      return executor.plans().naming(Variables.NONE, body);
+      return executor.plans().withVariables(Variables.NONE, body);
     } catch (StackOverflowError _) {
       throw Limits.tooDeep();
     } finally {
@@ -249,7 +249,7 @@ public final class NestedStatements {
     try {
       executor
           .plans()
-          .naming(
+          .withVariables(
               holdsQuery ? bindings.names() : Variables.NONE,
               () -> {
                 commands.run(parsed, arguments);

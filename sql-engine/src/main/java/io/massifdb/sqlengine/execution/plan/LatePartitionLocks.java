@@ -69,7 +69,7 @@ final class LatePartitionLocks implements PartitionAccess {
         .filter(it -> it.table().tableId() == write.table().tableId())
         .orElseThrow(() ->
             new StaleCatalogException(
-                "a name of the statement has come to mean another table", write.table().tableId()));
+                "a name in the statement now refers to another table", write.table().tableId()));
   }
 
   @Override

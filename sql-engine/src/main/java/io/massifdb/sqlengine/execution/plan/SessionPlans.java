@@ -314,7 +314,7 @@ public final class SessionPlans {
   }
 
   /// Runs work whose statements may refer to these variables. Such plans are not shared.
-  public <T extends @Nullable Object> T naming(Variables names, Supplier<T> work) {
+  public <T extends @Nullable Object> T withVariables(Variables names, Supplier<T> work) {
     Variables before = variables;
     variables = names;
     try {
@@ -329,7 +329,7 @@ public final class SessionPlans {
     CatalogSnapshot catalog = transaction.catalog();
     PlanCache.Key key = key(parsed.sql(), types);
     PlannedStatement plan =
-        naming(names, () -> cached(key, catalog, () -> planTree(parsed, key, catalog)));
+        withVariables(names, () -> cached(key, catalog, () -> planTree(parsed, key, catalog)));
     return new KeptPlan(
         plan,
         key,
@@ -351,7 +351,7 @@ public final class SessionPlans {
         kept.key,
         values,
         it ->
-            naming(
+            withVariables(
                 names,
                 () ->
                     planTree(
@@ -548,7 +548,7 @@ public final class SessionPlans {
   }
 
   PlannedStatement again(PlanSource source) {
-    return naming(
+    return withVariables(
         source.variables(),
         () ->
             planTree(

@@ -85,7 +85,7 @@ public final class Attempts {
     this.contention =
         new SessionContention(
             backends.contention(), backends.tableWaits(), clock, transaction.shown());
-    transaction.shown().activity().atRest(contention::statementEnded);
+    transaction.shown().activity().afterEachStatement(contention::statementEnded);
     transaction.waits().watchTables(contention::waitsFor);
   }
 

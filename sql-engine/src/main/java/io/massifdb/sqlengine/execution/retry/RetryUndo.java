@@ -36,7 +36,7 @@ public final class RetryUndo {
   }
 
   /// Prevents a retry, because something happened that cannot be undone.
-  public void giveUp() {
+  public void preventRetry() {
     possible = false;
   }
 

@@ -4,7 +4,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public record RoutineInstance(
 
   /// The collation of the call's arguments; null for the default one.
   public @Nullable Collation collation() {
-    return Derivation.of(inputTypes(), false);
+    return CollationDerivation.of(inputTypes(), false);
   }
 
   public List<SqlType> inputTypes() {

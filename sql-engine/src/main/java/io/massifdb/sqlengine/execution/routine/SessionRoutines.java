@@ -18,7 +18,7 @@ import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.registry.Polymorphism;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Accumulator;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
@@ -175,14 +175,14 @@ public final class SessionRoutines implements RoutinePort {
   private static RoutineInstance instance(
       RoutineDescriptor routine, List<SqlType> arguments, SqlType result) {
     List<SqlType> types = new ArrayList<>();
-    Collation collation = Derivation.of(arguments, false);
+    Collation collation = CollationDerivation.of(arguments, false);
     int input = 0;
     for (RoutineParameter parameter : routine.parameters()) {
       SqlType given = parameter.mode().isInput() ? arguments.get(input++) : null;
       types.add(
           given != null && parameter.type().equals(SqlType.RECORD)
               ? given
-              : Derivation.inherited(
+              : CollationDerivation.inherited(
                   collation,
                   Polymorphism.instantiated(parameter.type(), routine.inputTypes(), arguments)));
     }

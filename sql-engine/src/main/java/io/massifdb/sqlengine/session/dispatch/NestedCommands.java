@@ -54,7 +54,7 @@ public record NestedCommands(
       throw OwnerWork.refused(lasting);
     }
     if (statement instanceof Utility.Prepare || statement instanceof Utility.Deallocate) {
-      round.giveUp();
+      round.preventRetry();
       transaction.nesting().neverRepeat(); // a rollback would not undo it
     }
     commands.run(parsed, arguments, true);

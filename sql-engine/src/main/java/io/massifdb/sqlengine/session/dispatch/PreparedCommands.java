@@ -120,7 +120,7 @@ public final class PreparedCommands {
           : TextParser.parse(literal.text(), type, executor.evaluation(List.of()));
     }
     return executor
-        .own()
+        .internal()
         .value(
             RunAs.CALLER,
             "SELECT CAST((" + argument.sql() + ") AS " + type.sqlName() + ")",

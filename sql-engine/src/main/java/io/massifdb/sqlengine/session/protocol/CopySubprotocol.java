@@ -86,7 +86,7 @@ public final class CopySubprotocol {
     lifecycle.end(null);
     endCopy();
     if (transaction.inBlock()) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 
@@ -132,7 +132,7 @@ public final class CopySubprotocol {
     copyTimeout.cancel();
     closeCopy();
     interruption.end();
-    activity.rests(transaction.protocolStatus());
+    activity.becomeIdle(transaction.protocolStatus());
   }
 
   private static SqlException notCopying() {

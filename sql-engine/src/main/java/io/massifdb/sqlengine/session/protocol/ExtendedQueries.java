@@ -7,7 +7,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
-import io.massifdb.pgwire.Upcoming;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -174,7 +174,7 @@ public final class ExtendedQueries {
             });
   }
 
-  public void execute(FrontendMessage.Execute message, Upcoming upcoming) {
+  public void execute(FrontendMessage.Execute message, MessageLookahead upcoming) {
     Portal portal = portal(message.portal());
     ParsedStatement parsed = portal.statement().parsed();
     if (parsed == null) {
@@ -190,7 +190,7 @@ public final class ExtendedQueries {
       inserts.settle();
     }
     if (portal.heldColumns() != null) {
-      round.giveUp();
+      round.preventRetry();
     }
     boolean alone =
         upcoming.isSyncNext()

@@ -6,7 +6,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.ResultSink;
-import io.massifdb.pgwire.Upcoming;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -77,7 +77,7 @@ final class LookAhead {
   }
 
   /** Reads the keys of the statement that is about to run, and of those that follow it. */
-  void begin(Portal portal, PlannedStatement plan, Upcoming upcoming) {
+  void begin(Portal portal, PlannedStatement plan, MessageLookahead upcoming) {
     List<KeyRead> reads = new ArrayList<>();
     if (!addReads(plan, portal.parameters(), reads)) {
       return;

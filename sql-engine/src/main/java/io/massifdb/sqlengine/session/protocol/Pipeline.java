@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.session.protocol;
 
 import io.massifdb.execution.write.fastpath.PipelinedPlans;
-import io.massifdb.pgwire.Upcoming;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.planner.plan.PhysicalPlan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -43,7 +43,7 @@ final class Pipeline {
   }
 
   /// Runs a portal for which [#mayTakePart] holds. `alone` runs it in the ordinary way.
-  void run(Portal portal, ParsedStatement parsed, Upcoming upcoming, Runnable alone) {
+  void run(Portal portal, ParsedStatement parsed, MessageLookahead upcoming, Runnable alone) {
     boolean followed = upcoming.isStatementNext();
     if (!lookAhead.coversNext() && (followed || !inserts.isEmpty())) {
       boolean begins = transaction.status() == SessionTransaction.Status.IDLE;

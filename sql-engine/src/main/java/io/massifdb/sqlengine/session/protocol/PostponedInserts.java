@@ -114,7 +114,7 @@ final class PostponedInserts {
     }
     portal.finish();
     if (transaction.inBlock()) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 
@@ -325,7 +325,7 @@ final class PostponedInserts {
                 },
                 () -> true,
                 insert.references()::close);
-    executor.consequences(insert.references());
+    executor.runKeyActionsAndTriggers(insert.references());
   }
 
   /// Forgets all statements, and discards the replies of those that were not applied.

@@ -1,7 +1,7 @@
 package io.massifdb.sqlengine.session.protocol;
 
 import io.massifdb.pgwire.FrontendMessage;
-import io.massifdb.pgwire.Upcoming;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +12,7 @@ final class Repetitions {
 
   private Repetitions() {}
 
-  static int of(String sql, Map<String, PreparedStatement> statements, Upcoming upcoming) {
+  static int of(String sql, Map<String, PreparedStatement> statements, MessageLookahead upcoming) {
     var messages = upcoming.messages();
     String unnamed = text(statements.get(""));
     boolean bound = false;

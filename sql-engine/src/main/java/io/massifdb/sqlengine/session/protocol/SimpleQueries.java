@@ -152,7 +152,7 @@ public final class SimpleQueries {
                               TextFormat.format(
                                   value, function.result(), executor.evaluation(List.of()))));
           if (transaction.inBlock()) {
-            transaction.seen();
+            transaction.markSeenByClient();
           }
         });
   }

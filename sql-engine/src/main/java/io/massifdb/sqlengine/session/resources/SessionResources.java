@@ -101,7 +101,7 @@ public final class SessionResources implements SessionView {
             services.history(),
             services.settings());
     SessionMonitor monitor = new SessionMonitor(services.backends(), writer);
-    transaction.shown().activity().atRest(monitor::statementEnded);
+    transaction.shown().activity().afterEachStatement(monitor::statementEnded);
     this.signals = new SessionSignals(user, services.backends(), writer, monitor);
     this.notifications =
         new SessionNotifications(
@@ -181,10 +181,10 @@ public final class SessionResources implements SessionView {
   /// Notes an effect that no rollback undoes, so that the server retries neither the statement nor
   /// its round.
   private void neverRepeat() {
-    round.giveUp();
+    round.preventRetry();
     transaction.nesting().neverRepeat();
     if (transaction.status() != SessionTransaction.Status.IDLE) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 
@@ -210,7 +210,7 @@ public final class SessionResources implements SessionView {
 
   /// A rollback does not release advisory locks, so using them prevents a retry of the round.
   public SessionLocks advisoryLocks() {
-    round.giveUp();
+    round.preventRetry();
     return locks;
   }
 

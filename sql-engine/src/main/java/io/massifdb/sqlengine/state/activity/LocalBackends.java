@@ -28,7 +28,7 @@ public final class LocalBackends {
     this.prefix = (self.value() & NODE_MASK) << COUNTER_BITS;
   }
 
-  public static boolean isOf(NodeId node, int processId) {
+  public static boolean belongsToNode(NodeId node, int processId) {
     return processId >= 0 && processId >> COUNTER_BITS == (node.value() & NODE_MASK);
   }
 

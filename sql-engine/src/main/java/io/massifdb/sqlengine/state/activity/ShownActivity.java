@@ -48,7 +48,7 @@ public final class ShownActivity {
   }
 
   /// Adds an action that the session's thread runs after each statement.
-  public void atRest(Runnable action) {
+  public void afterEachStatement(Runnable action) {
     Runnable before = atRest;
     atRest =
         () -> {
@@ -126,7 +126,7 @@ public final class ShownActivity {
   }
 
   /// @param status the transaction status byte of the wire protocol
-  public void rests(char status) {
+  public void becomeIdle(char status) {
     progress.end();
     atRest.run();
     Moment before = moment;

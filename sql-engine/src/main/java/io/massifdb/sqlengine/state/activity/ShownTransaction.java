@@ -90,7 +90,7 @@ public final class ShownTransaction {
   }
 
   /// Tracks a transaction that exists to hold an advisory lock. Run the result to end it.
-  public Runnable lendTo(Transaction transaction) {
+  public Runnable trackAdvisoryLock(Transaction transaction) {
     TransactionTracker own = newTracker();
     transaction.watch(own);
     advisory.add(own);

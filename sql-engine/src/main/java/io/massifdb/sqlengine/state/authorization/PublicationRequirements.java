@@ -31,7 +31,7 @@ public final class PublicationRequirements {
       case PublicationChange.DropMembers it -> own(it.name());
       case PublicationChange.SetOptions it -> own(it.name());
       case PublicationChange.SetOwner it ->
-          own(it.name()).ifPresent(found -> giveAway(found, context.roleName(it.owner())));
+          own(it.name()).ifPresent(found -> checkOwnerChange(found, context.roleName(it.owner())));
       case PublicationChange.Rename it ->
           own(it.name()).ifPresent(_ -> context.requireOnDatabase("create"));
       case PublicationChange.Drop it -> it.names().forEach(this::own);
@@ -55,7 +55,7 @@ public final class PublicationRequirements {
         .forEach(it -> context.findRelation(it.name()).ifPresent(context::requireOwner));
   }
 
-  private void giveAway(Publication publication, String owner) {
+  private void checkOwnerChange(Publication publication, String owner) {
     if (owner.equals(publication.owner().name(context.catalog()))) {
       return;
     }

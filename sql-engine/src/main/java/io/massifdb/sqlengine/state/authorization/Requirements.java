@@ -242,7 +242,7 @@ public final class Requirements {
     context.requireOwner(relation);
     for (AlterAction action : actions) {
       switch (action) {
-        case AlterAction.SetOwner(var owner) -> giveAway(relation, owner);
+        case AlterAction.SetOwner(var owner) -> checkOwnerChange(relation, owner);
         case AlterAction.SetSchema(var target) -> moveTo(target);
         case AlterAction.RenameTo _ -> createIn(schemaOf(relation), rights);
         case AlterAction.AddConstraint add
@@ -256,7 +256,7 @@ public final class Requirements {
   }
 
   /** The new owner must be a role that could have created the object there. */
-  private void giveAway(Relation relation, SqlIdentifier name) {
+  private void checkOwnerChange(Relation relation, SqlIdentifier name) {
     String owner = context.roleName(name);
     if (!owner.equals(relation.owner().name(context.catalog()))) {
       context.requireMember(owner);
@@ -322,7 +322,7 @@ public final class Requirements {
       }
       case TypeChange.SetOwner it -> {
         ownType(it.name());
-        context.findType(it.name()).ifPresent(type -> giveAway(type, it.owner()));
+        context.findType(it.name()).ifPresent(type -> checkOwnerChange(type, it.owner()));
       }
       case TypeChange.Drop it ->
           it.names().forEach(name -> context.findType(name).ifPresent(this::dropRelation));

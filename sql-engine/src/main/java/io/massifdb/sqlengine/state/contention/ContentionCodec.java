@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.state.contention;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.TransactionId;
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.sqlengine.state.peers.Wire;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import java.io.DataInputStream;
@@ -18,15 +18,15 @@ import java.util.TreeMap;
 final class ContentionCodec {
   private ContentionCodec() {}
 
-  static byte[] encodeClues(List<Clue> clues) {
+  static byte[] encodeClues(List<BlockerHint> clues) {
     return Wire.bytes(out -> Wire.writeList(clues, out, ContentionCodec::write));
   }
 
-  static List<Clue> decodeClues(byte[] bytes) {
+  static List<BlockerHint> decodeClues(byte[] bytes) {
     return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readClue));
   }
 
-  static byte[] encodeFound(Map<Integer, Clue.Found> found) {
+  static byte[] encodeFound(Map<Integer, BlockerHint.Found> found) {
     return Wire.bytes(out ->
         Wire.writeList(
             found.entrySet(),
@@ -43,13 +43,13 @@ final class ContentionCodec {
     return ByteBuffer.wrap(bytes).getInt();
   }
 
-  static Map<Integer, Clue.Found> decodeFound(byte[] bytes) {
+  static Map<Integer, BlockerHint.Found> decodeFound(byte[] bytes) {
     return Wire.read(
         bytes,
         in -> {
-          Map<Integer, Clue.Found> found = new TreeMap<>();
+          Map<Integer, BlockerHint.Found> found = new TreeMap<>();
           for (int left = in.readInt(); left > 0; left--) {
-            found.put(in.readInt(), new Clue.Found(readParty(in), in.readLong(), in.readLong()));
+            found.put(in.readInt(), new BlockerHint.Found(readParty(in), in.readLong(), in.readLong()));
           }
           return found;
         });
@@ -71,7 +71,7 @@ final class ContentionCodec {
     Wire.writeNullable(incident.key(), out, Wire::writeKey);
     out.writeLong(incident.objectId());
     write(incident.party(), out);
-    Wire.<Clue>writeNullable(incident.clue(), out, ContentionCodec::write);
+    Wire.<BlockerHint>writeNullable(incident.clue(), out, ContentionCodec::write);
     Wire.<Party>writeNullable(incident.other(), out, ContentionCodec::write);
   }
 
@@ -88,25 +88,25 @@ final class ContentionCodec {
         in.readBoolean() ? readParty(in) : null);
   }
 
-  private static void write(Clue clue, DataOutputStream out) throws IOException {
-    out.writeBoolean(clue instanceof Clue.Row);
+  private static void write(BlockerHint clue, DataOutputStream out) throws IOException {
+    out.writeBoolean(clue instanceof BlockerHint.Row);
     switch (clue) {
-      case Clue.Row(TransactionId transaction, Key key, Clue.Act act) -> {
+      case BlockerHint.Row(TransactionId transaction, Key key, BlockerHint.Act act) -> {
         Wire.writeTransaction(transaction, out);
         Wire.writeKey(key, out);
         out.writeUTF(act.name());
       }
-      case Clue.Ddl(List<Long> objects, long sinceMillis) -> {
+      case BlockerHint.Ddl(List<Long> objects, long sinceMillis) -> {
         Wire.writeList(objects, out, (id, _) -> out.writeLong(id));
         out.writeLong(sinceMillis);
       }
     }
   }
 
-  private static Clue readClue(DataInputStream in) throws IOException {
+  private static BlockerHint readClue(DataInputStream in) throws IOException {
     return in.readBoolean()
-        ? new Clue.Row(Wire.readTransaction(in), Wire.readKey(in), Clue.Act.valueOf(in.readUTF()))
-        : new Clue.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
+        ? new BlockerHint.Row(Wire.readTransaction(in), Wire.readKey(in), BlockerHint.Act.valueOf(in.readUTF()))
+        : new BlockerHint.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
   }
 
   private static void write(Party party, DataOutputStream out) throws IOException {

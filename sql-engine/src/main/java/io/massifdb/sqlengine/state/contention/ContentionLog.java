@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.state.contention;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.sqlengine.state.footprint.RecentTransactions;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import io.massifdb.systemcatalog.state.Activity;
@@ -101,14 +101,14 @@ public final class ContentionLog {
     } finally {
       lock.unlock();
     }
-    Map<Clue, Clue.Found> found = follow(all.stream().map(it -> it.incident).toList());
+    Map<BlockerHint, BlockerHint.Found> found = resolveHints(all.stream().map(it -> it.incident).toList());
     all.forEach(entry -> entry.incident = entry.incident.with(found));
   }
 
-  private Map<Clue, Clue.Found> follow(List<Incident> incidents) {
-    List<Clue> clues = new ArrayList<>();
+  private Map<BlockerHint, BlockerHint.Found> resolveHints(List<Incident> incidents) {
+    List<BlockerHint> clues = new ArrayList<>();
     for (Incident incident : incidents) {
-      Clue clue = incident.clue();
+      BlockerHint clue = incident.clue();
       if (clue != null) {
         clues.add(clue);
       }
@@ -135,7 +135,7 @@ public final class ContentionLog {
     answers
         .byNode()
         .forEach((node, answer) -> byNode.put(node, ContentionCodec.decodeIncidents(answer)));
-    Map<Clue, Clue.Found> found = follow(byNode.values().stream().flatMap(List::stream).toList());
+    Map<BlockerHint, BlockerHint.Found> found = resolveHints(byNode.values().stream().flatMap(List::stream).toList());
     List<Activity.ContentionEvent> events = new ArrayList<>();
     byNode.forEach(
         (node, incidents) -> incidents.forEach(it -> events.add(event(node, it.with(found)))));

@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.state.contention;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.sqlengine.state.AdvisoryKeys;
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.Locale;
@@ -22,7 +22,7 @@ public record Incident(
     @Nullable Key key,
     long objectId,
     Party party,
-    @Nullable Clue clue,
+    @Nullable BlockerHint clue,
     @Nullable Party other) {
   public enum Kind {
     LOCK_WAIT,
@@ -40,11 +40,11 @@ public record Incident(
   }
 
   /// Returns this incident with its hint resolved from a search result.
-  public Incident with(Map<Clue, Clue.Found> result) {
+  public Incident with(Map<BlockerHint, BlockerHint.Found> result) {
     if (clue == null) {
       return this;
     }
-    Clue.Found found = result.get(clue);
+    BlockerHint.Found found = result.get(clue);
     return new Incident(
         atMillis,
         kind,

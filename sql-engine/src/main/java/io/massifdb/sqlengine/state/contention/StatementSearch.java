@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.state.contention;
 
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.sqlengine.state.footprint.RecentTransactions;
 import io.massifdb.sqlengine.state.peers.NodeQuestions;
 import java.time.Duration;
@@ -24,14 +24,14 @@ public final class StatementSearch {
     this.recent = recent;
     questions.answer(
         TOPIC,
-        question -> ContentionCodec.encodeFound(here(ContentionCodec.decodeClues(question))));
+        question -> ContentionCodec.encodeFound(findLocally(ContentionCodec.decodeClues(question))));
   }
 
   /// Resolves hints on this node. The result is keyed by index and omits unknown hints.
-  private Map<Integer, Clue.Found> here(List<Clue> clues) {
-    Map<Integer, Clue.Found> found = new TreeMap<>();
+  private Map<Integer, BlockerHint.Found> findLocally(List<BlockerHint> clues) {
+    Map<Integer, BlockerHint.Found> found = new TreeMap<>();
     for (int i = 0; i < clues.size(); i++) {
-      Clue.Found one = recent.find(clues.get(i));
+      BlockerHint.Found one = recent.find(clues.get(i));
       if (one != null) {
         found.put(i, one);
       }
@@ -40,19 +40,19 @@ public final class StatementSearch {
   }
 
   /// Omits the hints that no node resolves in time.
-  public Map<Clue, Clue.Found> find(List<Clue> clues) {
-    Map<Clue, Clue.Found> found = new HashMap<>();
-    here(clues).forEach((at, one) -> found.put(clues.get(at), one));
+  public Map<BlockerHint, BlockerHint.Found> find(List<BlockerHint> clues) {
+    Map<BlockerHint, BlockerHint.Found> found = new HashMap<>();
+    findLocally(clues).forEach((at, one) -> found.put(clues.get(at), one));
     // A transaction has one gateway, but any node may know of later DDL.
-    List<Clue> open =
+    List<BlockerHint> open =
         clues.stream()
             .distinct()
-            .filter(it -> it instanceof Clue.Ddl || !found.containsKey(it))
+            .filter(it -> it instanceof BlockerHint.Ddl || !found.containsKey(it))
             .toList();
     if (open.isEmpty()) {
       return found;
     }
-    boolean rows = open.stream().allMatch(Clue.Row.class::isInstance);
+    boolean rows = open.stream().allMatch(BlockerHint.Row.class::isInstance);
     NodeQuestions.Answers answers =
         questions.askOthers(
             TOPIC,

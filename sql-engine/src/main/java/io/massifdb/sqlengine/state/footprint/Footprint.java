@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.state.footprint;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.sqlengine.state.footprint.Clue.Act;
+import io.massifdb.sqlengine.state.footprint.BlockerHint.Act;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -23,7 +23,7 @@ public final class RecentTransactions {
   private final ReentrantLock lock = new ReentrantLock();
   private final Map<TransactionId, Footprint> running = new HashMap<>();
   private final LinkedHashMap<TransactionId, Footprint> ended = new LinkedHashMap<>();
-  private final Deque<Clue.Found> ddl = new ArrayDeque<>();
+  private final Deque<BlockerHint.Found> ddl = new ArrayDeque<>();
   private long endedBytes;
 
   public RecentTransactions(Clock clock) {
@@ -57,7 +57,7 @@ public final class RecentTransactions {
   public void changes(long objectId, Party party) {
     lock.lock();
     try {
-      ddl.addFirst(new Clue.Found(party, objectId, clock.wallMillis()));
+      ddl.addFirst(new BlockerHint.Found(party, objectId, clock.wallMillis()));
       if (ddl.size() > DDL_MAX) {
         ddl.removeLast();
       }
@@ -66,16 +66,16 @@ public final class RecentTransactions {
     }
   }
 
-  public Clue.@Nullable Found find(Clue clue) {
+  public BlockerHint.@Nullable Found find(BlockerHint clue) {
     lock.lock();
     try {
       return switch (clue) {
-        case Clue.Row(TransactionId id, Key key, Clue.Act act) -> {
+        case BlockerHint.Row(TransactionId id, Key key, BlockerHint.Act act) -> {
           Footprint footprint = running.containsKey(id) ? running.get(id) : ended.get(id);
           Party party = footprint == null ? null : footprint.at(key, act);
-          yield party == null ? null : new Clue.Found(party, 0, 0);
+          yield party == null ? null : new BlockerHint.Found(party, 0, 0);
         }
-        case Clue.Ddl(List<Long> objects, long sinceMillis) ->
+        case BlockerHint.Ddl(List<Long> objects, long sinceMillis) ->
             ddl.stream()
                 .filter(it -> it.atMillis() >= sinceMillis && objects.contains(it.objectId()))
                 .findFirst()

@@ -48,18 +48,18 @@ public final class TransactionTracker implements TransactionWatcher {
 
   @Override
   public void locks(KeySpan span) {
-    footprint().add(span, Clue.Act.LOCKS, statement.get());
+    footprint().add(span, BlockerHint.Act.LOCKS, statement.get());
     holdsRows = true;
   }
 
   @Override
   public void speculates(KeySpan span) {
-    footprint().add(span, Clue.Act.SPECULATES, statement.get());
+    footprint().add(span, BlockerHint.Act.SPECULATES, statement.get());
   }
 
   @Override
   public void writes(Key key) {
-    footprint().add(key, Clue.Act.WRITES, statement.get());
+    footprint().add(key, BlockerHint.Act.WRITES, statement.get());
     holdsRows = true;
   }
 

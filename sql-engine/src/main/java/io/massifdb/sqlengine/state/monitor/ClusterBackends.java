@@ -126,12 +126,12 @@ public final class ClusterBackends {
   }
 
   private @Nullable NodeId nodeOf(int processId) {
-    if (LocalBackends.isOf(transport.self(), processId)) {
+    if (LocalBackends.belongsToNode(transport.self(), processId)) {
       return transport.self();
     }
     return members.all().stream()
         .map(NodeDescriptor::id)
-        .filter(node -> LocalBackends.isOf(node, processId))
+        .filter(node -> LocalBackends.belongsToNode(node, processId))
         .findFirst()
         .orElse(null);
   }

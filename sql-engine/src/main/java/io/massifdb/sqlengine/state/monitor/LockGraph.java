@@ -11,7 +11,7 @@ import io.massifdb.kvapi.admission.WaitEvent;
 import io.massifdb.kvapi.port.KeyLock;
 import io.massifdb.sqlengine.state.AdvisoryKeys;
 import io.massifdb.sqlengine.state.activity.SessionReport;
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
@@ -260,15 +260,15 @@ final class LockGraph {
   /**
    * @param search finds the statements that took the locks
    */
-  List<Activity.LockWait> lockWaits(Function<List<Clue>, Map<Clue, Clue.Found>> search) {
-    List<Clue> clues = new ArrayList<>();
+  List<Activity.LockWait> lockWaits(Function<List<BlockerHint>, Map<BlockerHint, BlockerHint.Found>> search) {
+    List<BlockerHint> clues = new ArrayList<>();
     for (SessionReport session : sessions) {
       Blocked wait = blocked.get(session.pid());
       if (wait != null) {
         clues.addAll(clues(wait));
       }
     }
-    Map<Clue, Clue.Found> found = search.apply(clues);
+    Map<BlockerHint, BlockerHint.Found> found = search.apply(clues);
     List<Activity.LockWait> waits = new ArrayList<>();
     for (SessionReport session : sessions) {
       Blocked wait = blocked.get(session.pid());
@@ -303,12 +303,12 @@ final class LockGraph {
     return waits;
   }
 
-  private static List<Clue> clues(Blocked wait) {
+  private static List<BlockerHint> clues(Blocked wait) {
     KeyLock queue = wait.queue();
     return queue == null
         ? List.of()
         : queue.blockers().stream()
-            .<Clue>map(id -> new Clue.Row(id, queue.key(), Clue.Act.LOCKS))
+            .<BlockerHint>map(id -> new BlockerHint.Row(id, queue.key(), BlockerHint.Act.LOCKS))
             .toList();
   }
 

@@ -18,7 +18,7 @@ import io.massifdb.sqlengine.state.activity.ShownTransaction;
 import io.massifdb.sqlengine.state.contention.ConflictDetail;
 import io.massifdb.sqlengine.state.contention.ContentionLog;
 import io.massifdb.sqlengine.state.contention.Incident;
-import io.massifdb.sqlengine.state.footprint.Clue;
+import io.massifdb.sqlengine.state.footprint.BlockerHint;
 import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
 import io.massifdb.txnlayer.DeadlockException;
@@ -107,7 +107,7 @@ public final class SessionContention {
 
   public void statementEnded() {
     logTableWait();
-    logWaits(shown.waits().takeMet(), null);
+    logWaits(shown.waits().takeConflicts(), null);
   }
 
   /// Logs a failure that the server retries without telling the client.
@@ -131,7 +131,7 @@ public final class SessionContention {
       log.add(incident); // NOWAIT must fail at once, so skip the search
       return ConflictDetail.namingRelation(error, incident, rights);
     }
-    Clue clue = incident.clue();
+    BlockerHint clue = incident.clue();
     Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
     log.add(known);
     boolean changed =
@@ -160,7 +160,7 @@ public final class SessionContention {
     if (!(failure instanceof TransactionException answer)) {
       return null;
     }
-    WaitAccount.Met met = shown.waits().takeMet();
+    WaitAccount.Conflicts met = shown.waits().takeConflicts();
     Contention refused = met == null ? null : met.refused();
     logWaits(met, answer.origin() == TransactionException.Origin.LOCK ? refused : null);
     Incident.Kind conflict = Incident.Kind.SERIALIZATION_FAILURE;
@@ -186,7 +186,7 @@ public final class SessionContention {
     };
   }
 
-  private void logWaits(WaitAccount.@Nullable Met met, @Nullable Contention except) {
+  private void logWaits(WaitAccount.@Nullable Conflicts met, @Nullable Contention except) {
     if (met == null) {
       return;
     }
@@ -209,20 +209,20 @@ public final class SessionContention {
       return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
     }
     TransactionId other = cause.other();
-    Clue clue = other == null ? null : new Clue.Row(other, key, act(cause));
+    BlockerHint clue = other == null ? null : new BlockerHint.Row(other, key, act(cause));
     return new Incident(now, kind, retried, cause.nanos(), key, 0, party, clue, null);
   }
 
-  private static Clue.Act act(Contention cause) {
+  private static BlockerHint.Act act(Contention cause) {
     if (cause.kind() == Contention.Kind.CHANGED) {
-      return Clue.Act.WRITES;
+      return BlockerHint.Act.WRITES;
     }
-    return cause.speculative() ? Clue.Act.SPECULATES : Clue.Act.LOCKS;
+    return cause.speculative() ? BlockerHint.Act.SPECULATES : BlockerHint.Act.LOCKS;
   }
 
   private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
-    Clue clue =
-        suspects.isEmpty() ? null : new Clue.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
+    BlockerHint clue =
+        suspects.isEmpty() ? null : new BlockerHint.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
     return new Incident(
         clock.wallMillis(),
         Incident.Kind.SERIALIZATION_FAILURE,

@@ -69,17 +69,17 @@ final class TableBlocking {
     if (wait == null || !(target instanceof LockTarget.OnRelation(long table))) {
       return blocker.activity().query();
     }
-    return locksInTheWay(blocker, table, wait)
+    return blockingLocks(blocker, table, wait)
         .max(Comparator.comparing(SessionReport.TableLock::mode))
         .map(SessionReport.TableLock::statement)
         .orElse(blocker.activity().query());
   }
 
   private static boolean holds(SessionReport session, long table, TableWait wait) {
-    return locksInTheWay(session, table, wait).findAny().isPresent();
+    return blockingLocks(session, table, wait).findAny().isPresent();
   }
 
-  private static Stream<SessionReport.TableLock> locksInTheWay(
+  private static Stream<SessionReport.TableLock> blockingLocks(
       SessionReport session, long table, TableWait wait) {
     return session.holding().tables().stream()
         .filter(lock -> lock.table() == table)

@@ -60,11 +60,11 @@ public final class NotificationHub {
   /// Signals all nodes that this node has committed notifications.
   public void sent() {
     tellOthers.run();
-    look();
+    wakeUp();
   }
 
   /// Signals that the log may have new entries. Never blocks.
-  public void look() {
+  public void wakeUp() {
     reader.wake();
   }
 

@@ -86,7 +86,7 @@ public final class NodeQuestions {
   }
 
   public Answers ask(String topic, byte[] question, Duration timeout) {
-    return ask(everybody(), topic, question, timeout, _ -> false);
+    return ask(allNodes(), topic, question, timeout, _ -> false);
   }
 
   public Answers ask(NodeId node, String topic, byte[] question, Duration timeout) {
@@ -96,12 +96,12 @@ public final class NodeQuestions {
   /** Asks the other members, and waits no longer once an answer is {@code enough}. */
   public Answers askOthers(
       String topic, byte[] question, Duration timeout, Predicate<byte[]> enough) {
-    List<NodeId> others = everybody();
+    List<NodeId> others = allNodes();
     others.remove(transport.self());
     return ask(others, topic, question, timeout, enough);
   }
 
-  private List<NodeId> everybody() {
+  private List<NodeId> allNodes() {
     List<NodeId> all = new ArrayList<>(members.get());
     if (!all.contains(transport.self())) {
       all.add(transport.self());
@@ -180,7 +180,7 @@ public final class NodeQuestions {
           try {
             reply.ok(BackendCodec.encodeAnswer(answerer.apply(question.content())));
           } catch (RuntimeException e) {
-            LOG.warn("a question of another node failed: topic={}", question.topic(), e);
+            LOG.warn("could not answer a request from another node: topic={}", question.topic(), e);
             reply.error("the question failed");
           }
         });

@@ -81,7 +81,7 @@ public final class PlanCache {
     }
 
     public Key of(PlannedStatement plan) {
-      return plan.isPersonal() ? this : shared();
+      return plan.isRoleSpecific() ? this : shared();
     }
 
     /// The other components are nearly always the same, and expensive to hash.
@@ -116,7 +116,7 @@ public final class PlanCache {
       valid = planner.get();
     }
     if (isNew || known == null || known.catalogVersion() != valid.catalogVersion()) {
-      if (common != null && valid.isPersonal()) {
+      if (common != null && valid.isRoleSpecific()) {
         plans.invalidate(key.shared());
       }
       plans.put(key.of(valid), valid);
@@ -175,11 +175,11 @@ public final class PlanCache {
           shaped.columns().equals(planned.columns())
               && seen.columns().equals(planned.columns())
               && shaped.readOnly() == planned.readOnly()
-              && shaped.isPersonal() == planned.isPersonal()
+              && shaped.isRoleSpecific() == planned.isRoleSpecific()
               && agree(key.parameterTypes(), shaped.parameterTypes());
       return same ? new Shape.Known(shaped) : new Shape.Unfit();
     } catch (SqlException e) {
-      if (isPassing(e)) {
+      if (isTransient(e)) {
         throw e;
       }
       return new Shape.Unfit();
@@ -187,7 +187,7 @@ public final class PlanCache {
   }
 
   /** A cancel, a shutdown or a lack of resources says nothing about the shape. */
-  private static boolean isPassing(SqlException error) {
+  private static boolean isTransient(SqlException error) {
     String code = error.state().code();
     return code.startsWith("57") || code.startsWith("53") || code.startsWith("25");
   }

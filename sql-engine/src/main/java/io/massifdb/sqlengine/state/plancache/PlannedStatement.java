@@ -65,7 +65,7 @@ public record PlannedStatement(
     if (catalogVersion == catalog.version()) {
       return this;
     }
-    return dependencies.holdIn(catalog) ? with(catalog.version(), order, locks) : null;
+    return dependencies.areValidIn(catalog) ? with(catalog.version(), order, locks) : null;
   }
 
   public PlannedStatement withBatchedWrites() {
@@ -110,7 +110,7 @@ public record PlannedStatement(
 
   /// Whether row-level security applies, so that the plan is valid only for the role that it was
   /// made for.
-  public boolean isPersonal() {
+  public boolean isRoleSpecific() {
     return Each.any(accesses, Access.OnPolicies.class::isInstance);
   }
 

@@ -114,12 +114,12 @@ public final class RoutineEffects implements LongFunction<Effect> {
     };
   }
 
-  private Effect ofTurns(Command.Turns turns) {
+  private Effect ofTurns(Command.Iteration turns) {
     return switch (turns) {
-      case Command.Turns.While loop -> ofSql(loop.condition());
-      case Command.Turns.Integers range ->
+      case Command.Iteration.While loop -> ofSql(loop.condition());
+      case Command.Iteration.Integers range ->
           ofSql(range.from()).and(ofSql(range.to())).and(ofSql(range.step()));
-      case Command.Turns.Elements each -> ofSql(each.array());
+      case Command.Iteration.Elements each -> ofSql(each.array());
       default -> Effect.TABLES;
     };
   }

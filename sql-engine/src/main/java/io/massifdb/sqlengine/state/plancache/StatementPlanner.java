@@ -107,7 +107,7 @@ public final class StatementPlanner {
       Variables variables,
       CatalogDependencies dependencies,
       RunValues values) {
-    CatalogSnapshot asked = catalog.noting(dependencies);
+    CatalogSnapshot asked = catalog.trackingDependencies(dependencies);
     BindContext context =
         new BindContext(
             asked,

@@ -82,7 +82,7 @@ public record SettingDefinition(
     fixed("in_hot_standby", "off", true, "Never a standby");
     fixed("is_superuser", "on", true, "Whether the user is a superuser");
     define("session_authorization", Kind.TEXT, "massif", true, null, "The session's user");
-    define("role", Kind.TEXT, "none", false, null, "In whose name the session acts");
+    define("role", Kind.TEXT, "none", false, null, "The current role of the session");
     fixed("max_identifier_length", "63", false, "Longest identifier in bytes");
     fixed("max_index_keys", "32", false, "Most columns of an index");
     fixed("block_size", "8192", false, "Kept for clients that ask");
@@ -135,10 +135,10 @@ public record SettingDefinition(
         "\"$user\", public",
         false,
         null,
-        "Schemas looked through for names");
-    define("client_min_messages", Kind.TEXT, "notice", false, null, "Least notice that is sent");
+        "Schemas searched for unqualified names");
+    define("client_min_messages", Kind.TEXT, "notice", false, null, "Lowest message level that is sent to the client");
     define(
-        "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Shortest exact text above 0");
+        "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Above 0, floats print as their shortest exact text");
     define(
         Configurations.SETTING,
         Kind.SEARCH_CONFIGURATION,
@@ -230,7 +230,7 @@ public record SettingDefinition(
     define("geqo", Kind.BOOLEAN, "on", false, null, "No effect");
     define("jit", Kind.BOOLEAN, "off", false, null, "No effect");
     define(
-        "join_reorder_limit", Kind.INTEGER, "8", false, null, "Joins above are ordered greedily");
+        "join_reorder_limit", Kind.INTEGER, "8", false, null, "Joins of more tables than this are ordered greedily");
     define("enable_indexscan", Kind.BOOLEAN, "on", false, null, "Secondary indexes may be read");
     for (String name :
         List.of("seqscan", "indexonlyscan", "bitmapscan", "sort", "hashagg", "nestloop")) {
@@ -243,7 +243,7 @@ public record SettingDefinition(
         "on",
         false,
         null,
-        "Joins may read inputs side by side that come in the order of the keys");
+        "Joins may merge inputs that are sorted by the join keys");
     define(
         "enable_lookupjoin",
         Kind.BOOLEAN,
@@ -286,7 +286,7 @@ public record SettingDefinition(
         "50000",
         false,
         null,
-        "Joins with a side of fewer rows, and fewer groups, get no shuffle");
+        "Joins with a side of fewer rows, and aggregations with fewer groups, are not shuffled");
     define(
         "auto_parameterize",
         Kind.BOOLEAN,
@@ -322,7 +322,7 @@ public record SettingDefinition(
         "-1",
         false,
         "ms",
-        "Log statements that take so long; -1 = none. Superusers only");
+        "Log statements that take at least this long; -1 = none. Superusers only");
     define(
         PLAN_CACHE_MODE,
         Kind.POSTGRES,

@@ -94,7 +94,7 @@ public final class CallCommand {
       write(columns, (RecordValue) result.orElse(null), arguments.formats(), evaluation);
     }
     if (!transaction.nesting().isNested() && transaction.inBlock()) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 

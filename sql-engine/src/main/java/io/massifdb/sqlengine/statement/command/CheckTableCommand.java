@@ -163,10 +163,10 @@ public final class CheckTableCommand {
                   new String[] {
                     table.name(), it.kind().label(), it.object(), it.row(), it.detail()
                   });
-      executor.own().run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
+      executor.internal().run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
     }
     if (transaction.inBlock()) {
-      transaction.seen();
+      transaction.markSeenByClient();
     }
   }
 

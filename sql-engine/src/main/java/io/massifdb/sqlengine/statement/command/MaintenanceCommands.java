@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.statement.command;
 
-import io.massifdb.ddl.statement.UpkeepTargets;
+import io.massifdb.ddl.statement.MaintenanceTargets;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
@@ -48,7 +48,7 @@ public final class MaintenanceCommands {
 
   public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
-      UpkeepTargets.check(upkeep, contexts.current());
+      MaintenanceTargets.check(upkeep, contexts.current());
     }
   }
 }

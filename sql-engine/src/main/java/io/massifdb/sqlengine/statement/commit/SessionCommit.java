@@ -114,7 +114,7 @@ public final class SessionCommit {
       throw e;
     }
     SessionTransaction.Committed committed = transaction.commit();
-    round.giveUp(); // a retry of the round would do the committed work again
+    round.preventRetry(); // a retry of the round would do the committed work again
     if (committed.ddl() != null) {
       ddl.afterCommit(committed);
     }

@@ -41,7 +41,7 @@ public record TableLocks(
       owner.release(Each.filter(owner.since(mark), it -> !wanted.contains(it)));
       if (transaction.locks().admit(requests, !lock.nowait())) {
         transaction.shown().uses(requests);
-        transaction.seen(); // a silent retry would continue without the locks
+        transaction.markSeenByClient(); // a silent retry would continue without the locks
         return;
       }
     }

@@ -97,7 +97,7 @@ public final class CursorCommands {
     CursorRows rows = rows(portal);
     if (fetch.move()) {
       long moved = rows.fetch(fetch.direction(), fetch.count(), null);
-      transaction.seen();
+      transaction.markSeenByClient();
       results.commandComplete(fetch.tag() + " " + moved);
       return;
     }
@@ -122,7 +122,7 @@ public final class CursorCommands {
               }
             });
     send(pending, encoder);
-    transaction.seen();
+    transaction.markSeenByClient();
     results.commandComplete(fetch.tag() + " " + fetched);
   }
 
@@ -208,7 +208,7 @@ public final class CursorCommands {
             .forCursor(parsed.forCursor(), portal.statement().given(), portal.parameters());
     executor.requireRights(plan);
     ResultCursor source = executor.open(plan, executor.evaluation(portal.parameters()));
-    transaction.seen(); // a restart of the transaction would lose the cursor
+    transaction.markSeenByClient(); // a restart of the transaction would lose the cursor
     return new CursorRows(source, transaction, plan, keeps, memory, spill())
         .counted(portal.parameters());
   }

@@ -254,12 +254,12 @@ public final class DdlCommit {
                   .run(run, executor.memoryBudget(), session.progress());
       CatalogSnapshot catalog = catalogStore.latest();
       if (!IndexSteps.evaluatesExpressions(run.job(), catalog)) {
-        return steps.apply(executor.own().evaluation());
+        return steps.apply(executor.internal().evaluation());
       }
       transaction.ensure();
       try {
         TableDescriptor table = catalog.table(run.job().target().tableId()).orElseThrow();
-        return executor.own().call(RunAs.ownerOf(table, catalog), steps);
+        return executor.internal().call(RunAs.ownerOf(table, catalog), steps);
       } finally {
         transaction.endLookup();
       }

@@ -72,7 +72,7 @@ public final class DdlRows {
     this.transaction = transaction;
     this.executor = executor;
     this.contexts = contexts;
-    this.ownStatements = executor.own();
+    this.ownStatements = executor.internal();
   }
 
   /// Makes the stored rows fit a change that the transaction has just written to its catalog.
@@ -107,7 +107,7 @@ public final class DdlRows {
     change.newIndexes().stream()
         .filter(index -> unfilled.contains(index.tableId()))
         .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
-    change.checks().forEach(it -> check(it, concurrent || isKeptByWriters(statement, it, before)));
+    change.checks().forEach(it -> check(it, concurrent || isEnforcedByWriters(statement, it, before)));
   }
 
   /// Returns the tables whose rows the statement moves from a hidden row id to their primary key.
@@ -173,7 +173,7 @@ public final class DdlRows {
         table.visibleColumns().stream()
             .map(column -> Names.quoted(column.name()))
             .collect(Collectors.joining(", ", " (", ") "));
-    return ownStatements.runUnwatched(
+    return ownStatements.runWithoutKeyActions(
         table.isMaterializedView() ? ownerOf(table.id()) : RunAs.CALLER,
         "INSERT INTO " + StoredText.relation(table.id()) + columns + querySql,
         arguments,
@@ -191,7 +191,7 @@ public final class DdlRows {
       Ddl.RefreshMaterializedView statement, Arguments arguments, CatalogSnapshot before) {
     TableDescriptor view = Views.materializedView(statement, contexts.of(transaction.catalog()));
     if (before.table(view.id()).orElseThrow().primary().id() == view.primary().id()) {
-      ownStatements.runUnwatched(
+      ownStatements.runWithoutKeyActions(
           ownerOf(view.id()), "DELETE FROM " + qualified(view.id()), asTable(view));
     }
     String sql = view.viewSql();
@@ -255,7 +255,7 @@ public final class DdlRows {
 
   /// Whether all writers already enforce the constraint. If so, rows written during the check are
   /// valid, and the commit need not validate the check's reads.
-  private boolean isKeptByWriters(
+  private boolean isEnforcedByWriters(
       Statement statement, SchemaChange.NewCheck check, CatalogSnapshot before) {
     return DdlLocks.onlyValidates(statement)
         && transaction
@@ -284,13 +284,13 @@ public final class DdlRows {
           .withoutValidation(() ->
               ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
     }
-    return transaction.catalog().table(check.tableId()).filter(it -> !isMoot(check, it)).isPresent()
+    return transaction.catalog().table(check.tableId()).filter(it -> !canSkipCheck(check, it)).isPresent()
         && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
   }
 
   /// Whether the check can be skipped because the table is empty, which saves planning a query. A
   /// user's CHECK is never skipped, since planning it may find an error.
-  private boolean isMoot(SchemaChange.NewCheck check, TableDescriptor table) {
+  private boolean canSkipCheck(SchemaChange.NewCheck check, TableDescriptor table) {
     return !check.error().state().equals(SqlState.CHECK_VIOLATION)
         && !table.isPartitioned()
         && TableProbe.count(table, transaction.open(), 1) == 0;

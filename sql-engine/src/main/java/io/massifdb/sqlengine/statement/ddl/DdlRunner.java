@@ -152,13 +152,13 @@ public final class DdlRunner {
     boolean concurrently = onlyStatement && handler.concurrently;
     Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
     SchemaChange change = orAfterWaiting(() -> compute(handler, arguments, context), lockNamed);
-    if (RowRewrite.hasCompany(change, before)) {
+    if (RowRewrite.hasOtherRowChanges(change, before)) {
       lockNamed.run();
       turnKeysIntoIndexes(statement, change, context);
       changeCatalog(statement, false, sql, arguments);
       return;
     }
-    change = Definitions.settled(PartitionUpkeep.settled(change, statement, context), context);
+    change = Definitions.resolveChanged(PartitionUpkeep.propagate(change, statement, context), context);
     DroppedFields fields = DroppedFields.of(statement, change.catalog(), context);
     for (SchemaChange.Notice warning : fields.warnings()) {
       change = change.with(warning);
@@ -166,7 +166,7 @@ public final class DdlRunner {
     change = withConsequences(statement, change, context);
     if (change.catalog() == before) {
       lockNamed.run();
-      tell(change);
+      sendNotices(change);
       return;
     }
     if (session.user().isRestricted()) {
@@ -191,7 +191,7 @@ public final class DdlRunner {
   private void turnKeysIntoIndexes(Ddl statement, SchemaChange wanted, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
-        PartitionUpkeep.settled(KeyChange.asIndexes(wanted, context), statement, context);
+        PartitionUpkeep.propagate(KeyChange.asIndexes(wanted, context), statement, context);
     change =
         IndexIds.madeUnique(before, withConsequences(statement, change, context), context.newId());
     executor.triggers().requireIdle(statement.tag(), before, change.catalog());
@@ -211,12 +211,12 @@ public final class DdlRunner {
   }
 
   private SchemaChange compute(DdlHandler handler, Arguments arguments, DdlContext context) {
-    SchemaChange change = Definitions.settled(handler.change.apply(context, arguments), context);
+    SchemaChange change = Definitions.resolveChanged(handler.change.apply(context, arguments), context);
     // New owners take over grants, and new objects get their default grants.
     CatalogSnapshot handedOver = OwnerGrants.handedOver(context.catalog(), change.catalog());
     change = change.then(SchemaChange.of(DefaultGrants.applied(context, handedOver)));
     TypeUsage.requireForNewUses(change.catalog(), context);
-    return KeyChange.settled(change, context.catalog());
+    return KeyChange.withRewrites(change, context.catalog());
   }
 
   /// Runs a step and, before reporting its error, waits for the table's lock, since another
@@ -236,8 +236,8 @@ public final class DdlRunner {
   private SchemaChange withConsequences(Ddl statement, SchemaChange computed, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
-        TableRowTypes.settled(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
-    change = ReplicatedTables.settled(change, statement, before);
+        TableRowTypes.followChanges(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
+    change = ReplicatedTables.followChanges(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), planner, version);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction);
@@ -249,7 +249,7 @@ public final class DdlRunner {
     return change;
   }
 
-  private void tell(SchemaChange change) {
+  private void sendNotices(SchemaChange change) {
     change
         .notices()
         .forEach(it ->
@@ -292,7 +292,7 @@ public final class DdlRunner {
         .forJobs(inJob ? change.newIndexes() : List.of())
         .reading()
         .take();
-    tell(change);
+    sendNotices(change);
     IndexBuilds builds = IndexBuilds.of(change, before, inJob, concurrent, transaction);
     List<SchemaWork> work = builds.work(change, sql);
     CatalogSnapshot after = IndexStates.publicWhereOwn(change, builds.inside());

@@ -87,6 +87,6 @@ final class SplitPoints {
       return literal.text();
     }
     throw new SqlException(
-        SqlState.FEATURE_NOT_SUPPORTED, "split points are constants that are not null");
+        SqlState.FEATURE_NOT_SUPPORTED, "split points must be constants and must not be null");
   }
 }

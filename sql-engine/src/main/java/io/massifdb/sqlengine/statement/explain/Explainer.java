@@ -42,7 +42,7 @@ public final class Explainer {
     this.explain = explain;
     if (!(explain.statement() instanceof Statement.Planned)) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "only queries and changes of rows can be explained");
+          SqlState.FEATURE_NOT_SUPPORTED, "only queries and DML statements can be explained");
     }
     explain.options().forEach(Explainer::check);
     this.json = isJson(explain);

@@ -125,7 +125,7 @@ public final class StatementLifecycle {
       timeout.cancel();
       sequences.statementEnded(!failed);
       interruption.end();
-      activity.rests(transaction.protocolStatus());
+      activity.becomeIdle(transaction.protocolStatus());
       if (transaction.status() == SessionTransaction.Status.IDLE) {
         timeouts.transactionEnded();
       }
@@ -148,7 +148,7 @@ public final class StatementLifecycle {
       watch.end(null);
       timeout.cancel();
       interruption.end();
-      activity.rests(transaction.protocolStatus());
+      activity.becomeIdle(transaction.protocolStatus());
     }
   }
 
@@ -166,7 +166,7 @@ public final class StatementLifecycle {
     } finally {
       watch.end(null);
       interruption.end();
-      activity.rests(transaction.protocolStatus());
+      activity.becomeIdle(transaction.protocolStatus());
     }
   }
 
@@ -184,7 +184,7 @@ public final class StatementLifecycle {
       watch.end(e);
       throw e;
     } finally {
-      activity.rests(transaction.protocolStatus());
+      activity.becomeIdle(transaction.protocolStatus());
     }
     watch.end(null);
   }
@@ -261,7 +261,7 @@ public final class StatementLifecycle {
       return () -> {};
     }
     activity.begins(sql);
-    return () -> activity.rests(transaction.protocolStatus());
+    return () -> activity.becomeIdle(transaction.protocolStatus());
   }
 
   public boolean isRunning() {

@@ -3,7 +3,7 @@ package io.massifdb.sqlengine.statement.plpgsql;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.eval.CompiledExpression;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.execution.nested.NestedStatement;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// A parsed program with its session's cached plans and variable types.
 final class Body {
   final Program program;
-  final Surroundings runtime;
+  final PlEnvironment runtime;
 
   /// The routine's name as shown in error contexts.
   final String name;
@@ -44,7 +44,7 @@ final class Body {
     }
   }
 
-  Body(Program program, String name, Surroundings runtime) {
+  Body(Program program, String name, PlEnvironment runtime) {
     this.program = program;
     this.name = name;
     this.runtime = runtime;
@@ -82,7 +82,7 @@ final class Body {
     if (type == null) {
       type = new DeclaredTypes(runtime).resolve(variable);
       if (!(variable.type() instanceof Variable.Type.Collated)) {
-        type = Derivation.inherited(collation, type);
+        type = CollationDerivation.inherited(collation, type);
       }
       types[variable.slot()] = type;
     }

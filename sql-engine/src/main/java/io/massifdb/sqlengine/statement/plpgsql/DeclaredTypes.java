@@ -9,7 +9,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -21,7 +21,7 @@ import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 
 /** Looks up the types of declarations. */
-record DeclaredTypes(Surroundings runtime) {
+record DeclaredTypes(PlEnvironment runtime) {
   SqlType resolve(Variable variable) {
     return resolve(variable, variable.type());
   }
@@ -31,7 +31,7 @@ record DeclaredTypes(Surroundings runtime) {
     SqlType found = inCatalog(type.withCollation(named));
     return BuiltInCollations.listedName(collation).isEmpty()
         ? found
-        : Derivation.apply(named, found);
+        : CollationDerivation.apply(named, found);
   }
 
   private SqlType resolve(Variable variable, Variable.Type said) {

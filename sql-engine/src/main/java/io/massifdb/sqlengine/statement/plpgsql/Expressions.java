@@ -1,6 +1,6 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
-import io.massifdb.execution.operator.GivenRows;
+import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.eval.CompiledExpression;
@@ -76,7 +76,7 @@ final class Expressions {
         throw new SqlException(
             SqlState.SYNTAX_ERROR, "query returned " + plan.types().size() + " columns");
       }
-      PhysicalPlan.Values values = plan.readOnly() ? GivenRows.of(plan.plan()) : null;
+      PhysicalPlan.Values values = plan.readOnly() ? ValuesRecognizer.of(plan.plan()) : null;
       prepared.simple =
           values != null && values.rows().size() == 1
               ? Evaluator.compile(values.rows().getFirst().getFirst())

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Implements the checks that `plpgsql.extra_errors` and `plpgsql.extra_warnings` enable.
-record ExtraChecks(Surroundings runtime) {
+record ExtraChecks(PlEnvironment runtime) {
   void shadowed(String variable) {
     report(
         "shadowed_variables",

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class Frame {
   final PlPgSql language;
   final Body body;
-  final Surroundings runtime;
+  final PlEnvironment runtime;
   final @Nullable Frame caller;
 
   /** Transition tables. */
@@ -268,7 +268,7 @@ final class Frame {
   Bindings bindings(Sql sql) {
     Bindings known = bindings[sql.id()];
     if (known == null) {
-      known = new Bindings(typeList, values, new InSight(sql.names(), true), rows);
+      known = new Bindings(typeList, values, new VisibleVariables(sql.names(), true), rows);
       bindings[sql.id()] = known;
     }
     return known;
@@ -281,7 +281,7 @@ final class Frame {
     return new Bindings(
         Each.map(using, it -> it.described().type()),
         given,
-        rows.isEmpty() ? Variables.NONE : new InSight(sql.names(), false),
+        rows.isEmpty() ? Variables.NONE : new VisibleVariables(sql.names(), false),
         rows);
   }
 
@@ -292,11 +292,11 @@ final class Frame {
         : new Place(found.parameter(), name.subList(found.parts(), name.size()));
   }
 
-  private final class InSight implements Variables {
+  private final class VisibleVariables implements Variables {
     private final Names names;
     private final boolean variables;
 
-    InSight(Names names, boolean variables) {
+    VisibleVariables(Names names, boolean variables) {
       this.names = names;
       this.variables = variables;
     }

@@ -39,23 +39,23 @@ final class Loops {
   /// Returns the jump that leaves this loop for an outer target, or null.
   Command.@Nullable Exit run() {
     switch (loop.turns()) {
-      case Command.Turns.While(Sql condition) -> {
-        while ((condition == null || expressions.holds(condition)) && turn()) {
+      case Command.Iteration.While(Sql condition) -> {
+        while ((condition == null || expressions.holds(condition)) && iterate()) {
           // Everything happens in the condition.
         }
         return leaving;
       }
-      case Command.Turns.Integers it -> integers(it);
-      case Command.Turns.Rows it -> rows(it);
-      case Command.Turns.CursorRows it -> cursor(it);
-      case Command.Turns.Elements it -> elements(it);
+      case Command.Iteration.Integers it -> integers(it);
+      case Command.Iteration.Rows it -> rows(it);
+      case Command.Iteration.CursorRows it -> cursor(it);
+      case Command.Iteration.Elements it -> elements(it);
     }
     frame.setFound(turned);
     return leaving;
   }
 
   /** Runs the body once; false when the loop ends. */
-  private boolean turn() {
+  private boolean iterate() {
     frame.evaluation().checkCancelled();
     Headroom.requireForEffect(interpreter.turns++);
     turned = true;
@@ -71,7 +71,7 @@ final class Loops {
     return jump.continues();
   }
 
-  private void integers(Command.Turns.Integers range) {
+  private void integers(Command.Iteration.Integers range) {
     long from = bound(range.from(), "lower bound");
     long to = bound(range.to(), "upper bound");
     Sql by = range.step();
@@ -83,7 +83,7 @@ final class Loops {
     frame.define(range.slot(), new Datum(null, SqlType.INT4));
     for (long i = from; range.reverse() ? i >= to : i <= to; i += range.reverse() ? -step : step) {
       frame.set(range.slot(), i);
-      if (!turn()) {
+      if (!iterate()) {
         return;
       }
     }
@@ -93,7 +93,7 @@ final class Loops {
     return (Long) expressions.required(sql, SqlType.INT4, what + " of FOR loop cannot be null");
   }
 
-  private void rows(Command.Turns.Rows rows) {
+  private void rows(Command.Iteration.Rows rows) {
     NestedStatements nested = frame.runtime.nested();
     Statements.Ready ready = interpreter.statements.single(rows.query());
     RowSink body =
@@ -106,7 +106,7 @@ final class Loops {
               type = Statements.rowType(columns);
             }
             frame.assignRow(rows.targets(), Datum.row(type, Arrays.asList(row)));
-            return turn();
+            return iterate();
           }
 
           @Override
@@ -120,7 +120,7 @@ final class Loops {
     }
   }
 
-  private void cursor(Command.Turns.CursorRows rows) {
+  private void cursor(Command.Iteration.CursorRows rows) {
     RoutineCursors cursors = frame.runtime.cursors();
     Datum before = frame.get(rows.open().slot());
     interpreter.cursors.open(rows.open());
@@ -133,7 +133,7 @@ final class Loops {
       RoutineCursors.Fetched next = cursors.fetch(name, "forward", 1);
       for (; next.row() != null; next = cursors.fetch(name, "forward", 1)) {
         frame.assign(rows.slot(), Datum.row(Statements.rowType(next.columns()), next.row()));
-        if (!turn()) {
+        if (!iterate()) {
           return;
         }
       }
@@ -143,14 +143,14 @@ final class Loops {
     }
   }
 
-  private void elements(Command.Turns.Elements each) {
+  private void elements(Command.Iteration.Elements each) {
     Datum datum = expressions.evaluate(each.array());
     try (var _ = frame.runtime.cursors().memory().hold(Collections.singletonList(datum.value()))) {
       elements(each, datum);
     }
   }
 
-  private void elements(Command.Turns.Elements each, Datum datum) {
+  private void elements(Command.Iteration.Elements each, Datum datum) {
     if (datum.value() == null) {
       throw new SqlException(
           SqlState.NULL_VALUE_NOT_ALLOWED, "FOREACH expression must not be null");
@@ -191,7 +191,7 @@ final class Loops {
       } else {
         throw mismatch("cannot assign non-composite value to a row variable");
       }
-      if (!turn()) {
+      if (!iterate()) {
         return;
       }
     }

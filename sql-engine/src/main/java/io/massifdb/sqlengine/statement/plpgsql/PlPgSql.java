@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlPgSql implements Language {
   private static final String INLINE = "inline_code_block";
 
-  private final Surroundings runtime;
+  private final PlEnvironment runtime;
   private @Nullable Frame running;
 
   public PlPgSql(
@@ -38,7 +38,7 @@ public final class PlPgSql implements Language {
       RoutineCursors cursors,
       Clock clock) {
     this.runtime =
-        new Surroundings(
+        new PlEnvironment(
             session,
             results,
             transaction,
@@ -68,7 +68,7 @@ public final class PlPgSql implements Language {
             ? call.get()
             : runtime.notices().<@Nullable Datum>atOnceDuring(call);
     if (!runtime.transaction().nesting().isNested() && runtime.transaction().inBlock()) {
-      runtime.transaction().seen();
+      runtime.transaction().markSeenByClient();
     }
   }
 

@@ -112,17 +112,17 @@ public final class SessionNotifications implements Notifications, NotificationHu
     }
     hub.sent();
     if (!channels.isEmpty()) {
-      hearItself();
+      receiveOwnNotifications();
     }
   }
 
   /// Delivers the session's own notifications before its next statement, as PostgreSQL does. A
   /// failure does not affect the commit.
-  private void hearItself() {
+  private void receiveOwnNotifications() {
     try {
       hub.catchUp();
     } catch (RuntimeException e) {
-      LOG.debug("notifications come later", e);
+      LOG.debug("could not read notifications; they will be delivered later", e);
     }
   }
 

@@ -56,17 +56,17 @@ public final class SessionSequences implements SequenceAccess {
     if (!mayTakeForIdentity(sequence)) {
       require(sequence, "usage", "update");
     }
-    return draw(sequence, expected);
+    return allocate(sequence, expected);
   }
 
   @Override
   public long nextOfIdentity(long sequenceOid, int expected) {
     requireWritable("nextval");
-    return draw(find(sequenceOid), expected);
+    return allocate(find(sequenceOid), expected);
   }
 
-  private long draw(SequenceDescriptor seen, int expected) {
-    SequenceDescriptor sequence = transaction.locks().lockToDraw(seen);
+  private long allocate(SequenceDescriptor seen, int expected) {
+    SequenceDescriptor sequence = transaction.locks().lockSequence(seen);
     long sequenceOid = sequence.id();
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);
     long value;
@@ -185,7 +185,7 @@ public final class SessionSequences implements SequenceAccess {
     requireWritable("setval");
     SequenceDescriptor sequence = find(sequenceOid);
     require(sequence, "update", "update");
-    sequence = transaction.locks().lockToDraw(sequence);
+    sequence = transaction.locks().lockSequence(sequence);
     SequencePosition position = SequencePosition.checked(sequence, value, called);
     reservations.discard(sequenceOid);
     SchemaWork.Restart restart = transaction.schema().restartOf(sequenceOid);

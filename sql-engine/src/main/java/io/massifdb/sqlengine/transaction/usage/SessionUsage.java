@@ -75,7 +75,7 @@ public final class SessionUsage {
     this.database = node.counters.database(databaseId);
     this.written = new WrittenRows(statistics);
     this.tables = new TableCounting(node.counters, catalog, transaction, written::add);
-    this.spill = spill.heardBy(this::spilled);
+    this.spill = spill.withListener(this::spilled);
   }
 
   public TableUsage tables() {

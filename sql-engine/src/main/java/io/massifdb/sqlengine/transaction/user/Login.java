@@ -42,7 +42,7 @@ public record Login(String name, @Nullable RoleDescriptor role) {
 
   /// Refuses to continue if the role was replaced. Rights are looked up by name, so the session
   /// would get those of the new role.
-  void requireNoNamesake(CatalogSnapshot catalog) {
+  void requireRoleNotReplaced(CatalogSnapshot catalog) {
     RoleDescriptor now = catalog.role(name).orElse(null);
     if (role != null && now != null && now.id() != role.id()) {
       throw new SqlException(

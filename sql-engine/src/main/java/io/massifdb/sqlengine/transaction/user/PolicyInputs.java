@@ -159,7 +159,7 @@ public final class PolicyInputs {
   }
 
   private static SqlException changed(Relation relation) {
-    return Authorizer.refusal("cannot apply a rule of access to the past")
+    return Authorizer.refusal("cannot apply an access rule to a read of the past")
         .withDetail(
             "A policy, a view or a SECURITY DEFINER routine depends on %s \"%s\", which has changed since."
                 .formatted(relation.kindName(), relation.name()))

@@ -134,7 +134,7 @@ public final class SessionUser {
         || rightsCatalog != now
         || rightsReadPast != past.isRead()
         || !known.user().equals(current())) {
-      requireNoNamesake(outer(), now);
+      requireRoleNotReplaced(outer(), now);
       known = Rights.of(now, current(), isTrusted()).in(databaseId);
       rightsReadPast = past.isRead();
       if (rightsReadPast) {
@@ -150,14 +150,14 @@ public final class SessionUser {
 
   private Rights rightsOf(String user) {
     CatalogSnapshot now = catalog.get();
-    requireNoNamesake(user, now);
+    requireRoleNotReplaced(user, now);
     return Rights.of(now, user, isTrusted(user)).in(databaseId);
   }
 
   /// Refuses to continue if the role was replaced. Rights are looked up by name, so the session
   /// would get those of the new role.
-  private void requireNoNamesake(String user, CatalogSnapshot now) {
-    identity.requireNoNamesake(now);
+  private void requireRoleNotReplaced(String user, CatalogSnapshot now) {
+    identity.requireRoleNotReplaced(now);
     Long id = assumed.get(user);
     if (id != null && now.role(user).filter(it -> it.id() != id).isPresent()) {
       throw new SqlException(
@@ -171,7 +171,7 @@ public final class SessionUser {
    * role.
    */
   public void requireRole(CatalogSnapshot changed) {
-    requireNoNamesake(outer(), changed);
+    requireRoleNotReplaced(outer(), changed);
     if (!isTrusted() && changed.role(current()).isEmpty()) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
-import io.massifdb.sqlengine.state.footprint.Clue.Act;
+import io.massifdb.sqlengine.state.footprint.BlockerHint.Act;
 import org.junit.jupiter.api.Test;
 
 class FootprintTest {

@@ -57,8 +57,8 @@ class BackendCodecTest {
   @Test
   void processIdsTellTheNode() {
     int id = new LocalBackends(new NodeId(3)).newProcessId();
-    assertThat(LocalBackends.isOf(new NodeId(3), id)).isTrue();
-    assertThat(LocalBackends.isOf(new NodeId(2), id)).isFalse();
+    assertThat(LocalBackends.belongsToNode(new NodeId(3), id)).isTrue();
+    assertThat(LocalBackends.belongsToNode(new NodeId(2), id)).isFalse();
     assertThat(new LocalBackends(new NodeId(2047)).newProcessId()).isPositive();
   }
 }

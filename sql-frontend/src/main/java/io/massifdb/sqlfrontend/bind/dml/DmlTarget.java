@@ -82,7 +82,7 @@ final class DmlTarget {
   DmlTarget(SqlIdentifier name, @Nullable SqlIdentifier alias, String verb, Scope scope) {
     this.scope = scope;
     this.binding = scope.binding();
-    this.namedAccess = scope.access().apart();
+    this.namedAccess = scope.access().withOwnReadFlag();
     this.access = namedAccess;
     RelationLookup.Found found = RelationLookup.find(name.names, Errors.position(name), scope);
     this.named = changeable(found, name);

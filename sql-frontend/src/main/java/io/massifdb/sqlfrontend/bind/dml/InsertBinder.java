@@ -5,7 +5,7 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
-import io.massifdb.sqlfrontend.bind.query.Computed;
+import io.massifdb.sqlfrontend.bind.query.WindowsAndSets;
 import io.massifdb.sqlfrontend.bind.query.Ctes;
 import io.massifdb.sqlfrontend.bind.query.OpenQuery;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
@@ -15,7 +15,7 @@ import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -97,7 +97,7 @@ final class InsertBinder {
         Each.map(
             values,
             it ->
-                Contents.of(it.rex()).isVolatile()
+                ExpressionSummary.of(it.rex()).isVolatile()
                     ? it.as(Assignments.into(first, outer).apply(it.rex()))
                     : it);
     return query(query.rows().extend(first), row.complete(row.convert(given)), names);
@@ -119,7 +119,7 @@ final class InsertBinder {
     }
     OpenQuery query = ValuesBinder.of(rows, scope);
     return new OpenQuery(
-        scope, new Computed(scope.level()).apply(query.rows(), List.of(), scope), query.outputs());
+        scope, new WindowsAndSets(scope.level()).apply(query.rows(), List.of(), scope), query.outputs());
   }
 
   static BoundQuery query(Rows rows, List<RexNode> values, List<String> names) {

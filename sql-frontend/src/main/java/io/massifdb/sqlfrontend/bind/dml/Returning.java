@@ -11,7 +11,7 @@ import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
@@ -86,10 +86,10 @@ final class Returning {
       return change.apply(null);
     }
     Rows input = input(row, joined, scope);
-    if (outputs.stream().noneMatch(it -> Contents.of(it.value().rex()).hasSubQuery())) {
+    if (outputs.stream().noneMatch(it -> ExpressionSummary.of(it.value().rex()).hasSubQuery())) {
       OpenQuery query = new OpenQuery(scope, input, outputs);
       List<RexNode> values =
-          query.values().stream().map(new Coercion(scope.binding())::settled).toList();
+          query.values().stream().map(new Coercion(scope.binding())::resolveUnknown).toList();
       return change.apply(
           new BoundStatement.RowExpressions(
               input.project(values, query.names()), query.finish().columns()));

@@ -61,7 +61,7 @@ public record SimpleView(
   }
 
   /// Whether rows can be changed through the view without a trigger.
-  public static boolean isOne(TableDescriptor view, CatalogSnapshot catalog) {
+  public static boolean isUpdatable(TableDescriptor view, CatalogSnapshot catalog) {
     return plainSelect(view, catalog) != null;
   }
 
@@ -203,7 +203,7 @@ public record SimpleView(
                 null,
                 null,
                 true,
-                _ -> expressions.coercion().settled(expressions.bind(value))));
+                _ -> expressions.coercion().resolveUnknown(expressions.bind(value))));
       }
     }
     return columns;

@@ -61,7 +61,7 @@ public final class TableExpressions {
           case INDEX_PREDICATE -> expressions.condition(expression, "WHERE");
           default ->
               column == null
-                  ? expressions.coercion().settled(expressions.bind(expression))
+                  ? expressions.coercion().resolveUnknown(expressions.bind(expression))
                   : assigned(expressions.bind(expression), column, scope.binding());
         };
     return of(row, List.of(value));

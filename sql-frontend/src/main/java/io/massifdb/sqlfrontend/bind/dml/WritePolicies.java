@@ -31,7 +31,7 @@ final class WritePolicies {
 
   /// @param access through which the statement reads the target's columns, and nothing else
   WritePolicies(TableDescriptor table, String schema, AccessLog access, Scope scope) {
-    this.policies = TablePolicies.of(table, schema, access.apart(), scope);
+    this.policies = TablePolicies.of(table, schema, access.withOwnReadFlag(), scope);
     this.table = table;
     this.access = access;
     this.scope = scope;

@@ -125,7 +125,7 @@ final class AggregateCalls {
     }
     List<RexNode> operands = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
-      operands.add(coercion.settled(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
+      operands.add(coercion.resolveUnknown(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
     }
     return of(function, operands, keys, result);
   }
@@ -138,7 +138,7 @@ final class AggregateCalls {
     }
     List<RexFieldCollation> order = new ArrayList<>();
     for (int i = 0; i < keys.size(); i++) {
-      order.add(SortKeys.of(coercion.settled(keys.get(i)), call.order().get(i)));
+      order.add(SortKeys.of(coercion.resolveUnknown(keys.get(i)), call.order().get(i)));
     }
     boolean distinct = call.has(Expr.Call.Flag.DISTINCT);
     return register(

@@ -50,7 +50,7 @@ public final class Coercion {
 
   /// Resolves an unknown type to text. A parameter stays untyped, since a later use may decide its
   /// type.
-  public RexNode settled(Value value) {
+  public RexNode resolveUnknown(Value value) {
     boolean stays =
         !value.isUnknown() || value.rex() instanceof RexDynamicParam || staysUntyped(value);
     return stays ? value.rex() : implicit(value, SqlType.TEXT);

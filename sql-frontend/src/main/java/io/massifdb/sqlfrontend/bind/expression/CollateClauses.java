@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 
 import io.massifdb.catalog.name.CatalogCollations;
 import io.massifdb.expression.collation.Collation;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
@@ -51,7 +51,7 @@ final class CollateClauses {
       known.requireInItsSchema(Collation.named(clause.name()));
     }
     Collation collation =
-        Errors.placed(clause.position(), () -> known.resolve(clause.collation()))
+        Errors.withPosition(clause.position(), () -> known.resolve(clause.collation()))
             .withExplicit(true);
     SqlType type = operand.type();
     if (collation.isByCodePoints() && type.collation() == null) {
@@ -62,7 +62,7 @@ final class CollateClauses {
     SqlType string =
         operand.isUnknown() || type.kind() == TypeKind.NAME ? SqlType.TEXT : type.base();
     SqlType collated =
-        Errors.placed(
+        Errors.withPosition(
             clause.position(),
             () -> {
               CatalogCollations.requireCollatable(string);
@@ -74,6 +74,6 @@ final class CollateClauses {
 
   /// A conversion between strings keeps the collation.
   static SqlType target(SqlType type, Value operand) {
-    return Derivation.inherited(operand.type().collation(), type);
+    return CollationDerivation.inherited(operand.type().collation(), type);
   }
 }

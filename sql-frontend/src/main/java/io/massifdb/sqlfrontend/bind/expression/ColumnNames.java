@@ -279,7 +279,7 @@ public final class ColumnNames {
     List<String> parts =
         name.size() < 3
             ? name
-            : Errors.placed(
+            : Errors.withPosition(
                 position,
                 () -> CatalogNames.withoutDatabase(name, context.catalog(), context.databaseId()));
     for (Scope around = scope; around != null; around = around.parent()) {

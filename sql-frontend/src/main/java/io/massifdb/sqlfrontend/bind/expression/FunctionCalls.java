@@ -57,12 +57,12 @@ final class FunctionCalls {
     if (routine != null) {
       return routine;
     }
-    Expr send = SpelledOutCalls.send(call);
+    Expr send = RewrittenCalls.send(call);
     if (send != null) {
       return bindAs(call, send);
     }
     List<Value> arguments = expressions.bind(NamedArguments.positional(call));
-    Expr size = SpelledOutCalls.prettySize(call, arguments);
+    Expr size = RewrittenCalls.prettySize(call, arguments);
     return size != null ? bindAs(call, size) : builtIn(call, arguments);
   }
 

@@ -14,7 +14,7 @@ import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.RoutineUses;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -65,7 +65,7 @@ final class Inlining {
           binding
               .routines()
               .inlining(new RoutineUses.Inlined(routine, inputs), () -> binder.bind(body));
-      Value typed = Value.of(binder.coercion().settled(value));
+      Value typed = Value.of(binder.coercion().resolveUnknown(value));
       if (!Coercion.isAssignable(typed, result)) {
         return null;
       }
@@ -113,7 +113,7 @@ final class Inlining {
   }
 
   private static boolean mayBeCopied(Value argument) {
-    Contents contents = Contents.of(argument.rex());
+    ExpressionSummary contents = ExpressionSummary.of(argument.rex());
     return !contents.isVolatile() && !contents.hasSubQuery() && contents.calls() <= CALLS_MAX;
   }
 
@@ -121,7 +121,7 @@ final class Inlining {
   private boolean keepsPromise(RexNode body, List<Value> inputs) {
     return switch (promise) {
       case VOLATILE -> true;
-      case STABLE -> !Contents.of(body).isVolatile();
+      case STABLE -> !ExpressionSummary.of(body).isVolatile();
       case IMMUTABLE -> isImmutable(body, inputs);
     };
   }

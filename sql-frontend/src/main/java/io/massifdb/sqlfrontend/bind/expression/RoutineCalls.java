@@ -18,7 +18,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.Polymorphism;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.RoutineFunctions;
-import io.massifdb.expression.type.Derivation;
+import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -119,7 +119,7 @@ final class RoutineCalls {
     // The current user needs EXECUTE, even inside a view.
     binding.user().note(routine, "execute", 0);
 
-    Collation stated = Derivation.of(Value.types(arguments), false);
+    Collation stated = CollationDerivation.of(Value.types(arguments), false);
     Collation collation =
         stated == null || stated.isByCodePoints() ? null : stated.withExplicit(false);
     // The collations in a standard body were settled when it was defined.
@@ -186,7 +186,7 @@ final class RoutineCalls {
           given.add(
               converted(
                   values.get(i),
-                  Derivation.inherited(
+                  CollationDerivation.inherited(
                       collation, Polymorphism.instantiated(declared.get(i), declared, actual))));
         }
       }
@@ -229,7 +229,7 @@ final class RoutineCalls {
       String codePoints) {
     List<SqlType> types = Value.types(inputs);
     List<RexNode> operands = Each.map(inputs, Value::rex);
-    SqlType result = Derivation.inherited(collation, result(routine, types));
+    SqlType result = CollationDerivation.inherited(collation, result(routine, types));
     if (routine.kind() == RoutineDescriptor.Kind.AGGREGATE) {
       return new AggregateCalls(expressions, call)
           .ofRoutine(new ResolvedFunction(function(routine, result), types, result), operands);

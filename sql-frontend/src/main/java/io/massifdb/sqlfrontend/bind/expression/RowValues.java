@@ -71,7 +71,7 @@ public final class RowValues {
   private Value field(Value row, RowType type, int index) {
     List<Value> known = row.fields();
     if (known != null) {
-      return Value.of(new Coercion(binding).settled(known.get(index)));
+      return Value.of(new Coercion(binding).resolveUnknown(known.get(index)));
     }
     Function function =
         FunctionLibrary.resolveOrThrow("record_field", List.of(SqlType.RECORD, SqlType.INT4))

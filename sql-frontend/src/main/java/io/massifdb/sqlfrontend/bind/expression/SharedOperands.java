@@ -4,7 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.sqlfrontend.algebra.LetCalls;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ final class SharedOperands {
     if (!(value instanceof RexCall call) || call.getOperator() instanceof LetCalls.Bound) {
       return true;
     }
-    Contents contents = Contents.of(value);
+    ExpressionSummary contents = ExpressionSummary.of(value);
     return !contents.isVolatile()
         && !contents.hasSubQuery()
         && contents.calls() <= Math.max(1, COPIED_CALLS_MAX / uses);

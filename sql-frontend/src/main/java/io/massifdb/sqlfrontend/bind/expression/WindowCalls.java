@@ -12,7 +12,7 @@ import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -145,7 +145,7 @@ final class WindowCalls {
   }
 
   private List<RexNode> numbered(List<RexNode> operands) {
-    boolean isVolatile = Each.any(operands, it -> Contents.of(it).isVolatile());
+    boolean isVolatile = Each.any(operands, it -> ExpressionSummary.of(it).isVolatile());
     int occurrence =
         isVolatile
             ? scope

@@ -12,7 +12,7 @@ import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
@@ -109,9 +109,9 @@ public final class Windows {
     WindowSpec window = withBase(written);
     ExpressionBinder keys = new ExpressionBinder(scope.in(Clause.WINDOW));
     List<RexNode> partition =
-        keys.bind(window.partition()).stream().map(coercion::settled).toList();
+        keys.bind(window.partition()).stream().map(coercion::resolveUnknown).toList();
     List<RexFieldCollation> order = new ArrayList<>();
-    window.order().forEach(it -> order.add(SortKeys.of(coercion.settled(keys.bind(it.key())), it)));
+    window.order().forEach(it -> order.add(SortKeys.of(coercion.resolveUnknown(keys.bind(it.key())), it)));
     WindowSpec.Frame frame = window.frame();
     if (frame == null) {
       return over(function, operands, type, partition, order);
@@ -199,7 +199,7 @@ public final class Windows {
             "argument of " + unit + " must not contain variables");
       }
     }
-    if (Contents.of(value.rex()).hasSubQuery()) {
+    if (ExpressionSummary.of(value.rex()).hasSubQuery()) {
       throw Errors.at(
           value.position(),
           SqlState.FEATURE_NOT_SUPPORTED,

@@ -10,7 +10,7 @@ import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.expression.SortKeys;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -81,7 +81,7 @@ final class Aggregation {
       calls.add(call(use, column));
       // The next aggregate computes a volatile argument again.
       inputs.subList(before, inputs.size()).stream()
-          .filter(it -> Contents.of(it).isVolatile())
+          .filter(it -> ExpressionSummary.of(it).isVolatile())
           .forEach(places::remove);
       columns.add(column);
     });

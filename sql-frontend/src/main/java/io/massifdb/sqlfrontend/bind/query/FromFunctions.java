@@ -18,7 +18,7 @@ import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
@@ -90,7 +90,7 @@ final class FromFunctions {
   private Rows keptForOuterRows(Rows rows, String name) {
     for (Scope around = scope.parent(); around != null; around = around.parent()) {
       if (!around.names().entries().isEmpty()) {
-        Contents contents = Contents.of(rows.node());
+        ExpressionSummary contents = ExpressionSummary.of(rows.node());
         return contents.isVolatile() && contents.isClosed()
             ? rows.over(
                 new SharedScan(new SharedScan.Query(binding.newId(), name, rows.node(), true)))

@@ -11,7 +11,7 @@ import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
@@ -69,7 +69,7 @@ final class Grouping {
     int result = ofFrom ? -1 : targets.result(key, "GROUP BY");
     if (result < 0) {
       ExpressionBinder expressions = new ExpressionBinder(scope.in(Clause.GROUP_BY));
-      return add(expressions.coercion().settled(expressions.bind(key)));
+      return add(expressions.coercion().resolveUnknown(expressions.bind(key)));
     }
     RexNode value = targets.settle(result);
     for (Column.Reference reference : ColumnRewriter.references(value)) {
@@ -94,7 +94,7 @@ final class Grouping {
 
   private int add(RexNode given) {
     RexNode key =
-        Contents.of(given).hasSubQuery()
+        ExpressionSummary.of(given).hasSubQuery()
             ? queries.computeIfAbsent(ComparableForm.of(given, binding), _ -> given)
             : given;
     SortKeys.requireEquality(TypeFactory.sqlType(key.getType()));

@@ -8,7 +8,7 @@ import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Namespace;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
@@ -92,7 +92,7 @@ public final class Joins {
     Rows joined =
         lateral != null
             ? left.lateral(right.filter(condition), type)
-            : Contents.of(condition).hasSubQuery()
+            : ExpressionSummary.of(condition).hasSubQuery()
                 ? queried(left, right, condition, type)
                 : left.join(right, condition, type);
     if (type.generatesNullsOnLeft()) {

@@ -43,7 +43,7 @@ public record OpenQuery(Scope scope, Rows rows, List<Output> outputs) {
 
   /// Adds the projection, resolving unknown types to text.
   public BoundQuery finish() {
-    return finish(Each.map(values(), new Coercion(scope.binding())::settled));
+    return finish(Each.map(values(), new Coercion(scope.binding())::resolveUnknown));
   }
 
   BoundQuery finish(List<RexNode> values) {

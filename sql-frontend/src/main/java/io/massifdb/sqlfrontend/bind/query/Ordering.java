@@ -16,7 +16,7 @@ import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -261,7 +261,7 @@ final class Ordering {
   }
 
   private @Nullable RexNode withoutQuery(@Nullable RexNode count, Map<Column, RexNode> queried) {
-    if (count == null || !Contents.of(count).hasSubQuery()) {
+    if (count == null || !ExpressionSummary.of(count).hasSubQuery()) {
       return count;
     }
     Column column = scope.column("count", count.getType());

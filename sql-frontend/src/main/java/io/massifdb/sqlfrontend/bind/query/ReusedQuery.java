@@ -4,7 +4,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.algebra.SharedScan;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.bind.scope.NamedQuery;
 import io.massifdb.sqlfrontend.tree.With;
@@ -30,7 +30,7 @@ final class ReusedQuery implements NamedQuery {
   private final Binding binding;
   private final BoundQuery first;
   private final int levels;
-  private @Nullable Contents contents;
+  private @Nullable ExpressionSummary contents;
   private SharedScan.@Nullable Query shared;
   private int inlinedNodesMax = Integer.MAX_VALUE;
   private boolean isView;
@@ -78,9 +78,9 @@ final class ReusedQuery implements NamedQuery {
     return query;
   }
 
-  private Contents contents() {
+  private ExpressionSummary contents() {
     if (contents == null) {
-      contents = Contents.of(first.rows());
+      contents = ExpressionSummary.of(first.rows());
     }
     return contents;
   }
@@ -91,7 +91,7 @@ final class ReusedQuery implements NamedQuery {
 
   @Override
   public BoundQuery read(int position) {
-    binding.reach(levels);
+    binding.checkDepth(levels);
     if (shared == null && wasRead) {
       // Each copy has correlation variables of its own.
       binding.noteCopy(contents().nodes());

@@ -68,7 +68,7 @@ final class SelectBinder {
     // GROUP BY may call set-returning functions of its own, so it is bound before they are
     // collected.
     Grouping grouping = groups ? new Grouping(select, targets, scope) : null;
-    Computed computed = new Computed(scope.level());
+    WindowsAndSets computed = new WindowsAndSets(scope.level());
     if (grouping != null) {
       rows = SetExpansion.apply(rows, computed.takeSetsOf(grouping.keys()), scope);
       targets.replaceAll(grouping::above);

@@ -12,7 +12,7 @@ import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
@@ -95,7 +95,7 @@ final class SetExpansion {
     Map<Column, RexNode> queried = new LinkedHashMap<>();
     List<RexNode> arguments = new ArrayList<>();
     for (RexNode argument : set.arguments()) {
-      if (Contents.of(argument).hasSubQuery()) {
+      if (ExpressionSummary.of(argument).hasSubQuery()) {
         Column column = scope.column("argument", argument.getType());
         queried.put(column, argument);
         arguments.add(column.read());
@@ -119,6 +119,6 @@ final class SetExpansion {
     }
     return (input == null ? Rows.one(scope) : input)
         .extend(queried)
-        .lateral(scan, JoinRelType.INNER, input != null && Contents.of(call).isVolatile());
+        .lateral(scan, JoinRelType.INNER, input != null && ExpressionSummary.of(call).isVolatile());
   }
 }

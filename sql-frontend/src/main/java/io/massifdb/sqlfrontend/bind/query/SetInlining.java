@@ -13,7 +13,7 @@ import io.massifdb.sqlfrontend.bind.context.SqlBodies;
 import io.massifdb.sqlfrontend.bind.expression.Coercion;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.Contents;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.QueryLevel;
 import io.massifdb.sqlfrontend.bind.scope.RoutineUses;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
@@ -70,7 +70,7 @@ final class SetInlining {
                   .inliningQuery(
                       inlined, root, () -> QueryBinder.bind(body, root).finish().rows()));
       List<RexNode> values = converted(Each.map(rows.readAll(), Value::of));
-      return values == null || Contents.of(rows.node()).isVolatile()
+      return values == null || ExpressionSummary.of(rows.node()).isVolatile()
           ? null
           : rows.compute(values, columns);
     } catch (SqlException _) {
@@ -95,7 +95,7 @@ final class SetInlining {
   }
 
   private static boolean mayBeCopied(RexNode argument) {
-    Contents contents = Contents.of(argument);
+    ExpressionSummary contents = ExpressionSummary.of(argument);
     return contents.isClosed()
         && !contents.isVolatile()
         && !contents.hasSubQuery()

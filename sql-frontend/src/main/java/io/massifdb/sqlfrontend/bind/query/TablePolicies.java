@@ -93,7 +93,7 @@ public final class TablePolicies {
   /// @param access in whose name the table is used
   public static @Nullable TablePolicies of(
       TableDescriptor table, String schema, AccessLog access, Scope scope) {
-    TableDescriptor today = today(table, scope.binding());
+    TableDescriptor today = currentDescriptor(table, scope.binding());
     RowSecurity security = today.properties().security();
     if (!security.has(RowSecurity.Option.ENABLED)) {
       return null;
@@ -111,12 +111,12 @@ public final class TablePolicies {
 
   /// Whether the conditions of a view come before all others.
   public static boolean isBarrier(TableDescriptor view, Binding binding) {
-    return today(view, binding).properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
+    return currentDescriptor(view, binding).properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
   }
 
   /// Returns the current descriptor. A historical read uses the catalog of its time, but current
   /// security rules apply.
-  public static TableDescriptor today(TableDescriptor table, Binding binding) {
+  public static TableDescriptor currentDescriptor(TableDescriptor table, Binding binding) {
     Rights user = binding.context().user();
     return user == null ? table : user.governing(table);
   }

@@ -170,7 +170,7 @@ public final class TargetList {
   /// Returns the output's value for use as a key, resolving an unknown type.
   RexNode settle(int place) {
     Output output = outputs.get(place);
-    RexNode key = new Coercion(scope.binding()).settled(output.value());
+    RexNode key = new Coercion(scope.binding()).resolveUnknown(output.value());
     if (output.value().isUnknown()) {
       outputs.set(place, output.with(Value.of(key)));
     }

@@ -37,14 +37,14 @@ public final class AccessLog {
   }
 
   /// Returns a log that shares the records but tracks [#hasRead] separately.
-  public AccessLog apart() {
+  public AccessLog withOwnReadFlag() {
     return new AccessLog(log, owner);
   }
 
   /// The same log for a relation that a statement changes through a view. As in PostgreSQL, what
   /// the view's own condition reads of it counts only once the statement reads the view.
   public AccessLog below(AccessLog ofView) {
-    AccessLog below = apart();
+    AccessLog below = withOwnReadFlag();
     below.above = ofView;
     return below;
   }
@@ -89,7 +89,7 @@ public final class AccessLog {
   }
 
   /// Whether the log records for the current user.
-  boolean isOfUser() {
+  boolean isForCurrentUser() {
     return log != null && owner == null;
   }
 

@@ -173,7 +173,7 @@ public final class Binding {
 
   /// Binds a query inside another; every later stage recurses as deep.
   public <T> T nested(Supplier<T> query) {
-    reach(1);
+    checkDepth(1);
     depth++;
     try {
       return query.get();
@@ -183,7 +183,7 @@ public final class Binding {
   }
 
   /// Checks the depth limit when the current query reads a query of `levels` levels.
-  public void reach(int levels) {
+  public void checkDepth(int levels) {
     deepest = Math.max(deepest, depth + levels);
     if (depth + levels > Limits.QUERY_DEPTH + 1) {
       throw Limits.tooDeep("Queries, CTEs and views", Limits.QUERY_DEPTH);

@@ -31,7 +31,7 @@ public final class Errors {
   }
 
   /// Runs the work and adds the position to an error that has none.
-  public static <T extends @Nullable Object> T placed(int position, Supplier<T> work) {
+  public static <T extends @Nullable Object> T withPosition(int position, Supplier<T> work) {
     try {
       return work.get();
     } catch (SqlException e) {

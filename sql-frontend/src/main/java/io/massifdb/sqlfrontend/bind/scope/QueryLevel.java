@@ -45,7 +45,7 @@ public final class QueryLevel {
       return Stream.of(
               arguments.stream(), order.stream().map(it -> it.left), Stream.ofNullable(filter))
           .flatMap(it -> it)
-          .anyMatch(it -> Contents.of(it).isVolatile());
+          .anyMatch(it -> ExpressionSummary.of(it).isVolatile());
     }
   }
 
@@ -67,7 +67,7 @@ public final class QueryLevel {
 
     public boolean isVolatile() {
       return function.function().isVolatile()
-          || Each.any(arguments, it -> Contents.of(it).isVolatile());
+          || Each.any(arguments, it -> ExpressionSummary.of(it).isVolatile());
     }
   }
 

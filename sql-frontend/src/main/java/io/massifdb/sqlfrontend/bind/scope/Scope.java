@@ -61,7 +61,7 @@ public record Scope(
   /// Requires USAGE on the schema that qualifies the name, if any.
   public void usesQualifier(List<String> name, int position) {
     if (name.size() > 1) {
-      Errors.placed(position, () -> binding.context().order().qualifier(name))
+      Errors.withPosition(position, () -> binding.context().order().qualifier(name))
           .ifPresent(this::uses);
     }
   }
@@ -80,7 +80,7 @@ public record Scope(
   }
 
   private boolean isOfUser() {
-    return binding.resolutions().areKept() ? access.owner() == null : access.isOfUser();
+    return binding.resolutions().areKept() ? access.owner() == null : access.isForCurrentUser();
   }
 
   /// Whether the text is what the user has just sent, and neither a stored definition nor a
@@ -94,7 +94,7 @@ public record Scope(
 
   /// Resolves a parsed type name in the catalog.
   public SqlType resolve(SqlType type, int position) {
-    return Errors.placed(
+    return Errors.withPosition(
         position, () -> CatalogTypes.resolve(type, binding.context().order(), this::uses));
   }
 

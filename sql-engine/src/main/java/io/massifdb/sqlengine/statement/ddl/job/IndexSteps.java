@@ -157,7 +157,7 @@ public final class IndexSteps {
       backfill.run();
       // One transaction publishes the index and commits the job, so a CANCEL JOB that succeeds
       // always finds the index unpublished.
-      change(target, SchemaState.WRITE_ONLY, IndexStates::published, run::commitTo);
+      change(target, SchemaState.WRITE_ONLY, IndexStates::published, run::markCommitted);
     }
     String remark = state(target) == SchemaState.PUBLIC ? "" : DROPPED;
     replaced.ifPresent(id -> drop(table, id));
@@ -284,7 +284,7 @@ public final class IndexSteps {
     private void inChunks(KeySpan rows) {
       for (KeySpan rest = rows; rest != null; ) {
         KeySpan span = rest;
-        rest = own(own -> chunk(own, target, span)).rest();
+        rest = runWithRetries(own -> chunk(own, target, span)).rest();
         tick();
       }
     }
@@ -342,7 +342,7 @@ public final class IndexSteps {
 
   private Optional<CatalogCommit> inOwnTransaction(
       Consumer<Transaction> alongside, UnaryOperator<CatalogSnapshot> change) {
-    return own(own -> {
+    return runWithRetries(own -> {
       alongside.accept(own);
       Optional<CatalogCommit> written = catalog.write(own, change);
       own.commit();
@@ -351,12 +351,12 @@ public final class IndexSteps {
   }
 
   /// Runs the body in a new transaction, and retries it on a conflict. The body must commit.
-  private <T> T own(Function<Transaction, T> body) {
+  private <T> T runWithRetries(Function<Transaction, T> body) {
     for (int attempt = 0; ; attempt++) {
       Transaction own = transactions.begin(IsolationLevel.SERIALIZABLE, false);
       try {
         own.beginStatement();
-        locks.actsThrough(own.id());
+        locks.setJobTransaction(own.id());
         return body.apply(own);
       } catch (TransactionException | StaleCatalogException e) {
         if (!StatementErrors.isRetryable(e) || attempt > 50) {
@@ -364,7 +364,7 @@ public final class IndexSteps {
         }
       } finally {
         own.rollback();
-        locks.actsThrough(null);
+        locks.setJobTransaction(null);
       }
     }
   }

@@ -82,7 +82,7 @@ public final class ColumnBackfill {
       copy(role);
       return true;
     }
-    new ColumnRewrite(executor.own(), transaction.catalog())
+    new ColumnRewrite(executor.internal(), transaction.catalog())
         .fill(role, List.copyOf(replaced.values()));
     updateComputed(role);
     return false;
@@ -167,7 +167,7 @@ public final class ColumnBackfill {
     CatalogSnapshot catalog = transaction.catalog();
     var _ =
         executor
-            .own()
+            .internal()
             .define(
                 role,
                 "UPDATE %s SET %s"

@@ -83,7 +83,7 @@ final class RowCopy {
                 .withForeignKeys(List.of())
                 .withTriggers(TableTriggers.NONE));
     PlannedStatement insert = executor.plans().under(unchecked, sql, types);
-    executor.own().run(role, evaluation -> copy(query, insert, evaluation));
+    executor.internal().run(role, evaluation -> copy(query, insert, evaluation));
   }
 
   private void copy(PlannedStatement query, PlannedStatement insert, EvaluationContext evaluation) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
 
   /// Whether the change has other work on rows, which a single copy under the new key would miss.
-  public static boolean hasCompany(SchemaChange change, CatalogSnapshot before) {
+  public static boolean hasOtherRowChanges(SchemaChange change, CatalogSnapshot before) {
     Set<Long> rewritten =
         change.rewrites().stream().map(it -> it.old().id()).collect(Collectors.toSet());
     return !rewritten.isEmpty()

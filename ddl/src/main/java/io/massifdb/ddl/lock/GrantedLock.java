@@ -1,0 +1,16 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.lease.NodeLease;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A lock that an owner holds.
+///
+/// @param catalogVersion the version under which the owner began to use the object
+/// @param ticket null for a fast-path lock
+record GrantedLock(LockRequest request, NodeLease lease, long catalogVersion, @Nullable LocalClaim ticket) {
+  static List<LocalClaim> tickets(List<GrantedLock> holds) {
+    return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();
+  }
+}

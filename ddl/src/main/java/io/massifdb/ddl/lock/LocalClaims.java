@@ -1,0 +1,127 @@
+package io.massifdb.ddl.lock;
+
+import io.massifdb.ddl.lease.NodeLease;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.Timestamp;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+
+/// Tracks this node's claims in the lock queues until they are removed. Thread-safe.
+final class LocalClaims {
+  private final NodeId self;
+  private final Gateways gateways;
+  private final QueueWriter writer;
+  private final AtomicLong numbers = new AtomicLong();
+  private final Map<Claim.Id, LocalClaim> live = new ConcurrentHashMap<>();
+  private volatile long incarnation;
+
+  LocalClaims(LockServices services, Gateways gateways) {
+    this.self = services.self();
+    this.gateways = gateways;
+    this.writer =
+        new QueueWriter(
+            services.sender(), services.scheduler(), services.waits(), this::newId, this::applied);
+  }
+
+  void start(Timestamp drawn) {
+    incarnation = drawn.value();
+  }
+
+  long incarnation() {
+    return incarnation;
+  }
+
+  /// Returns a counter that increases whenever the node writes to a queue.
+  long activity() {
+    return numbers.get();
+  }
+
+  int size() {
+    return live.size();
+  }
+
+  QueueWriter writer() {
+    return writer;
+  }
+
+  private Claim.Id newId() {
+    return new Claim.Id(incarnation, numbers.incrementAndGet());
+  }
+
+  /// Creates a claim. The caller must [#withdraw] it, whether or not it is granted.
+  LocalClaim issue(LockRequest request, int owner, NodeLease lease) {
+    Claim claim =
+        new Claim(
+            newId(),
+            self,
+            owner,
+            request.mode(),
+            request.needsBarrier() ? Claim.State.DRAINING : Claim.State.WAITING);
+    LocalClaim ticket = new LocalClaim(request, claim, lease);
+    live.put(claim.id(), ticket);
+    return ticket;
+  }
+
+  boolean isLive(Claim claim) {
+    LocalClaim ticket = live.get(claim.id());
+    return ticket != null && !ticket.lease.hasEnded();
+  }
+
+  CompletableFuture<Void> change(
+      List<LocalClaim> tickets, BiFunction<LockQueue, Claim.Id, LockQueue> function) {
+    return writer.submit(
+        Each.map(
+            tickets,
+            it ->
+                new QueueWriter.Change(it.name(), queue -> function.apply(queue, it.claim.id()))));
+  }
+
+  CompletableFuture<Void> remove(LockName name, List<Claim> claims) {
+    return writer.submit(
+        Each.map(claims, it -> new QueueWriter.Change(name, queue -> queue.without(it.id()))));
+  }
+
+  CompletableFuture<Void> withdraw(List<LocalClaim> tickets) {
+    tickets.forEach(it -> live.remove(it.claim.id()));
+    gateways.lift(tickets);
+    return change(tickets, LockQueue::without);
+  }
+
+  private void applied(QueueWriter.Step step) {
+    see(step.after());
+    byte[] stored = step.stored();
+    if (stored != null && step.writes()) {
+      Set<Claim> before = Set.copyOf(step.before().claims());
+      step.after().claims().stream()
+          .filter(it -> it.isGranted() && !it.node().equals(self) && !before.contains(it))
+          .map(Claim::node)
+          .distinct()
+          .forEach(node -> gateways.tellGranted(node, step.name(), stored));
+    }
+  }
+
+  /// Processes a queue that another node has written.
+  void granted(LockName name, byte[] stored) {
+    writer.guess(name, stored);
+    see(LockCodec.queue(stored));
+  }
+
+  /// A stale queue is harmless, since a grant is never revoked from a live node.
+  private void see(LockQueue queue) {
+    for (Claim claim : queue.claims()) {
+      LocalClaim ticket = live.get(claim.id());
+      if (ticket != null) {
+        ticket.queue = queue;
+        if (claim.isGranted()) {
+          ticket.granted.complete(null);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,102 @@
+package io.massifdb.ddl.store;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// The initial catalog of a new cluster: a superuser, the database `massif`, and the empty database
+/// `postgres`, to which many tools connect when they create or drop others.
+public final class InitialCatalog {
+  /// Lower ids belong to built-in objects, as in PostgreSQL.
+  static final long FIRST_ID = 16384;
+
+  private static final String NAME = "massif";
+  private static final long DATABASE_ID = 5;
+  private static final long PUBLIC_SCHEMA_ID = 2200;
+  private static final String TOOLS_NAME = "postgres";
+  private static final long TOOLS_DATABASE_ID = 6;
+  private static final long TOOLS_SCHEMA_ID = 2201;
+
+  private InitialCatalog() {}
+
+  /// Writes the initial catalog unless one exists. It is safe to repeat and to run on several
+  /// nodes.
+  ///
+  /// @param activateFormat activates the newest format version in a new cluster
+  public static void write(
+      CatalogStore store,
+      TransactionCoordinator transactions,
+      @Nullable String scramVerifier,
+      Runnable activateFormat) {
+    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      if (CatalogReader.version(transaction) > 0) {
+        return;
+      }
+      activateFormat.run();
+      CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, scramVerifier);
+      var _ = store.write(transaction, before -> before.version() > 0 ? before : first);
+      transaction.commit();
+    } finally {
+      transaction.rollback();
+    }
+    store.refresh();
+  }
+
+  private static CatalogSnapshot first(long database, long tools, @Nullable String scramVerifier) {
+    return CatalogSnapshot.of(
+        0,
+        List.of(
+            new DatabaseDescriptor(database, NAME, Owner.named(NAME), 1),
+            new DatabaseDescriptor(tools, TOOLS_NAME, Owner.named(NAME), 1)),
+        List.of(publicSchema(PUBLIC_SCHEMA_ID, database), publicSchema(TOOLS_SCHEMA_ID, tools)),
+        List.of(),
+        List.of(
+            RoleDescriptor.superuser(RoleDescriptor.BOOTSTRAP_ID, NAME)
+                .withScramVerifier(scramVerifier),
+            RoleDescriptor.databaseOwner()));
+  }
+
+  /// Whether the catalog has no more objects than the initial one.
+  public static boolean isAllOf(CatalogSnapshot catalog) {
+    CatalogSnapshot first = first(DATABASE_ID, TOOLS_DATABASE_ID, null);
+    return catalog.relations().isEmpty()
+        && catalog.databases().size() == first.databases().size()
+        && catalog.schemas().size() == first.schemas().size()
+        && catalog.roles().size() == first.roles().size();
+  }
+
+  /// Drops everything and recreates the initial objects, without a password, in one commit. No
+  /// session may be open. The databases get new ids, since large objects are stored under those.
+  public static void restore(CatalogStore store, TransactionCoordinator transactions) {
+    CatalogSnapshot first = first(store.newId(), store.newId(), null);
+    Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
+    CatalogCommit commit;
+    try {
+      commit = store.write(transaction, _ -> first).orElseThrow();
+      transaction.commit();
+    } finally {
+      transaction.rollback();
+    }
+    store.publish(commit, Set.of(), List.of(), () -> {});
+  }
+
+  private static SchemaDescriptor publicSchema(long id, long databaseId) {
+    return new SchemaDescriptor(
+        id,
+        databaseId,
+        "public",
+        Owner.named(RoleDescriptor.DATABASE_OWNER),
+        Privilege.OF_PUBLIC_SCHEMA,
+        1);
+  }
+}

@@ -1,0 +1,83 @@
+package io.massifdb.rangestore.state;
+
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.seam.EngineReader;
+import io.massifdb.kvapi.seam.Family;
+import io.massifdb.rangestore.concurrency.HeldLock;
+import io.massifdb.rangestore.mvcc.ByteSink;
+import io.massifdb.rangestore.mvcc.ByteSource;
+import io.massifdb.rangestore.mvcc.LocalKeys;
+import io.massifdb.rangestore.mvcc.MvccWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The locks that a lease hands over to the next one. They are written by the last command before a
+/// transfer, a split (for the right side) or the freeze of a merge. A latch on the whole range
+/// keeps locks from changing meanwhile. Losing locks is safe (R12), so those that exceed the size
+/// limit are left out.
+///
+/// They are stored in family META at [LocalKeys#leftLocks]: the format (1 byte, value 1) and the
+/// term (8). Then each lock has its transaction (8), gateway (4), strength (1; 0 SHARED, 1
+/// EXCLUSIVE, 2 KEY_SHARED, 3 NO_KEY_EXCLUSIVE) and key.
+///
+/// @param term the term of the lease that held them; only the next term takes them over
+public record HandedOverLocks(long term, List<HeldLock> locks) {
+  /// Indexed by their stored byte. A node before format version 6 reads the last two as SHARED.
+  private static final List<LockStrength> STRENGTHS =
+      List.of(
+          LockStrength.SHARED,
+          LockStrength.EXCLUSIVE,
+          LockStrength.KEY_SHARED,
+          LockStrength.NO_KEY_EXCLUSIVE);
+
+  private static final int FORMAT = 1;
+  private static final int BYTES_MAX = 16 << 20;
+
+  public void writeTo(MvccWriter writer, RangeId range) {
+    ByteSink sink = new ByteSink(64).u8(FORMAT).i64(term);
+    int bytes = 0;
+    for (HeldLock lock : locks) {
+      bytes += lock.key().bytes().length + 16;
+      if (bytes > BYTES_MAX) {
+        break;
+      }
+      sink.i64(lock.transaction().begin().value())
+          .i32(lock.gateway().value())
+          .u8(STRENGTHS.indexOf(lock.strength()))
+          .key(lock.key());
+    }
+    writer.meta(LocalKeys.leftLocks(range), sink.toBytes());
+  }
+
+  /// Returns the locks that the previous term handed over, or null if it made no handover.
+  public static @Nullable List<HeldLock> before(long term, EngineReader engine, RangeId range) {
+    HandedOverLocks left = read(engine, range);
+    return left.term + 1 == term ? left.locks : null;
+  }
+
+  /// Returns the last locks handed over, however old they are.
+  public static HandedOverLocks read(EngineReader engine, RangeId range) {
+    byte[] encoded = engine.get(Family.META, LocalKeys.leftLocks(range).bytes());
+    if (encoded == null) {
+      return new HandedOverLocks(0, List.of());
+    }
+    ByteSource source = new ByteSource(encoded);
+    int format = source.u8();
+    if (format != FORMAT) {
+      throw new AssertionError("locks of unknown format " + format);
+    }
+    long term = source.i64();
+    List<HeldLock> locks = new ArrayList<>();
+    while (!source.atEnd()) {
+      TransactionId transaction = new TransactionId(source.timestamp());
+      NodeId gateway = new NodeId(source.i32());
+      LockStrength strength = STRENGTHS.get(source.u8());
+      locks.add(new HeldLock(transaction, source.key(), strength, gateway));
+    }
+    return new HandedOverLocks(term, locks);
+  }
+}

@@ -1,0 +1,85 @@
+package io.massifdb.txnlayer.coordinator;
+
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.RowOutcome;
+import io.massifdb.txnlayer.footprint.MoveTraces;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// Records how a transaction has removed rows from their keys, by deleting or moving them. The
+/// commit passes this to the ranges, so that READ COMMITTED statements that found those rows
+/// earlier can follow them (ADR 0100). Confined to the transaction's thread.
+final class VacatedKeys {
+  private final TransactionState state;
+  private final List<Event> events = new ArrayList<>();
+
+  /// A move is first recorded as a deletion, since an UPDATE frees all old keys before it takes new
+  /// ones.
+  private record Event(Key key, RowOutcome fate, int position) {}
+
+  VacatedKeys(TransactionState state) {
+    this.state = state;
+  }
+
+  void add(Key key, RowOutcome fate) {
+    if (!TransactionState.isOfTable(key)) {
+      return;
+    }
+    // A flushed write cannot know where its row finally ends up, so only a trace is written.
+    if (state.writeThrough.hasBegun()) {
+      trace(key, fate);
+    } else {
+      events.add(new Event(key, fate, state.buffer.position()));
+    }
+  }
+
+  /// Buffers the [MoveTraces]; call it before the commit. A row that is back at its first key needs
+  /// none.
+  void leaveTraces() {
+    if (!events.isEmpty()) {
+      new TreeMap<>(outcomes()).forEach(this::trace);
+    }
+  }
+
+  private void trace(Key key, RowOutcome fate) {
+    if (fate != RowOutcome.Gone.DELETED && state.hasMoveTraces) {
+      state.buffer.put(MoveTraces.of(key), null, null);
+    }
+  }
+
+  void truncate(int position) {
+    while (!events.isEmpty() && events.getLast().position > position) {
+      events.removeLast();
+    }
+  }
+
+  /// Returns what finally happened to each row, by its original key.
+  Map<Key, RowOutcome> outcomes() {
+    Map<Key, RowOutcome> fates = new HashMap<>();
+    Map<Key, Key> originOfArrived = new HashMap<>();
+    Map<Key, Key> originOfLeft = new HashMap<>();
+    for (Event event : events) {
+      Key origin = originOfLeft.remove(event.key);
+      if (event.fate == RowOutcome.Gone.DELETED) {
+        origin = originOfArrived.remove(event.key);
+        if (origin == null && !fates.containsKey(event.key)) {
+          origin = event.key;
+        }
+        if (origin != null) {
+          originOfLeft.put(event.key, origin);
+        }
+      }
+      if (origin != null) {
+        fates.put(origin, event.fate);
+        if (event.fate instanceof RowOutcome.Moved(Key to)) {
+          originOfArrived.put(to, origin);
+        }
+      }
+    }
+    fates.entrySet().removeIf(it -> it.getValue().equals(new RowOutcome.Moved(it.getKey())));
+    return fates;
+  }
+}
