@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
-/** Adds up all accounts again and again in read-only transactions; the total never changes. */
+/// Adds up all accounts again and again in read-only transactions; the total never changes.
 final class BankAuditor implements Callable<Void> {
   private static final long PAUSE_MILLIS = 100;
 

@@ -11,11 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What must hold when all is quiet: the total is conserved; every balance is the first one plus
- * what the transfers' rows say; every acknowledged transfer has its row; no row is there that
- * nobody sent.
- */
+/// What must hold when all is quiet: the total is conserved; every balance is the first one plus
+/// what the transfers' rows say; every acknowledged transfer has its row; no row is there that
+/// nobody sent.
 final class BankCheck {
   private static final int SHOWN_MAX = 10;
 
@@ -24,7 +22,7 @@ final class BankCheck {
 
   private BankCheck() {}
 
-  /** Reads both tables in one snapshot. Ids of other runs may be present. */
+  /// Reads both tables in one snapshot. Ids of other runs may be present.
   static BankCheck run(Connection connection, int accounts, Transfers transfers, long firstId)
       throws SQLException {
     BankCheck check = new BankCheck();
@@ -41,7 +39,7 @@ final class BankCheck {
     return check;
   }
 
-  /** One sentence each; empty when all is well. */
+  /// One sentence each; empty when all is well.
   List<String> violations() {
     return violations;
   }

@@ -9,10 +9,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import javax.sql.DataSource;
 
-/**
- * Transfers between random accounts, one after the other. A transfer that certainly did not happen
- * is tried again; one whose COMMIT got no answer is noted as open and left alone.
- */
+/// Transfers between random accounts, one after the other. A transfer that certainly did not happen
+/// is tried again; one whose COMMIT got no answer is noted as open and left alone.
 final class BankClient implements Callable<Void> {
   private static final long PAUSE_MILLIS_MAX = 200;
 
@@ -98,7 +96,7 @@ final class BankClient implements Callable<Void> {
     }
   }
 
-  /** The server said in so many words that the transaction was rolled back. */
+  /// The server said in so many words that the transaction was rolled back.
   private static boolean isDefinite(SQLException failure) {
     String state = failure.getSQLState();
     return state != null && state.startsWith("40") && !state.equals("40003");

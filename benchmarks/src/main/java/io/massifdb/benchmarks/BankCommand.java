@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload bank}: transfers, an auditor beside them, and a check at the end. */
+/// `massif workload bank`: transfers, an auditor beside them, and a check at the end.
 @Command(
     name = "bank",
     description = "Transfers between accounts; the total must be conserved.",
@@ -89,7 +89,7 @@ final class BankCommand implements Callable<Integer> {
         auditor.audits(), transfers.unknown().size());
   }
 
-  /** Tries for a while: the last thing a test did may have been to kill a node. */
+  /// Tries for a while: the last thing a test did may have been to kill a node.
   private int check(DataSource dataSource, long firstId, Transfers transfers)
       throws SQLException, InterruptedException {
     for (int attempt = 1; ; attempt++) {

@@ -4,14 +4,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** Accounts of 1,000 each, and a row for every transfer. */
+/// Accounts of 1,000 each, and a row for every transfer.
 final class BankTables {
   static final long FIRST_BALANCE = 1000;
   private static final int ROWS_PER_INSERT = 500;
 
   private BankTables() {}
 
-  /** Drops and loads; the accounts' table is split evenly where the server knows ranges. */
+  /// Drops and loads; the accounts' table is split evenly where the server knows ranges.
   static void load(Connection connection, int accounts, int ranges) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.executeUpdate("DROP TABLE IF EXISTS bank_transfers");

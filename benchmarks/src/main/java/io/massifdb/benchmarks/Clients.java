@@ -11,17 +11,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** Runs clients side by side for a time, with a line of progress every few seconds. */
+/// Runs clients side by side for a time, with a line of progress every few seconds.
 final class Clients {
   private static final Duration PROGRESS_EVERY = Duration.ofSeconds(5);
 
-  /** How long a client may take to come back after the end; more means that something hangs. */
+  /// How long a client may take to come back after the end; more means that something hangs.
   private static final Duration COME_BACK_WITHIN = Duration.ofMinutes(2);
 
   private final AtomicBoolean stop = new AtomicBoolean();
   private final List<Callable<Void>> clients = new ArrayList<>();
 
-  /** Clients look at this before each unit of work. */
+  /// Clients look at this before each unit of work.
   boolean running() {
     return !stop.get();
   }
@@ -30,7 +30,7 @@ final class Clients {
     clients.add(client);
   }
 
-  /** The failure of the first client that failed is thrown. */
+  /// The failure of the first client that failed is thrown.
   void run(LoadOptions options, Measurement measurement) throws Exception {
     try (ExecutorService executor = Executors.newThreadPerTaskExecutor(Thread::new)) {
       List<Future<Void>> results = clients.stream().map(executor::submit).toList();

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload kv}: reads and updates of single rows, each its own transaction. */
+/// `massif workload kv`: reads and updates of single rows, each its own transaction.
 @Command(
     name = "kv",
     description = "Point reads and updates by primary key.",
@@ -78,7 +78,7 @@ final class KeyValueCommand implements Callable<Integer> {
     }
   }
 
-  /** Keeps one connection with its prepared statements; takes a new one when that is lost. */
+  /// Keeps one connection with its prepared statements; takes a new one when that is lost.
   private Void client(DataSource dataSource, Clients clients, Measurement measurement) {
     while (clients.running()) {
       try (Connection connection = dataSource.getConnection()) {

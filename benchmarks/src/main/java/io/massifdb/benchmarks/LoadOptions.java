@@ -10,7 +10,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that all loads share, and the pool of connections that they ask for. */
+/// The options that all loads share, and the pool of connections that they ask for.
 final class LoadOptions {
   private static final Duration CONNECT_PATIENCE = Duration.ofSeconds(30);
 
@@ -65,7 +65,7 @@ final class LoadOptions {
     return url.startsWith("jdbc:massif:");
   }
 
-  /** Connections without autocommit: one for each client and two for those who look on. */
+  /// Connections without autocommit: one for each client and two for those who look on.
   HikariDataSource open() throws SQLException {
     if (connections < 1 || connections > 1000 || seconds < 0) {
       throw new SQLException("--connections takes 1 to 1000, --seconds 0 or more", "22023");

@@ -8,12 +8,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.HdrHistogram.Histogram;
 
-/**
- * What the clients of a load count together. Thread-safe.
- *
- * <p>The longest stall is the longest time in which no client succeeded: what an application as a
- * whole notices of a node's death.
- */
+/// What the clients of a load count together. Thread-safe.
+///
+/// The longest stall is the longest time in which no client succeeded: what an application as a
+/// whole notices of a node's death.
 final class Measurement {
   private static final long LATENCY_MICROS_MAX = 600_000_000L;
 
@@ -26,7 +24,7 @@ final class Measurement {
   private long longestStallNanos;
   private long endNanos = startNanos;
 
-  /** One unit of work that succeeded now and began at the given time. */
+  /// One unit of work that succeeded now and began at the given time.
   void success(long begunNanos) {
     long now = System.nanoTime();
     lock.lock();
@@ -51,7 +49,7 @@ final class Measurement {
     retries.incrementAndGet();
   }
 
-  /** No success is expected any more. */
+  /// No success is expected any more.
   void end() {
     lock.lock();
     try {
@@ -71,7 +69,7 @@ final class Measurement {
     }
   }
 
-  /** The figures in one line. */
+  /// The figures in one line.
   String report(String unit) {
     lock.lock();
     try {

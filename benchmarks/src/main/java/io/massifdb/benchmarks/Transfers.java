@@ -3,7 +3,7 @@ package io.massifdb.benchmarks;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Which transfers the server acknowledged, and of which the client does not know. */
+/// Which transfers the server acknowledged, and of which the client does not know.
 final class Transfers {
   private final Set<Long> acknowledged = ConcurrentHashMap.newKeySet();
   private final Set<Long> unknown = ConcurrentHashMap.newKeySet();
@@ -12,7 +12,7 @@ final class Transfers {
     acknowledged.add(id);
   }
 
-  /** The connection was lost in COMMIT and nobody could tell the outcome. */
+  /// The connection was lost in COMMIT and nobody could tell the outcome.
   void leaveOpen(long id) {
     unknown.add(id);
   }

@@ -12,7 +12,7 @@ import java.util.logging.Logger;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code massif workload}. Exit code 0: fine; 1: failed or an invariant is broken; 2: usage. */
+/// `massif workload`. Exit code 0: fine; 1: failed or an invariant is broken; 2: usage.
 @Command(
     name = "massif workload",
     description = "Load generators over JDBC.",
@@ -29,18 +29,18 @@ import picocli.CommandLine.Command;
       LogLoadCommand.class
     })
 public final class Workload {
-  /** Strong reference: the logging framework keeps its own weakly. */
+  /// Strong reference: the logging framework keeps its own weakly.
   private static final Logger POOL_LOG = Logger.getLogger("com.zaxxer.hikari");
 
   private Workload() {}
 
-  /** Ends the process with the exit code. */
+  /// Ends the process with the exit code.
   public static void main(String... arguments) {
     POOL_LOG.setLevel(Level.SEVERE);
     System.exit(run(arguments));
   }
 
-  /** Runs the command and returns its exit code. */
+  /// Runs the command and returns its exit code.
   public static int run(String... arguments) {
     CommandLine commands = new CommandLine(new Workload());
     ServiceLoader.load(AdditionalLoad.class).forEach(commands::addSubcommand);

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class PersistentMapTest {
-  /** With 3 hashes, most priorities are equal. */
+  /// With 3 hashes, most priorities are equal.
   @ParameterizedTest
   @ValueSource(ints = {3, 1_000})
   void agreesWithATreeMap(int hashes) {

@@ -57,16 +57,16 @@ public record DdlContext(
     /// Evaluates an expression without columns, and returns its value as text, or null for NULL.
     @Nullable String text(String sql, SqlType type);
 
-    /** The type of an expression over a row of the table, as the transaction sees it now. */
+    /// The type of an expression over a row of the table, as the transaction sees it now.
     SqlType type(String sql, TableDescriptor table);
 
     /// Binds a domain's condition, in which VALUE becomes column 0.
     Expression condition(String sql, SqlType type);
 
-    /** Binds and prints definitions as the session would under this catalog. */
+    /// Binds and prints definitions as the session would under this catalog.
     Deparser deparser(CatalogSnapshot catalog);
 
-    /** Whether the cluster may store the feature. */
+    /// Whether the cluster may store the feature.
     boolean isActive(FormatFeature feature);
   }
 
@@ -268,7 +268,7 @@ public record DdlContext(
     return schema;
   }
 
-  /** The schema to which SET SCHEMA moves the relation. */
+  /// The schema to which SET SCHEMA moves the relation.
   public SchemaDescriptor destination(Relation relation, String schemaName) {
     if (CatalogNames.isTemporary(schemaName) && !(relation instanceof TypeDescriptor)) {
       var _ = creatable(schema(schemaName));
@@ -286,7 +286,7 @@ public record DdlContext(
     return CatalogNames.isForeignTemporary(schema.name(), searchPath);
   }
 
-  /** Keeps roles out of other sessions' temporary schemas; a superuser may have to clean one up. */
+  /// Keeps roles out of other sessions' temporary schemas; a superuser may have to clean one up.
   public void requireUsable(SchemaDescriptor schema) {
     if (isForeignTemporary(schema) && !rights().isUnrestricted()) {
       throw Rights.denied("schema", schema.name());
@@ -346,7 +346,7 @@ public record DdlContext(
     return resolveForColumn(type).withoutTableNames();
   }
 
-  /** As {@link #resolve}, but a table's row type keeps its name. */
+  /// As [#resolve], but a table's row type keeps its name.
   public SqlType resolveForColumn(SqlType type) {
     Collation written = type.statedCollation();
     if (written != null && written.isByCodePoints()) {
@@ -401,7 +401,7 @@ public record DdlContext(
 
   public record FoundIndex(TableDescriptor table, IndexDescriptor index) {}
 
-  /** Tables, views, sequences and indexes share one name space in a schema. */
+  /// Tables, views, sequences and indexes share one name space in a schema.
   public boolean isTaken(long schemaId, String name) {
     return catalog.holderOfName(schemaId, name).isPresent();
   }

@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a definition changes.
- *
- * @param catalog the snapshot after it
- * @param effects what must follow in the data, and what the client is told
- */
+/// What a definition changes.
+///
+/// @param catalog the snapshot after it
+/// @param effects what must follow in the data, and what the client is told
 public record SchemaChange(CatalogSnapshot catalog, List<Effect> effects) {
   public SchemaChange {
     effects = List.copyOf(effects);

@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code massif demo}: a cluster in this process, sample data, and a shell on it. */
+/// `massif demo`: a cluster in this process, sample data, and a shell on it.
 @Command(
     name = "massif demo",
     description = "A local cluster in one process, with sample data and a shell.",
@@ -72,13 +72,13 @@ public final class Demo implements Callable<Integer> {
 
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
-  /** For the training run of the start-up cache: the milliseconds that each load runs. */
+  /// For the training run of the start-up cache: the milliseconds that each load runs.
   @Option(names = "--exercise", hidden = true)
   private int exerciseMillis;
 
   private Demo() {}
 
-  /** Ends the process with 0, 1 (failed) or 2 (bad usage). */
+  /// Ends the process with 0, 1 (failed) or 2 (bad usage).
   public static void main(String[] arguments) {
     ProcessExit.arm();
     System.exit(
@@ -121,10 +121,8 @@ public final class Demo implements Callable<Integer> {
     }
   }
 
-  /**
-   * Generated queries for the planner, then reads, updates, commits in one range and in several,
-   * and batches, each for some seconds.
-   */
+  /// Generated queries for the planner, then reads, updates, commits in one range and in several,
+  /// and batches, each for some seconds.
   private int exercise(String url) {
     Fuzz.run(
         System.out,
@@ -200,7 +198,7 @@ public final class Demo implements Callable<Integer> {
     }
   }
 
-  /** Once: a kept cluster has the tables already. */
+  /// Once: a kept cluster has the tables already.
   private static void loadSample(String url) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url, "massif", "");
         Statement statement = connection.createStatement()) {

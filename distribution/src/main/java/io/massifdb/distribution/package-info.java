@@ -1,4 +1,4 @@
-/** The released class path, the demo, and the tests over processes and over the repository. */
+/// The released class path, the demo, and the tests over processes and over the repository.
 @NullMarked
 package io.massifdb.distribution;
 

@@ -6,15 +6,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Who may import whom, as data. THINK HARD ABOUT THE LAYERING before adding an arrow: it must be
- * drawn in ARCHITECTURE.md too.
- *
- * <p>An arrow lets a module reach what its target may reach: {@code planner -> systemcatalog}
- * brings {@code expression} and {@code kvapi} along.
- */
+/// Who may import whom, as data. THINK HARD ABOUT THE LAYERING before adding an arrow: it must be
+/// drawn in ARCHITECTURE.md too.
+///
+/// An arrow lets a module reach what its target may reach: `planner -> systemcatalog` brings
+/// `expression` and `kvapi` along.
 final class Arrows {
-  /** Package names below io.massifdb; {@code jdbc.spi} is the part of the driver for servers. */
+  /// Package names below io.massifdb; `jdbc.spi` is the part of the driver for servers.
   private static final Map<String, List<String>> DRAWN = drawn();
 
   private Arrows() {}
@@ -56,7 +54,7 @@ final class Arrows {
     return DRAWN.keySet();
   }
 
-  /** The module itself and everything that arrows lead to from it. */
+  /// The module itself and everything that arrows lead to from it.
   static Set<String> reachable(String module) {
     Set<String> reached = new TreeSet<>();
     collect(module, reached);
@@ -72,7 +70,7 @@ final class Arrows {
     }
   }
 
-  /** The module that a package belongs to, or the empty text for foreign ones. */
+  /// The module that a package belongs to, or the empty text for foreign ones.
   static String moduleOf(String packageName) {
     if (!packageName.startsWith("io.massifdb.")) {
       return "";

@@ -3,10 +3,8 @@ package io.massifdb.distribution;
 import java.util.List;
 import java.util.Set;
 
-/**
- * The JDK's ways around the seams. A call is judged by its owner, its name and the parameters: a
- * wait is banned when it is timed, a start of work when it names no executor.
- */
+/// The JDK's ways around the seams. A call is judged by its owner, its name and the parameters: a
+/// wait is banned when it is timed, a start of work when it names no executor.
 final class BannedCalls {
   private static final Set<String> TIME_SOURCES =
       Set.of(
@@ -69,7 +67,7 @@ final class BannedCalls {
 
   private BannedCalls() {}
 
-  /** Why the call is banned, or the empty text. */
+  /// Why the call is banned, or the empty text.
   static String reason(String owner, String method, List<String> parameters) {
     if (isRealTime(owner, method)) {
       return "real time: use Clock";

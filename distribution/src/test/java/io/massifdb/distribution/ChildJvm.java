@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How a class of the tests ended in a JVM of its own. */
+/// How a class of the tests ended in a JVM of its own.
 record ChildJvm(int exitCode, String output) {
   static ChildJvm run(Class<?> main, Path directory, Duration patience, String... options)
       throws Exception {

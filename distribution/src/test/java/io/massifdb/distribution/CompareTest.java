@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second MassifDB stands in for PostgreSQL. */
+/// A second MassifDB stands in for PostgreSQL.
 @Timeout(120)
 class CompareTest {
   private static final String THEIRS = "jdbc:massif:embedded:mem:theirs";

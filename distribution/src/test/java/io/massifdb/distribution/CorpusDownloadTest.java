@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code InstallIT} downloads the real jar. */
+/// `InstallIT` downloads the real jar.
 class CorpusDownloadTest {
   @TempDir private Path directory;
 

@@ -27,10 +27,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Debezium's embedded engine, in a process of its own, follows a cluster under load while nodes are
- * killed. It is then killed itself in the middle of a large transaction.
- */
+/// Debezium's embedded engine, in a process of its own, follows a cluster under load while nodes
+/// are killed. It is then killed itself in the middle of a large transaction.
 @Tag("long")
 @Tag("streams")
 @Timeout(600)
@@ -87,7 +85,7 @@ class DebeziumTest {
     }
   }
 
-  /** From {@code -Dmassif.debezium=FILE}, or else resolved by Maven. */
+  /// From `-Dmassif.debezium=FILE`, or else resolved by Maven.
   private String classPath() throws Exception {
     String given = System.getProperty("massif.debezium");
     Path file = given == null ? directory.resolve("class-path") : Path.of(given);
@@ -132,9 +130,7 @@ class DebeziumTest {
     return engine;
   }
 
-  /**
-   * Reads all that the engine has printed, also after its death: it may have stored that offset.
-   */
+  /// Reads all that the engine has printed, also after its death: it may have stored that offset.
   private void apply(Process engine) {
     ObjectMapper json = new ObjectMapper();
     try (BufferedReader lines = engine.inputReader(UTF_8)) {
@@ -166,7 +162,7 @@ class DebeziumTest {
     assertThat(surplus.stream().limit(20)).as("of %d surplus rows", surplus.size()).isEmpty();
   }
 
-  /** Gives each connection to the first node that is up, so that the kills hit the stream. */
+  /// Gives each connection to the first node that is up, so that the kills hit the stream.
   private static void balance(ServerSocket balancer, StreamedBank bank) {
     try {
       while (true) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Backups and restores over real processes. {@code -Dmassif.rows} sizes the large table. */
+/// Backups and restores over real processes. `-Dmassif.rows` sizes the large table.
 @Tag("long")
 @Tag("backup")
 @Timeout(900)
@@ -131,7 +131,7 @@ class DisasterRecoveryTest {
     }
   }
 
-  /** Returns a summary of its rows, and drops it. */
+  /// Returns a summary of its rows, and drops it.
   private String backUpLargeTable(Connection admin) throws SQLException {
     run(
         admin,
@@ -176,7 +176,7 @@ class DisasterRecoveryTest {
     }
   }
 
-  /** The first value; null if there is no row. */
+  /// The first value; null if there is no row.
   private static @Nullable String value(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet rows = statement.executeQuery(sql)) {

@@ -14,9 +14,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Documents name types, files and modules that exist. */
+/// Documents name types, files and modules that exist.
 class DocumentsTest {
-  /** A type in backquotes, with members or nested types after it: `Raft.Node#step(x)`. */
+  /// A type in backquotes, with members or nested types after it: `Raft.Node#step(x)`.
   private static final Pattern TYPE =
       Pattern.compile("`(?:[a-z][a-z0-9]*\\.)*([A-Z][a-z0-9]+[A-Za-z0-9]*)(?:[.#(][^`]*)?`");
 
@@ -27,7 +27,7 @@ class DocumentsTest {
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z][A-Za-z0-9]*)");
 
-  /** Words in backquotes that are somebody else's types, or no types at all. */
+  /// Words in backquotes that are somebody else's types, or no types at all.
   private static final Set<String> FOREIGN =
       Set.of(
           "AssertionError",
@@ -103,7 +103,7 @@ class DocumentsTest {
     assertThat(wrong).isEmpty();
   }
 
-  /** As GitHub derives them from the headings. */
+  /// As GitHub derives them from the headings.
   private static List<String> anchors(Path document) {
     return HEADING
         .matcher(prose(document))

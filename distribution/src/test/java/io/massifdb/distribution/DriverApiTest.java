@@ -29,13 +29,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * A program written for the driver of the last release still links and compiles, says japicmp. That
- * driver is compiled from the Git history, so the check needs no stored jar and no network.
- */
+/// A program written for the driver of the last release still links and compiles, says japicmp.
+/// That driver is compiled from the Git history, so the check needs no stored jar and no network.
 @Tag("slow")
 class DriverApiTest {
-  /** The commit of the last release; a release moves it. */
+  /// The commit of the last release; a release moves it.
   private static final String RELEASE =
       Repository.read(Repository.root().resolve(".ci/last-release")).strip();
 
@@ -68,7 +66,7 @@ class DriverApiTest {
     assertThat(incompatibilities(release(UnaryOperator.identity()))).isEmpty();
   }
 
-  /** Had the release had one more method, today's driver would have removed it. */
+  /// Had the release had one more method, today's driver would have removed it.
   @Test
   void aRemovedMethodIsFound() throws IOException {
     String head = "public final class MassifDataSource implements DataSource {";
@@ -78,7 +76,7 @@ class DriverApiTest {
         .containsPattern("REMOVED METHOD: .* vanished\\(\\)");
   }
 
-  /** The report of japicmp on the classes with an incompatible change; empty without any. */
+  /// The report of japicmp on the classes with an incompatible change; empty without any.
   private static String incompatibilities(Path release) {
     Options options = Options.newDefault();
     options.setAccessModifier(AccessModifier.PROTECTED);
@@ -119,7 +117,7 @@ class DriverApiTest {
     return jar(classes);
   }
 
-  /** Only Spring calls the package {@code spring}, and this module has no Spring to compile it. */
+  /// Only Spring calls the package `spring`, and this module has no Spring to compile it.
   private static boolean isCompared(Path file) {
     return file.toString().endsWith(".java") && !file.getParent().endsWith("spring");
   }

@@ -12,10 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Every Java file is as google-java-format writes it. With {@code -Dtidy.fix=true} the test writes
- * the files instead of complaining.
- */
+/// Every Java file is as google-java-format writes it. With `-Dtidy.fix=true` the test writes the
+/// files instead of complaining.
 @Tag("slow")
 class FormatTest {
   private static final boolean FIX = Boolean.getBoolean("tidy.fix");

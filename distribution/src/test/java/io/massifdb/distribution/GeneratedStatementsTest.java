@@ -14,12 +14,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Generated statements of a fixed seed, answered by an embedded node and by PostgreSQL alike.
- *
- * <p>{@code -Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K} runs others; {@code ./massif fuzz} runs
- * them on servers that are there already.
- */
+/// Generated statements of a fixed seed, answered by an embedded node and by PostgreSQL alike.
+///
+/// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.queries=K` runs others; `./massif fuzz` runs them on servers
+/// that are there already.
 @Tag("slow")
 class GeneratedStatementsTest {
   @Test
@@ -54,7 +52,7 @@ class GeneratedStatementsTest {
     }
   }
 
-  /** The same asked in two ways, and under other plans: needs no PostgreSQL. */
+  /// The same asked in two ways, and under other plans: needs no PostgreSQL.
   @Test
   void areAnsweredAlikeHoweverAsked() {
     ByteArrayOutputStream report = new ByteArrayOutputStream();

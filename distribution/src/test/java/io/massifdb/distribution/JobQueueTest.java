@@ -27,16 +27,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * PGMQ, a queue that is written in PL/pgSQL, on three processes, each of which is killed in turn.
- * {@code -Dmassif.pgmq} names its script {@code pgmq.sql}.
- */
+/// PGMQ, a queue that is written in PL/pgSQL, on three processes, each of which is killed in turn.
+/// `-Dmassif.pgmq` names its script `pgmq.sql`.
 @EnabledIfSystemProperty(named = "massif.pgmq", matches = ".+")
 class JobQueueTest {
   private static final int WORKERS = 4;
   private static final int JOBS_BETWEEN_FAULTS = 200;
 
-  /** The table of effects has no key, so a job that ran twice would show. */
+  /// The table of effects has no key, so a job that ran twice would show.
   private static final String APPLICATION =
       """
       SELECT pgmq.create('jobs');
@@ -146,7 +144,7 @@ class JobQueueTest {
     }
   }
 
-  /** A lost connection, a conflict or an unknown outcome is expected; other errors are not. */
+  /// A lost connection, a conflict or an unknown outcome is expected; other errors are not.
   private Void repeat(HikariDataSource pool, Step step) throws SQLException {
     while (!stop.get()) {
       try (Connection connection = pool.getConnection()) {

@@ -28,10 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three nodes in processes of their own, a pool of connections over all of them, transfers; then
- * kill -9 of the node through which the cluster was initialised.
- */
+/// Three nodes in processes of their own, a pool of connections over all of them, transfers; then
+/// kill -9 of the node through which the cluster was initialised.
 @Tag("slow")
 class KilledNodeTest {
   private static final int CLIENTS = 4;
@@ -41,7 +39,7 @@ class KilledNodeTest {
   private static final int TRANSFERS_AFTER = 40;
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** Longest time without a transfer that is still "a few seconds" on a busy machine. */
+  /// Longest time without a transfer that is still "a few seconds" on a busy machine.
   private static final Duration UNAVAILABLE_MAX = Duration.ofSeconds(20);
 
   @TempDir private Path directory;
@@ -148,7 +146,7 @@ class KilledNodeTest {
         && !e.getSQLState().equals("40003");
   }
 
-  /** Over both ranges of the accounts: always two participants and more. */
+  /// Over both ranges of the accounts: always two participants and more.
   private static void transfer(Connection connection, long id) throws SQLException {
     ThreadLocalRandom random = ThreadLocalRandom.current();
     int from = 1 + random.nextInt(ACCOUNTS / 2 - 1);

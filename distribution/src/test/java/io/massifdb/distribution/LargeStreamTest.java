@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 import org.postgresql.replication.PGReplicationStream;
 
-/** A large transaction streams beside other load, through nodes with 384 MiB of heap. */
+/// A large transaction streams beside other load, through nodes with 384 MiB of heap.
 @Tag("long")
 @Tag("streams")
 @Timeout(600)

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Who may import whom, and who may touch which library. */
+/// Who may import whom, and who may touch which library.
 class LayerTest {
   private static final String CYCLE_EXCEPTIONS = "packages-in-cycles.txt";
   private static final int CYCLE_EXCEPTIONS_MAX = 40;
@@ -159,7 +159,7 @@ class LayerTest {
     assertThat(wrong).isEmpty();
   }
 
-  /** Generated messages and what generated messages are made of. */
+  /// Generated messages and what generated messages are made of.
   private static boolean isGenerated(JavaClass type) {
     String name = type.getPackageName();
     return name.startsWith("com.google.protobuf")

@@ -21,7 +21,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 
-/** Clients that move money between accounts and note each transfer, under an id from a sequence. */
+/// Clients that move money between accounts and note each transfer, under an id from a sequence.
 final class NotedTransfers implements AutoCloseable {
   private static final int ACCOUNTS = 1000;
   private static final long FIRST_BALANCE = 1000;
@@ -109,7 +109,7 @@ final class NotedTransfers implements AutoCloseable {
     }
   }
 
-  /** Throws the error that ended a client, if one did. */
+  /// Throws the error that ended a client, if one did.
   void stop() throws InterruptedException, ExecutionException {
     stopped = true;
     for (Future<?> client : clients) {
@@ -117,12 +117,12 @@ final class NotedTransfers implements AutoCloseable {
     }
   }
 
-  /** Notes which transfers the cluster itself has for a moment. */
+  /// Notes which transfers the cluster itself has for a moment.
   void expect(Statement statement, String asOf) throws SQLException {
     expected = ids(statement, asOf);
   }
 
-  /** The moment was asked for between these two times. */
+  /// The moment was asked for between these two times.
   void checkRestored(Connection connection, long askedNanos, long answeredNanos)
       throws SQLException {
     checkBalances(connection);
@@ -142,7 +142,7 @@ final class NotedTransfers implements AutoCloseable {
     }
   }
 
-  /** The total is conserved, and each balance is what the noted transfers make it. */
+  /// The total is conserved, and each balance is what the noted transfers make it.
   static void checkBalances(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet sums =
@@ -162,7 +162,7 @@ final class NotedTransfers implements AutoCloseable {
     }
   }
 
-  /** Rate and latency of the transfers that ended in a time. */
+  /// Rate and latency of the transfers that ended in a time.
   String describe(long fromNanos, long toNanos) {
     long[] nanos =
         acknowledged.stream()

@@ -14,20 +14,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * Transfers through HikariCP by clients that never retry, in transaction blocks and in autocommit
- * mode. Each transfer leaves a row, so that the acknowledged ones can be counted in the end.
- */
+/// Transfers through HikariCP by clients that never retry, in transaction blocks and in autocommit
+/// mode. Each transfer leaves a row, so that the acknowledged ones can be counted in the end.
 final class PooledBank implements AutoCloseable {
   private static final int ACCOUNTS = 2000;
   private static final int BALANCE = 100;
 
-  /** What the clients have seen since the last look. */
+  /// What the clients have seen since the last look.
   record Stretch(
       long transfers, long longestPauseMillis, long slowestMillis, List<String> errors) {}
 
   private interface Transfer {
-    /** Returns how many rows it has left. */
+    /// Returns how many rows it has left.
     int run(Connection connection, Random random) throws SQLException, InterruptedException;
   }
 
@@ -127,7 +125,7 @@ final class PooledBank implements AutoCloseable {
     }
   }
 
-  /** Holds its connection without using it, at times longer than a draining node waits. */
+  /// Holds its connection without using it, at times longer than a draining node waits.
   private int slowBatch(Connection connection, Random random)
       throws SQLException, InterruptedException {
     try (PreparedStatement note =
@@ -158,7 +156,7 @@ final class PooledBank implements AutoCloseable {
     errors.add(e.getSQLState() + " " + e.getMessage());
   }
 
-  /** Waits for some more transfers, so that a pause that has begun is counted. */
+  /// Waits for some more transfers, so that a pause that has begun is counted.
   Stretch look() throws InterruptedException {
     for (long wanted = transfers() + 25; transfers() < wanted; ) {
       Thread.sleep(20);
@@ -182,7 +180,7 @@ final class PooledBank implements AutoCloseable {
     return transfers;
   }
 
-  /** Ends the load. The money is all there, and each acknowledged transfer exactly once. */
+  /// Ends the load. The money is all there, and each acknowledged transfer exactly once.
   void check() throws SQLException, InterruptedException {
     stopped = true;
     for (Thread client : clients) {

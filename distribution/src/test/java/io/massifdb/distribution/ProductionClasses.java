@@ -4,7 +4,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 
-/** All compiled main classes of the repository, read once. */
+/// All compiled main classes of the repository, read once.
 final class ProductionClasses {
   private static final JavaClasses ALL =
       new ClassFileImporter()

@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The source tree that this module is part of, without what a build or a tool leaves in it. */
+/// The source tree that this module is part of, without what a build or a tool leaves in it.
 final class Repository {
   private static final Set<String> NOT_SOURCES =
       Set.of("target", ".git", ".idea", ".vscode", ".massif", "node_modules");
 
   private Repository() {}
 
-  /** The top folder: the parent of this module's folder, in which surefire starts the tests. */
+  /// The top folder: the parent of this module's folder, in which surefire starts the tests.
   static Path root() {
     Path root = Path.of("").toAbsolutePath().getParent();
     if (root == null || !Files.isRegularFile(root.resolve("massif"))) {
@@ -28,7 +28,7 @@ final class Repository {
     return root;
   }
 
-  /** All files whose name ends so, in path order. */
+  /// All files whose name ends so, in path order.
   static List<Path> files(String suffix) {
     List<Path> found = new ArrayList<>();
     try {
@@ -48,7 +48,7 @@ final class Repository {
     }
   }
 
-  /** The path as a reader of the repository knows it. */
+  /// The path as a reader of the repository knows it.
   static String name(Path file) {
     return root().relativize(file).toString();
   }

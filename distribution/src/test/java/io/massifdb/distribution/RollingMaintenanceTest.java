@@ -16,11 +16,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three real processes are restarted and upgraded one at a time under {@link PooledBank}. The
- * property {@code massif.previous} names the launcher of the last release, and {@code massif.rows}
- * says how many rows a node misses while it is down.
- */
+/// Three real processes are restarted and upgraded one at a time under [PooledBank]. The property
+/// `massif.previous` names the launcher of the last release, and `massif.rows` says how many rows a
+/// node misses while it is down.
 @Tag("long")
 @Tag("upgrade")
 @Timeout(900)
@@ -142,7 +140,7 @@ class RollingMaintenanceTest {
     bank.execute("ALTER TABLE " + table + " SPLIT AT VALUES (250)");
   }
 
-  /** Reports the stop and the start of each node apart: a new JVM is slow at first. */
+  /// Reports the stop and the start of each node apart: a new JVM is slow at first.
   private void roll(Cluster nodes, PooledBank bank, @Nullable String build, int... order)
       throws Exception {
     for (int node : order) {

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The index of scenarios names each rule and scenario, and tests that exist. */
+/// The index of scenarios names each rule and scenario, and tests that exist.
 class ScenarioIndexTest {
   private static final Pattern TEST = Pattern.compile("`(\\w+)\\.(\\w+)`");
 

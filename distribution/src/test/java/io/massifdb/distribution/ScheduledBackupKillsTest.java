@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A schedule goes on while each of three processes is killed in turn. */
+/// A schedule goes on while each of three processes is killed in turn.
 @Tag("long")
 @Tag("backup")
 class ScheduledBackupKillsTest {
@@ -88,7 +88,7 @@ class ScheduledBackupKillsTest {
     return Files.isRegularFile(file) && name.matches("program.*|backups/.*|data./audit/.*");
   }
 
-  /** Until the schedule has a backup of a moment after this call began. */
+  /// Until the schedule has a backup of a moment after this call began.
   private void awaitBackup() throws Exception {
     Instant begun = Instant.now();
     String last = "";

@@ -18,10 +18,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * The domain reaches time, randomness, threads, network, disk and engine through the seams of
- * kv-api alone; only so can the simulation own them.
- */
+/// The domain reaches time, randomness, threads, network, disk and engine through the seams of
+/// kv-api alone; only so can the simulation own them.
 class SeamTest {
   private static final Set<String> MODULES =
       Set.of(
@@ -43,7 +41,7 @@ class SeamTest {
           "changefeed",
           "server");
 
-  /** The production twins of the seams, and the edges of the process. */
+  /// The production twins of the seams, and the edges of the process.
   private static final List<String> EXEMPT_PACKAGES =
       List.of(
           "io.massifdb.rangestore.engine",

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A statement that leaves many small things in its session fails before the heap is full. */
+/// A statement that leaves many small things in its session fails before the heap is full.
 @Tag("slow")
 class SmallHeapTest {
   @Test

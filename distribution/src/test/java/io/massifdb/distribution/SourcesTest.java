@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Rules that the text of a source file can break. */
+/// Rules that the text of a source file can break.
 class SourcesTest {
-  /** Marks of work left over; spelled in two halves so that this file is none. */
+  /// Marks of work left over; spelled in two halves so that this file is none.
   private static final Pattern LEFT_OVER = Pattern.compile("\\b(TO" + "DO|FIX" + "ME|XX" + "X)\\b");
 
   private static final Pattern TITLE = Pattern.compile("(?m)^# ");

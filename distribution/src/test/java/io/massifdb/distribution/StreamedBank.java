@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
-/** Three real nodes with a bank under load, and the faults that a change stream must outlast. */
+/// Three real nodes with a bank under load, and the faults that a change stream must outlast.
 final class StreamedBank implements AutoCloseable {
   static final int NODES = 3;
   static final int ACCOUNTS = 5000;
@@ -50,7 +50,7 @@ final class StreamedBank implements AutoCloseable {
     }
   }
 
-  /** A failed transfer may or may not have committed. The source's final rows say which. */
+  /// A failed transfer may or may not have committed. The source's final rows say which.
   private void transfer(Random random) {
     while (!stopped) {
       try (Connection session = DriverManager.getConnection(nodes.url(), "massif", "");
@@ -75,7 +75,7 @@ final class StreamedBank implements AutoCloseable {
     }
   }
 
-  /** Kills the first nodes in turn, and splits ranges in between. The last one stays down. */
+  /// Kills the first nodes in turn, and splits ranges in between. The last one stays down.
   void injectFaults(int kills, Callable<Long> consumed) throws Exception {
     for (int node = 1; node <= kills; node++) {
       run("ALTER TABLE accounts SPLIT AT VALUES (" + (1000 * node - 300) + ")");
@@ -125,7 +125,7 @@ final class StreamedBank implements AutoCloseable {
     return rows(nodes.url(), sql);
   }
 
-  /** The first column. */
+  /// The first column.
   static List<String> rows(String url, String sql) throws SQLException {
     try (Connection session = DriverManager.getConnection(url, "massif", "");
         java.sql.Statement statement = session.createStatement();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A PostgreSQL 15 subscriber follows a cluster under load while nodes are killed. */
+/// A PostgreSQL 15 subscriber follows a cluster under load while nodes are killed.
 @Tag("long")
 @Tag("streams")
 @Timeout(400)

@@ -82,7 +82,7 @@ class TpccTest {
     return values;
   }
 
-  /** A second on a slow machine may not reach every kind. */
+  /// A second on a slow machine may not reach every kind.
   private static void runOneDeck() throws SQLException {
     List<Kind> kinds = new ArrayList<>();
     Terminal terminal = new Terminal(Scale.of(2, 100), 0);

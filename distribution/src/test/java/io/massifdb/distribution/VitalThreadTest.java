@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node does not stay up without a thread that it needs. */
+/// A node does not stay up without a thread that it needs.
 @Timeout(180)
 @Tag("slow")
 class VitalThreadTest {
@@ -59,7 +59,7 @@ class VitalThreadTest {
     assertThat(child.output()).contains("filling the heap", "a node has failed");
   }
 
-  /** Runs a node and takes all memory, so that the node's own threads die. */
+  /// Runs a node and takes all memory, so that the node's own threads die.
   static final class FullHeap {
     static Object[] kept = {};
 

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** What {@link MassifTest} does. */
+/// What [MassifTest] does.
 final class MassifExtension
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, ParameterResolver {
   private static final Namespace NAMESPACE = Namespace.create(MassifExtension.class);
 
-  /** JUnit closes it with its store: by the first interface up to 5.12, then by the second. */
+  /// JUnit closes it with its store: by the first interface up to 5.12, then by the second.
   @SuppressWarnings("deprecation")
   private record Owned(AutoCloseable resource)
       implements ExtensionContext.Store.CloseableResource, AutoCloseable {
@@ -34,7 +34,7 @@ final class MassifExtension
     }
   }
 
-  /** Early, so that an application that the class starts finds the cluster at its full size. */
+  /// Early, so that an application that the class starts finds the cluster at its full size.
   @Override
   public void beforeAll(ExtensionContext context) {
     database(context);
@@ -61,7 +61,7 @@ final class MassifExtension
         && !isAutowired(parameter);
   }
 
-  /** Spring resolves those, and JUnit refuses a parameter that two extensions claim. */
+  /// Spring resolves those, and JUnit refuses a parameter that two extensions claim.
   private static boolean isAutowired(ParameterContext parameter) {
     return Stream.of(
             parameter.getParameter().getAnnotations(),
@@ -111,7 +111,7 @@ final class MassifExtension
     }
   }
 
-  /** A nested class has the annotation of the nearest class around it. */
+  /// A nested class has the annotation of the nearest class around it.
   private static MassifTest settings(ExtensionContext context) {
     return AnnotationSupport.findAnnotation(context.getTestClass(), MassifTest.class)
         .orElseGet(() -> settings(context.getParent().orElseThrow()));

@@ -9,29 +9,26 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/**
- * Gives each test of a class a healthy embedded cluster with a clean database.
- *
- * <pre>
- * &#64;MassifTest(init = "classpath:schema.sql")
- * class OrdersTest {
- *   &#64;Test
- *   void survivesTheLossOfANode(EmbeddedDatabase db, Connection connection) throws SQLException {
- *     db.kill(db.nodeOf(connection));
- *     ...
- *   }
- * }
- * </pre>
- *
- * <p>Tests, constructors and lifecycle methods may take an {@link
- * io.massifdb.embedded.EmbeddedDatabase}, a {@link javax.sql.DataSource} or a {@link
- * java.sql.Connection}, which the extension closes.
- *
- * <p>A cluster starts once, and serves all classes that ask for the same {@link #name} and {@link
- * #nodes}. Before each test it is {@linkplain io.massifdb.embedded.EmbeddedDatabase#reset reset},
- * and after each its faults are healed. With JUnit's parallel execution, classes with this
- * annotation still run one after the other.
- */
+/// Gives each test of a class a healthy embedded cluster with a clean database.
+///
+/// ```
+/// @MassifTest(init = "classpath:schema.sql")
+/// class OrdersTest {
+///   @Test
+///   void survivesTheLossOfANode(EmbeddedDatabase db, Connection connection) throws SQLException {
+///     db.kill(db.nodeOf(connection));
+///     ...
+///   }
+/// }
+/// ```
+///
+/// Tests, constructors and lifecycle methods may take an [io.massifdb.embedded.EmbeddedDatabase], a
+/// [javax.sql.DataSource] or a [java.sql.Connection], which the extension closes.
+///
+/// A cluster starts once, and serves all classes that ask for the same [#name] and [#nodes]. Before
+/// each test it is [reset][io.massifdb.embedded.EmbeddedDatabase#reset], and after each its faults
+/// are healed. With JUnit's parallel execution, classes with this annotation still run one after
+/// the other.
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)
@@ -39,15 +36,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ExtendWith(MassifExtension.class)
 @ResourceLock("io.massifdb.junit")
 public @interface MassifTest {
-  /** The size of the cluster, 1 to 9. Three nodes survive the loss of one. */
+  /// The size of the cluster, 1 to 9. Three nodes survive the loss of one.
   int nodes() default 3;
 
-  /** SQL scripts that run before each test: files, or {@code classpath:NAME}. */
+  /// SQL scripts that run before each test: files, or `classpath:NAME`.
   String[] init() default {};
 
-  /**
-   * Lets code that has its own configuration reach the cluster as {@code
-   * jdbc:massif:embedded:mem:NAME}. By default the extension chooses a name.
-   */
+  /// Lets code that has its own configuration reach the cluster as `jdbc:massif:embedded:mem:NAME`.
+  /// By default the extension chooses a name.
   String name() default "";
 }

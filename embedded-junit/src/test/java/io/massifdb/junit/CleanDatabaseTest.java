@@ -18,7 +18,7 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Each repetition finds nothing of the one before, and leaves as much as it can. */
+/// Each repetition finds nothing of the one before, and leaves as much as it can.
 @Timeout(120)
 @MassifTest(init = "classpath:bank.sql")
 class CleanDatabaseTest {

@@ -24,7 +24,7 @@ final class Sql {
     }
   }
 
-  /** The SQLSTATE with which a statement fails. */
+  /// The SQLSTATE with which a statement fails.
   static String failure(Connection connection, String sql) {
     try {
       run(connection, sql);

@@ -12,7 +12,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What {@link PlainJvmTest} runs in other JVMs. It closes nothing and does not call exit. */
+/// What [PlainJvmTest] runs in other JVMs. It closes nothing and does not call exit.
 final class Application {
   private Application() {}
 
@@ -36,7 +36,7 @@ final class Application {
     }
   }
 
-  /** TCP and UDP sockets of this process, listening or not; 0 where there is no /proc. */
+  /// TCP and UDP sockets of this process, listening or not; 0 where there is no /proc.
   private static long ports() throws IOException {
     Path self = Path.of("/proc/self");
     if (!Files.exists(self)) {

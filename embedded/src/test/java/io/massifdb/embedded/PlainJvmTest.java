@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An application with this module's dependencies, in a JVM that knows nothing of MassifDB. */
+/// An application with this module's dependencies, in a JVM that knows nothing of MassifDB.
 @Tag("slow")
 class PlainJvmTest {
   private static final Path JAVA = Path.of(System.getProperty("java.home"));
@@ -113,7 +113,7 @@ class PlainJvmTest {
     }
   }
 
-  /** The class path goes through the environment, so that the JVM gets no option at all. */
+  /// The class path goes through the environment, so that the JVM gets no option at all.
   private Output run(Path javaHome, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(javaHome.resolve("bin/java").toString()));
     command.addAll(List.of(arguments));

@@ -138,7 +138,7 @@ class UrlOptionsTest {
     assertThat(folder.toFile().listFiles()).containsExactly(identity.toFile());
   }
 
-  /** Runs statements on a connection of their own, and returns the first value of the last. */
+  /// Runs statements on a connection of their own, and returns the first value of the last.
   private static String query(String url, String... statements) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url);
         Statement statement = connection.createStatement()) {

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.DataSource;
 
-/** Two accounts, and transfers between them. */
+/// Two accounts, and transfers between them.
 public final class Bank {
   private final DataSource pool;
 
@@ -28,7 +28,7 @@ public final class Bank {
     }
   }
 
-  /** The runner repeats the work after a conflict, or when its node dies before the commit. */
+  /// The runner repeats the work after a conflict, or when its node dies before the commit.
   public void transfer(int from, int to, long amount) throws SQLException {
     TransactionRunner.execute(
         pool,

@@ -3,7 +3,7 @@ package example.hikari;
 import com.zaxxer.hikari.HikariDataSource;
 import java.sql.SQLException;
 
-/** Makes one transfer. One address is enough: the driver discovers the other nodes. */
+/// Makes one transfer. One address is enough: the driver discovers the other nodes.
 public final class Main {
   private Main() {}
 

@@ -1,4 +1,4 @@
-/** Transfers between accounts with plain JDBC and a HikariCP pool. */
+/// Transfers between accounts with plain JDBC and a HikariCP pool.
 @NullMarked
 package example.hikari;
 

@@ -16,7 +16,7 @@ public class Bank {
     return accounts.save(new Account(owner, balance)).getId();
   }
 
-  /** Throws {@code ConcurrencyFailureException} if a rival has changed one of the balances. */
+  /// Throws `ConcurrencyFailureException` if a rival has changed one of the balances.
   @Transactional
   public void transfer(UUID from, UUID to, long amount) {
     accounts.findById(from).orElseThrow().add(-amount);

@@ -5,7 +5,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
 
-/** Migrates the schema and makes one transfer. */
+/// Migrates the schema and makes one transfer.
 @SpringBootApplication
 public class BankApplication {
   public static void main(String[] args) {

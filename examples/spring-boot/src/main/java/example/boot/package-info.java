@@ -1,4 +1,4 @@
-/** Transfers between accounts with Spring Boot, JPA and Flyway. */
+/// Transfers between accounts with Spring Boot, JPA and Flyway.
 @NullMarked
 package example.boot;
 

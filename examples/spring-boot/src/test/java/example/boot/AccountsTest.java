@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.data.jpa.test.autoconfigure.DataJpaTest;
 
-/** A test slice uses the embedded URL as it is, and rolls each test back. */
+/// A test slice uses the embedded URL as it is, and rolls each test back.
 @DataJpaTest
 class AccountsTest {
   @Test

@@ -6,12 +6,12 @@ import io.massifdb.execution.operator.AppendOperator;
 import io.massifdb.execution.operator.ChosenPartitions;
 import io.massifdb.execution.operator.ComputeOperator;
 import io.massifdb.execution.operator.FunctionScanOperator;
-import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.Operator;
 import io.massifdb.execution.operator.OperatorBuilder;
 import io.massifdb.execution.operator.ScopedEvaluation;
 import io.massifdb.execution.operator.SingleRows;
 import io.massifdb.execution.operator.ValuesOperator;
+import io.massifdb.execution.operator.ValuesRecognizer;
 import io.massifdb.execution.operator.aggregate.AggregateOperator;
 import io.massifdb.execution.operator.aggregate.DistinctOperator;
 import io.massifdb.execution.operator.aggregate.PartialAggregateOperator;
@@ -163,7 +163,9 @@ public final class OperatorFactory implements OperatorBuilder {
   private Operator operator(PhysicalPlan plan) {
     EvaluationContext scope = evaluation;
     Values rows =
-        context.profile() == null && given.isEmpty() ? ValuesRecognizer.of(plan, context.parts()) : null;
+        context.profile() == null && given.isEmpty()
+            ? ValuesRecognizer.of(plan, context.parts())
+            : null;
     if (rows != null) {
       return new ValuesOperator(rows, batchRows(plan), scope, context.parts());
     }

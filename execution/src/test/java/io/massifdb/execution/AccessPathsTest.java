@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Queries read little of a table where an index allows it, and answer as without any index. */
+/// Queries read little of a table where an index allows it, and answer as without any index.
 class AccessPathsTest {
   private static final QueryHarness INDEXED = new QueryHarness();
   private static final QueryHarness PLAIN = new QueryHarness();

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What EXPLAIN shows of plans and of their runs. */
+/// What EXPLAIN shows of plans and of their runs.
 class ExplainTest {
   private final QueryHarness database = new QueryHarness();
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rows that a hash join has no use for are dropped beside the data, and nothing else changes. */
+/// Rows that a hash join has no use for are dropped beside the data, and nothing else changes.
 class JoinRestrictionTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings HASHES =

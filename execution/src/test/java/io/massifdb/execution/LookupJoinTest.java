@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Joins that look their partners up give what joins by hash and by trying all pairs give. */
+/// Joins that look their partners up give what joins by hash and by trying all pairs give.
 class LookupJoinTest {
   private static final QueryHarness DATABASE = new QueryHarness();
 
-  /** Without hash joins whatever can be looked up is. */
+  /// Without hash joins whatever can be looked up is.
   private static final PlannerSettings LOOKUPS =
       PlannerSettings.without(Technique.HASH_JOIN, Technique.MERGE_JOIN);
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Joins of inputs that come in the order of the keys give what joins by hash give. */
+/// Joins of inputs that come in the order of the keys give what joins by hash give.
 class MergeJoinTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings MERGES =
@@ -18,7 +18,7 @@ class MergeJoinTest {
   private static final PlannerSettings HASHES =
       PlannerSettings.without(Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
 
-  /** Runs of equal keys are longer than a batch, so that they cross its borders. */
+  /// Runs of equal keys are longer than a batch, so that they cross its borders.
   @BeforeAll
   static void createTables() {
     DATABASE.run("CREATE TABLE head (id int PRIMARY KEY, part int, name text)");
@@ -104,7 +104,7 @@ class MergeJoinTest {
         .isSorted();
   }
 
-  /** One side's rows are not kept: the join needs no more than a batch and its matches. */
+  /// One side's rows are not kept: the join needs no more than a batch and its matches.
   @Test
   void itNeedsLittleMemory() {
     DATABASE.setSettings(MERGES);

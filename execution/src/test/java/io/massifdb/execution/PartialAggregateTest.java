@@ -12,9 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Aggregation in two phases gives what one phase gives, in the same order and to the last digit.
- */
+/// Aggregation in two phases gives what one phase gives, in the same order and to the last digit.
 class PartialAggregateTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static final PlannerSettings TWO_PHASES = PlannerSettings.DEFAULT;
@@ -65,7 +63,7 @@ class PartialAggregateTest {
     assertThat(QueryHarness.lines(DATABASE.run(sql))).isEqualTo(expected);
   }
 
-  /** Whatever depends on all rows of a group, or on their order, stays at the gateway. */
+  /// Whatever depends on all rows of a group, or on their order, stays at the gateway.
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What an INSERT looks up before it writes. */
+/// What an INSERT looks up before it writes.
 class RowWriterTest {
   private final QueryHarness database = new QueryHarness();
 

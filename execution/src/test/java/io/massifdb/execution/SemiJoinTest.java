@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** EXISTS as a join gives what counting the partners gives. */
+/// EXISTS as a join gives what counting the partners gives.
 class SemiJoinTest {
   private final QueryHarness database = new QueryHarness();
 
@@ -62,7 +62,7 @@ class SemiJoinTest {
     assertThat(plan).contains("Anti Join").doesNotContain("Apply", "Aggregate");
   }
 
-  /** A comparison is cheaper than the search for a partner. */
+  /// A comparison is cheaper than the search for a partner.
   @Test
   void whatIsComparedWithOneValueIsLeftOutBeforeTheJoin() {
     String sql =

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What goes to disk gives the same rows as what stays in memory, and leaves nothing behind. */
+/// What goes to disk gives the same rows as what stays in memory, and leaves nothing behind.
 class SpillTest {
   private static final long PLENTY = MemoryBudget.DEFAULT_BYTES;
   private static final long LITTLE = 24 << 10;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Statements that write do the same when their rows go through the disk. */
+/// Statements that write do the same when their rows go through the disk.
 class SpooledWritesTest {
   private static List<Object> results(long operatorBytes) {
     QueryHarness database = new QueryHarness();

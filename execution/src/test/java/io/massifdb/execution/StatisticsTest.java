@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Estimates from statistics against the number of rows that a query really gives. */
+/// Estimates from statistics against the number of rows that a query really gives.
 class StatisticsTest {
   private static final QueryHarness DATABASE = new QueryHarness();
   private static Statistics statistics = Statistics.UNKNOWN;

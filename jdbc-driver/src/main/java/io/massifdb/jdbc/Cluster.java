@@ -20,11 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.jdbc.PgConnection;
 
-/**
- * The cluster as one logical connection sees it: opens its physical connections, at the hosts of
- * the URL or at nodes that the {@link Topology} has discovered, and says when a better node is to
- * be had. Used by one thread at a time; {@link #leave} may come from another.
- */
+/// The cluster as one logical connection sees it: opens its physical connections, at the hosts of
+/// the URL or at nodes that the [Topology] has discovered, and says when a better node is to be
+/// had. Used by one thread at a time; [#leave] may come from another.
 final class Cluster {
   private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
   private static final long MOVE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -42,7 +40,7 @@ final class Cluster {
     this(url, hosts, null);
   }
 
-  /** Connects inside this process; the host name appears in messages only. */
+  /// Connects inside this process; the host name appears in messages only.
   static Cluster embedded(MassifUrl url, String serverId) throws SQLException {
     return new Cluster(
         url, List.of(new HostAddress("embedded", HostAddress.DEFAULT_PORT)), serverId);
@@ -77,11 +75,9 @@ final class Cluster {
     this.topology = discover ? Topology.of(preferences) : null;
   }
 
-  /**
-   * A connection as PgJDBC made it, and where it leads.
-   *
-   * @param node null when the server has not said
-   */
+  /// A connection as PgJDBC made it, and where it leads.
+  ///
+  /// @param node null when the server has not said
   record Physical(BaseConnection connection, HostAddress host, @Nullable NodeName node) {
     boolean isOpen() {
       try {
@@ -206,11 +202,9 @@ final class Cluster {
     void restore(BaseConnection fresh) throws SQLException;
   }
 
-  /**
-   * A session to replace {@code current} with; null when that should stay, or must for now.
-   *
-   * @param balance also for the sake of an even spread
-   */
+  /// A session to replace `current` with; null when that should stay, or must for now.
+  ///
+  /// @param balance also for the sake of an even spread
   @Nullable Physical better(Physical current, boolean balance, Restorer restorer) {
     if (topology == null || current.node() == null || System.nanoTime() - nextMoveNanos < 0) {
       return null;

@@ -8,11 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Properties;
 
-/**
- * Keeps an embedded database open, as a connection does, and gives access to its nodes.
- * Applications use {@code io.massifdb.embedded.EmbeddedDatabase}, which is built on it. Thread
- * safe.
- */
+/// Keeps an embedded database open, as a connection does, and gives access to its nodes.
+/// Applications use `io.massifdb.embedded.EmbeddedDatabase`, which is built on it. Thread safe.
 public final class EmbeddedHandle implements AutoCloseable {
   private final EmbeddedServers.Lease lease;
 
@@ -20,7 +17,7 @@ public final class EmbeddedHandle implements AutoCloseable {
     this.lease = lease;
   }
 
-  /** Starts the database of a {@code jdbc:massif:embedded:} URL unless it is open. */
+  /// Starts the database of a `jdbc:massif:embedded:` URL unless it is open.
   public static EmbeddedHandle open(String url) throws SQLException {
     MassifUrl parsed = MassifUrl.parse(url, new Properties());
     MassifUrl.Embedded embedded = parsed.embedded();
@@ -31,12 +28,12 @@ public final class EmbeddedHandle implements AutoCloseable {
     return new EmbeddedHandle(EmbeddedServers.acquire(embedded, parsed.properties()));
   }
 
-  /** The nodes and their faults. */
+  /// The nodes and their faults.
   public ClusterControl control() throws SQLException {
     return lease.instance().control();
   }
 
-  /** Ends all faults and sessions, empties the database and runs its init scripts again. */
+  /// Ends all faults and sessions, empties the database and runs its init scripts again.
   public void reset() throws SQLException {
     List<EmbeddedScript> scripts =
         EmbeddedScript.readAll(lease.atStart().getProperty(DriverOption.INIT.key, ""));
@@ -45,17 +42,17 @@ public final class EmbeddedHandle implements AutoCloseable {
     lease.instance().run(scripts);
   }
 
-  /** Runs a file, or {@code classpath:NAME}, as the superuser {@code massif}. */
+  /// Runs a file, or `classpath:NAME`, as the superuser `massif`.
   public void runScript(String location) throws SQLException {
     lease.instance().run(List.of(EmbeddedScript.read(location)));
   }
 
-  /** Stops the database now, even if it has connections or was to be kept open. */
+  /// Stops the database now, even if it has connections or was to be kept open.
   public void shutDown() {
     lease.shutDown().run();
   }
 
-  /** Stops the database unless it has connections or other handles, or is to be kept open. */
+  /// Stops the database unless it has connections or other handles, or is to be kept open.
   @Override
   public void close() {
     lease.release().run();

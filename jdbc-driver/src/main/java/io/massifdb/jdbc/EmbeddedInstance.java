@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.Driver;
 import org.postgresql.PGProperty;
 
-/** A running embedded server as the driver uses it: which node a session goes to. Thread safe. */
+/// A running embedded server as the driver uses it: which node a session goes to. Thread safe.
 final class EmbeddedInstance {
   private static final AtomicInteger LAST_ID = new AtomicInteger();
 
   final String id = String.valueOf(LAST_ID.incrementAndGet());
   final EmbeddedServer server;
 
-  /** The properties of the connection that started the server. */
+  /// The properties of the connection that started the server.
   final Properties atStart;
 
   private final AtomicInteger turn = new AtomicInteger();
@@ -47,7 +47,7 @@ final class EmbeddedInstance {
         .orElseThrow(() -> new SQLException("this embedded server cannot be controlled", "0A000"));
   }
 
-  /** Tries {@code preferred} unless it is 0, then the serving nodes in turn, then all others. */
+  /// Tries `preferred` unless it is 0, then the serving nodes in turn, then all others.
   Connected connect(int preferred) throws IOException {
     ClusterControl control = server.control().orElse(null);
     if (control == null) {
@@ -81,10 +81,8 @@ final class EmbeddedInstance {
     }
   }
 
-  /**
-   * Closes PgJDBC's side of all sessions. A connection then knows of its loss before it sends a
-   * statement, and so reconnects instead of reporting an unknown outcome.
-   */
+  /// Closes PgJDBC's side of all sessions. A connection then knows of its loss before it sends a
+  /// statement, and so reconnects instead of reporting an unknown outcome.
   void abortSessions() throws SQLException {
     List<Connection> open;
     synchronized (sessions) {
@@ -96,7 +94,7 @@ final class EmbeddedInstance {
     }
   }
 
-  /** Each script has a session of its own, so that its settings do not reach the next. */
+  /// Each script has a session of its own, so that its settings do not reach the next.
   void run(List<EmbeddedScript> scripts) throws SQLException {
     for (EmbeddedScript script : scripts) {
       try (Connection session = connectAsOwner()) {

@@ -20,13 +20,13 @@ import org.postgresql.core.BaseConnection;
 import org.postgresql.core.Parser;
 import org.postgresql.core.TransactionState;
 
-/** An SQL script that fills an embedded database, from a file or from the class path. */
+/// An SQL script that fills an embedded database, from a file or from the class path.
 record EmbeddedScript(String location, String text) {
   private static final String CLASS_PATH = "classpath:";
   private static final String FILE = "file:";
   private static final String UNREADABLE = "58P01";
 
-  /** Reads the scripts of a list with commas between its locations. */
+  /// Reads the scripts of a list with commas between its locations.
   static List<EmbeddedScript> readAll(String locations) throws SQLException {
     List<EmbeddedScript> scripts = new ArrayList<>();
     for (String location : locations.split(",", -1)) {
@@ -78,7 +78,7 @@ record EmbeddedScript(String location, String text) {
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }
 
-  /** Runs one statement after the other, as psql does, up to the first error. */
+  /// Runs one statement after the other, as psql does, up to the first error.
   void run(Connection connection) throws SQLException {
     char[] chars = text.toCharArray();
     try (Statement statement = connection.createStatement()) {
@@ -115,7 +115,7 @@ record EmbeddedScript(String location, String text) {
     return at;
   }
 
-  /** The position of the semicolon, or the end of the text. */
+  /// The position of the semicolon, or the end of the text.
   private static int endOfStatement(char[] chars, int start) {
     for (int at = start; at < chars.length; at++) {
       switch (chars[at]) {
@@ -131,7 +131,7 @@ record EmbeddedScript(String location, String text) {
     return chars.length;
   }
 
-  /** The last position of the comment that begins here; {@code at} if none does. */
+  /// The last position of the comment that begins here; `at` if none does.
   private static int endOfComment(char[] chars, int at) {
     return switch (chars[at]) {
       case '-' -> Parser.parseLineComment(chars, at);

@@ -20,10 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The servers that run inside this process, each as long as one connection to it is open, or until
- * it is shut down if a connection asked to keep it open.
- */
+/// The servers that run inside this process, each as long as one connection to it is open, or until
+/// it is shut down if a connection asked to keep it open.
 final class EmbeddedServers {
   private static final int SERVER_JAVA = 25;
   private static final ReentrantLock LOCK = new ReentrantLock();
@@ -34,12 +32,10 @@ final class EmbeddedServers {
 
   private EmbeddedServers() {}
 
-  /**
-   * A share in a server; the last one released stops it.
-   *
-   * @param route the argument of {@link InProcessSocketFactory}
-   * @param shutDown stops the server whoever else uses it
-   */
+  /// A share in a server; the last one released stops it.
+  ///
+  /// @param route the argument of [InProcessSocketFactory]
+  /// @param shutDown stops the server whoever else uses it
   record Lease(EmbeddedInstance instance, String route, Runnable release, Runnable shutDown) {
     Properties atStart() {
       return instance.atStart;
@@ -128,7 +124,7 @@ final class EmbeddedServers {
     return instance;
   }
 
-  /** Notes a connection of PgJDBC that was made by this route. */
+  /// Notes a connection of PgJDBC that was made by this route.
   static void opened(String route, Connection session) {
     EmbeddedInstance instance = BY_ID.get(InProcessSocketFactory.serverId(route));
     if (instance != null) {

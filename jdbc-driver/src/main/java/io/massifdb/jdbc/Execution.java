@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One execution of a statement in a transaction, and what the application has seen of it. */
+/// One execution of a statement in a transaction, and what the application has seen of it.
 final class Execution<T> {
-  /** Something that the application has seen of the results. */
+  /// Something that the application has seen of the results.
   interface Observation {
     /// Whether a re-executed statement gives the same observation.
     boolean holdsFor(Statement statement) throws SQLException;
@@ -28,9 +28,7 @@ final class Execution<T> {
   private @Nullable T answer;
   private boolean recording;
 
-  /**
-   * @param owner gets the results of a replay if it still shows those of this execution
-   */
+  /// @param owner gets the results of a replay if it still shows those of this execution
   Execution(
       Replay replay,
       @Nullable MassifStatement owner,
@@ -70,7 +68,7 @@ final class Execution<T> {
     }
   }
 
-  /** The result set that was handed out for these rows before. */
+  /// The result set that was handed out for these rows before.
   @Nullable RecordedResultSet wrapperOf(ResultSet rows) {
     for (Observation observation : seen) {
       if (observation instanceof RecordedResultSet wrapper && wrapper.shows(rows)) {
@@ -80,7 +78,7 @@ final class Execution<T> {
     return null;
   }
 
-  /** Executes it on a new statement; null when an answer differs from the first time. */
+  /// Executes it on a new statement; null when an answer differs from the first time.
   @Nullable T repeat(Connection physical) throws SQLException {
     Statement fresh = opener.open(physical);
     boolean adopted = false;

@@ -21,7 +21,7 @@ import java.sql.Timestamp;
 import java.util.Calendar;
 import java.util.Map;
 
-/** The calls that a callable statement has beyond a prepared one. */
+/// The calls that a callable statement has beyond a prepared one.
 @SuppressWarnings("deprecation")
 abstract class ForwardingCallableStatement extends MassifPreparedStatement
     implements CallableStatement {

@@ -5,7 +5,7 @@ import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 import java.sql.SQLException;
 
-/** Metadata calls; each is a read that may be asked again on another host. */
+/// Metadata calls; each is a read that may be asked again on another host.
 abstract class ForwardingDatabaseMetaData implements DatabaseMetaData {
   abstract <T> T ask(Question<DatabaseMetaData, T> question) throws SQLException;
 

@@ -19,10 +19,8 @@ import java.sql.Time;
 import java.sql.Timestamp;
 import java.util.Calendar;
 
-/**
- * The parameter setters of a prepared statement, each remembered so that it can be set again
- * elsewhere.
- */
+/// The parameter setters of a prepared statement, each remembered so that it can be set again
+/// elsewhere.
 @SuppressWarnings("deprecation")
 abstract class ForwardingPreparedStatement extends MassifStatement implements PreparedStatement {
   ForwardingPreparedStatement(MassifConnection connection, Opener<PreparedStatement> opener)
@@ -40,9 +38,7 @@ abstract class ForwardingPreparedStatement extends MassifStatement implements Pr
     void bind(PreparedStatement statement, V value) throws SQLException;
   }
 
-  /**
-   * Sets a parameter that can be read only once: the statement cannot move to another connection.
-   */
+  /// Sets a parameter that can be read only once: the statement cannot move to another connection.
   abstract void setOnce(int index, Setter<PreparedStatement> setter) throws SQLException;
 
   @Override

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 
-/** The calls of a statement that go straight to the statement of the physical connection. */
+/// The calls of a statement that go straight to the statement of the physical connection.
 abstract class ForwardingStatement implements Statement {
   /// Returns the statement on the current physical connection.
   abstract Statement delegate() throws SQLException;

@@ -5,25 +5,23 @@ import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 
-/**
- * Gives PgJDBC connections to an embedded server. PgJDBC makes one factory for each session, and
- * sends that session's cancel requests through it too. It is public only because PgJDBC
- * instantiates it by name.
- */
+/// Gives PgJDBC connections to an embedded server. PgJDBC makes one factory for each session, and
+/// sends that session's cancel requests through it too. It is public only because PgJDBC
+/// instantiates it by name.
 public final class InProcessSocketFactory extends SocketFactory {
   private final String serverId;
 
-  /** The node to try first; 0 for any. */
+  /// The node to try first; 0 for any.
   private volatile int node;
 
-  /** PgJDBC passes its property {@code socketFactoryArg}. */
+  /// PgJDBC passes its property `socketFactoryArg`.
   public InProcessSocketFactory(String route) {
     int slash = route.indexOf('/');
     this.serverId = serverId(route);
     this.node = slash < 0 ? 0 : Integer.parseInt(route.substring(slash + 1));
   }
 
-  /** The argument for connections that try this node first; 0 for any. */
+  /// The argument for connections that try this node first; 0 for any.
   static String route(String serverId, int node) {
     return serverId + "/" + node;
   }

@@ -7,7 +7,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/** A callable statement. It stays on the physical connection on which it was opened. */
+/// A callable statement. It stays on the physical connection on which it was opened.
 final class MassifCallableStatement extends ForwardingCallableStatement {
   MassifCallableStatement(MassifConnection connection, Opener<PreparedStatement> opener, String sql)
       throws SQLException {

@@ -20,42 +20,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.jdbc.PSQLSavepoint;
 import org.postgresql.jdbc.PgConnection;
 
-/**
- * A connection to a cluster: one physical connection at a time, exchanged when its host dies and
- * nothing is lost by the exchange.
- *
- * <table>
- * <caption>What happens when the host dies</caption>
- * <tr><td>between transactions</td><td>the next call connects to another host, restores autocommit,
- *     isolation, read-only, schema, role, settings, client info and network timeout; statements are
- *     prepared again when used. Nobody notices.</td></tr>
- * <tr><td>while a query runs in autocommit mode</td><td>it runs again elsewhere; no row was seen
- *     yet. One that calls a user's volatile function counts as a write.</td></tr>
- * <tr><td>while the first statement of a transaction runs</td><td>the same, writes too: without
- *     COMMIT they left no trace.</td></tr>
- * <tr><td>later in a transaction</td><td>08006; the transaction is gone. Until {@code rollback()}
- *     every further statement gets 08006 as well, so that the rest of a transaction never runs
- *     without its beginning.</td></tr>
- * <tr><td>while COMMIT runs</td><td>another host is asked what became of the transaction: returns
- *     if it committed, 08006 if it did not, 08007 if nobody knows.</td></tr>
- * <tr><td>because its node drains, before a single statement has begun</td><td>the node says so, and
- *     the statement runs elsewhere.</td></tr>
- * <tr><td>while a write in autocommit mode, or COMMIT as a statement, runs</td><td>08007: it may or
- *     may not have happened. Never repeated in silence.</td></tr>
- * <tr><td>while the session holds temporary tables, LISTEN, session locks, cursors WITH
- *     HOLD</td><td>08006, and the connection stays dead.</td></tr>
- * <tr><td>when the role or a setting is not known or cannot be restored</td><td>08006; the session
- *     never goes on under another role.</td></tr>
- * </table>
- *
- * <p>A connection also moves of its own accord, between transactions and without open statements:
- * off a node that is leaving before its next statement, and for the sake of its zone or an even
- * spread only in the calls with which pools check and take back connections, where nobody counts on
- * {@code lastval()} or the process id.
- *
- * <p>Used by one thread at a time, as every JDBC connection; {@code cancel}, {@code abort} and
- * {@code close} may come from another.
- */
+/// A connection to a cluster: one physical connection at a time, exchanged when its host dies and
+/// nothing is lost by the exchange.
+///
+/// What happens when the host dies:
+///
+/// - between transactions: the next call connects to another host, restores autocommit, isolation,
+///   read-only, schema, role, settings, client info and network timeout; statements are prepared
+///   again when used. Nobody notices.
+/// - while a query runs in autocommit mode: it runs again elsewhere; no row was seen yet. One that
+///   calls a user's volatile function counts as a write.
+/// - while the first statement of a transaction runs: the same, writes too: without COMMIT they
+///   left no trace.
+/// - later in a transaction: 08006; the transaction is gone. Until `rollback()` every further
+///   statement gets 08006 as well, so that the rest of a transaction never runs without its
+///   beginning.
+/// - while COMMIT runs: another host is asked what became of the transaction: returns if it
+///   committed, 08006 if it did not, 08007 if nobody knows.
+/// - because its node drains, before a single statement has begun: the node says so, and the
+///   statement runs elsewhere.
+/// - while a write in autocommit mode, or COMMIT as a statement, runs: 08007: it may or may not
+///   have happened. Never repeated in silence.
+/// - while the session holds temporary tables, LISTEN, session locks, cursors WITH HOLD: 08006, and
+///   the connection stays dead.
+/// - when the role or a setting is not known or cannot be restored: 08006; the session never goes
+///   on under another role.
+///
+/// A connection also moves of its own accord, between transactions and without open statements: off
+/// a node that is leaving before its next statement, and for the sake of its zone or an even spread
+/// only in the calls with which pools check and take back connections, where nobody counts on
+/// `lastval()` or the process id.
+///
+/// Used by one thread at a time, as every JDBC connection; `cancel`, `abort` and `close` may come
+/// from another.
 final class MassifConnection extends ForwardingConnection {
   private final MassifUrl url;
   private final Runnable onClose;
@@ -81,7 +78,7 @@ final class MassifConnection extends ForwardingConnection {
     return link.physical();
   }
 
-  /** For a call that talks to the server and is not repeated after a loss. */
+  /// For a call that talks to the server and is not repeated after a loss.
   private Connection checked() throws SQLException {
     link.checkIfRested();
     return physical();
@@ -94,7 +91,7 @@ final class MassifConnection extends ForwardingConnection {
     }
   }
 
-  /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
+  /// Runs a call that sends `traits`' statement, with the rules of this class.
   <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
     return link.run(traits, call);
   }
@@ -137,7 +134,7 @@ final class MassifConnection extends ForwardingConnection {
     moveIfBetter();
   }
 
-  /** The only call that HikariCP makes on every return, and a busy pool never checks validity. */
+  /// The only call that HikariCP makes on every return, and a busy pool never checks validity.
   @Override
   public void clearWarnings() throws SQLException {
     super.clearWarnings();
@@ -433,10 +430,8 @@ final class MassifConnection extends ForwardingConnection {
     return link.isClosed();
   }
 
-  /**
-   * True when the next statement will reach a server, if need be after moving to another host. A
-   * connection that lost a transaction is not valid, so a pool throws it away.
-   */
+  /// True when the next statement will reach a server, if need be after moving to another host. A
+  /// connection that lost a transaction is not valid, so a pool throws it away.
   @Override
   public boolean isValid(int timeoutSeconds) throws SQLException {
     boolean valid = link.isValid(timeoutSeconds);

@@ -11,27 +11,27 @@ import java.util.logging.Logger;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** A plain data source: every {@code getConnection} opens one. Put a pool in front of it. */
+/// A plain data source: every `getConnection` opens one. Put a pool in front of it.
 public final class MassifDataSource implements DataSource {
   private final MassifDriver driver = new MassifDriver();
   private final Properties properties = new Properties();
   private String url = MassifUrl.PREFIX + "//localhost/";
   private @Nullable PrintWriter logWriter;
 
-  /** Bean style: set the URL before the first connection. */
+  /// Bean style: set the URL before the first connection.
   public MassifDataSource() {}
 
-  /** A data source for a {@code jdbc:massif:} URL. */
+  /// A data source for a `jdbc:massif:` URL.
   public MassifDataSource(String url) {
     setUrl(url);
   }
 
-  /** The {@code jdbc:massif:} URL. */
+  /// The `jdbc:massif:` URL.
   public String getUrl() {
     return url;
   }
 
-  /** Sets the URL of the connections opened from now on. */
+  /// Sets the URL of the connections opened from now on.
   public void setUrl(String url) {
     if (!MassifUrl.accepts(url)) {
       throw new IllegalArgumentException("not a " + MassifUrl.PREFIX + " URL: " + url);
@@ -39,17 +39,17 @@ public final class MassifDataSource implements DataSource {
     this.url = url;
   }
 
-  /** Sets the user of the connections opened from now on. */
+  /// Sets the user of the connections opened from now on.
   public void setUser(String user) {
     properties.setProperty("user", user);
   }
 
-  /** Sets the password of the connections opened from now on. */
+  /// Sets the password of the connections opened from now on.
   public void setPassword(String password) {
     properties.setProperty("password", password);
   }
 
-  /** Sets a property of ours or of PgJDBC for the connections opened from now on. */
+  /// Sets a property of ours or of PgJDBC for the connections opened from now on.
   public void setProperty(String name, String value) {
     properties.setProperty(name, value);
   }

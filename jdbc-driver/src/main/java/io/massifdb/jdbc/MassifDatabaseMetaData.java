@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import org.postgresql.util.DriverInfo;
 
-/** PgJDBC's metadata: product name and version stay PostgreSQL's, since tools decide by them. */
+/// PgJDBC's metadata: product name and version stay PostgreSQL's, since tools decide by them.
 final class MassifDatabaseMetaData extends ForwardingDatabaseMetaData {
   private static final StatementTraits CATALOG_QUERY = StatementTraits.EMPTY;
 

@@ -18,10 +18,8 @@ import java.util.Properties;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The driver for {@code jdbc:massif:} URLs, and for no others. Registers itself with {@link
- * DriverManager}. See {@link DriverOption} for our properties; every property of PgJDBC works too.
- */
+/// The driver for `jdbc:massif:` URLs, and for no others. Registers itself with [DriverManager].
+/// See [DriverOption] for our properties; every property of PgJDBC works too.
 public final class MassifDriver implements Driver {
   static final int MAJOR = 0;
   static final int MINOR = 1;
@@ -35,7 +33,7 @@ public final class MassifDriver implements Driver {
     }
   }
 
-  /** For {@link java.util.ServiceLoader} and pools that are given the class name. */
+  /// For [java.util.ServiceLoader] and pools that are given the class name.
   public MassifDriver() {}
 
   @Override

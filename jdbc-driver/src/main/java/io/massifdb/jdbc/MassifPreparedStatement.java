@@ -22,9 +22,7 @@ class MassifPreparedStatement extends ForwardingPreparedStatement {
   private final Map<Integer, Parameter> parameters = new TreeMap<>();
   private boolean readOnceParameter;
 
-  /**
-   * @param bytes of the value; {@link ParameterValues#UNKNOWN} when a replay cannot set it again
-   */
+  /// @param bytes of the value; [ParameterValues#UNKNOWN] when a replay cannot set it again
   private record Parameter(Setter<PreparedStatement> setter, long bytes) {}
 
   MassifPreparedStatement(MassifConnection connection, Opener<PreparedStatement> opener, String sql)

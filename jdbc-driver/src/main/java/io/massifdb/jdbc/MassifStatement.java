@@ -55,7 +55,7 @@ class MassifStatement extends ForwardingStatement {
     return physical == openedOn;
   }
 
-  /** Opens the statement on another physical connection, with all that was set on it. */
+  /// Opens the statement on another physical connection, with all that was set on it.
   Statement reopen(Connection physical) throws SQLException {
     Recipe pending = batch;
     if (pending != null && pending.refusal() != null) {
@@ -73,7 +73,7 @@ class MassifStatement extends ForwardingStatement {
     return fresh;
   }
 
-  /** Whether {@link #reopen} would work. */
+  /// Whether [#reopen] would work.
   boolean canReopen() {
     return batch == null || batch.refusal() == null;
   }
@@ -117,10 +117,10 @@ class MassifStatement extends ForwardingStatement {
     return connection.replay.execute(execution, () -> call.on(delegate()));
   }
 
-  /** Adds the parameters as they are now. */
+  /// Adds the parameters as they are now.
   void addParameters(Recipe recipe) {}
 
-  /** Takes over the results of a replay if they replace those that this statement shows. */
+  /// Takes over the results of a replay if they replace those that this statement shows.
   @SuppressWarnings("ReferenceEquality") // Identity is intended.
   final boolean adopt(Execution<?> execution, Statement fresh) throws SQLException {
     if (closed || execution != latest) {
@@ -139,13 +139,13 @@ class MassifStatement extends ForwardingStatement {
     }
   }
 
-  /** The statement that has the results of the latest execution. */
+  /// The statement that has the results of the latest execution.
   private Statement results() {
     Statement adopted = replayed;
     return adopted == null ? current : adopted;
   }
 
-  /** Asks about the results; a replay must give the same answer. */
+  /// Asks about the results; a replay must give the same answer.
   private <T> T look(SqlCall<T> question) throws SQLException {
     T answer = question.on(results());
     if (latest != null) {
@@ -158,7 +158,7 @@ class MassifStatement extends ForwardingStatement {
     T on(Statement statement) throws SQLException;
   }
 
-  /** {@code source} gets the same rows from a statement that was executed again. */
+  /// `source` gets the same rows from a statement that was executed again.
   final ResultSet wrapRows(ResultSet rows, SqlCall<ResultSet> source) throws SQLException {
     Execution<?> execution = latest;
     if (execution == null || !execution.isRecording()) {
@@ -385,7 +385,7 @@ class MassifStatement extends ForwardingStatement {
     return connection;
   }
 
-  /** May come from any thread, so it goes to the statement that runs and never reconnects. */
+  /// May come from any thread, so it goes to the statement that runs and never reconnects.
   @Override
   public void cancel() throws SQLException {
     current.cancel();

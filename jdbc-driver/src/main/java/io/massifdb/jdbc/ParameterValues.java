@@ -11,12 +11,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PGobject;
 
-/**
- * Copies of parameters for a replay or another connection, since an application may reuse its
- * arrays and dates.
- */
+/// Copies of parameters for a replay or another connection, since an application may reuse its
+/// arrays and dates.
 final class ParameterValues {
-  /** The size of a value that cannot be copied. */
+  /// The size of a value that cannot be copied.
   static final long UNKNOWN = -1;
 
   private static final int SMALL_BYTES = 32;
@@ -34,7 +32,7 @@ final class ParameterValues {
 
   private ParameterValues() {}
 
-  /** About the memory that the value takes, or {@link #UNKNOWN}. */
+  /// About the memory that the value takes, or [#UNKNOWN].
   static long bytes(@Nullable Object value) {
     if (value == null) {
       return 0;
@@ -67,7 +65,7 @@ final class ParameterValues {
         : UNKNOWN;
   }
 
-  /** A JDBC array as its type and text, which outlive {@code free()}. */
+  /// A JDBC array as its type and text, which outlive `free()`.
   static PGobject literal(java.sql.Array array) throws SQLException {
     PGobject literal = new PGobject();
     literal.setType(array.getBaseTypeName() + "[]");

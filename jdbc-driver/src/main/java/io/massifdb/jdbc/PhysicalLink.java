@@ -11,11 +11,9 @@ import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The physical connection of the moment, and the rules by which it is exchanged for another; the
- * table of {@link MassifConnection} says what they amount to. Used by one thread at a time; only
- * {@link #end} may come from another.
- */
+/// The physical connection of the moment, and the rules by which it is exchanged for another; the
+/// table of [MassifConnection] says what they amount to. Used by one thread at a time; only [#end]
+/// may come from another.
 final class PhysicalLink {
   /// A draining node ends this driver's sessions once they have been idle for 600 ms.
   private static final long RESTED_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
@@ -64,7 +62,7 @@ final class PhysicalLink {
     }
   }
 
-  /** Ends the link; null when it has ended before. */
+  /// Ends the link; null when it has ended before.
   @Nullable Connection end() {
     if (closed) {
       return null;
@@ -120,10 +118,8 @@ final class PhysicalLink {
     return fresh;
   }
 
-  /**
-   * Moves an idle session to a better node, if there is one and nothing is lost by the move. The
-   * caller has no open statement.
-   */
+  /// Moves an idle session to a better node, if there is one and nothing is lost by the move. The
+  /// caller has no open statement.
   void moveIfBetter() {
     Cluster.Physical current = physical;
     if (closed
@@ -183,7 +179,7 @@ final class PhysicalLink {
     }
   }
 
-  /** Runs a call that sends {@code traits}' statement, with the rules of this class. */
+  /// Runs a call that sends `traits`' statement, with the rules of this class.
   <T> T run(StatementTraits traits, Call<T> call) throws SQLException {
     if (transactionLost && traits.rollsBack()) {
       transactionLost = false;
@@ -209,9 +205,7 @@ final class PhysicalLink {
     }
   }
 
-  /**
-   * A query in autocommit mode counts as a write unless another host says that it cannot be one.
-   */
+  /// A query in autocommit mode counts as a write unless another host says that it cannot be one.
   private StatementTraits withFunctions(StatementTraits traits, SQLException failure) {
     if (!state.autoCommit || !traits.readOnly() || didNotRun(traits, failure)) {
       return traits;
@@ -228,7 +222,7 @@ final class PhysicalLink {
     }
   }
 
-  /** A text that fails may still have committed a part of itself. */
+  /// A text that fails may still have committed a part of itself.
   private <T> T attempt(StatementTraits traits, Call<T> call) throws SQLException {
     state.variables.sent(traits.effects());
     if (traits.mayCommit()) {
@@ -251,14 +245,14 @@ final class PhysicalLink {
     return result;
   }
 
-  /** Between transactions, reads the settings that may have changed. */
+  /// Between transactions, reads the settings that may have changed.
   void refreshVariables() {
     if (failover && !inTransaction()) {
       state.variables.refresh(physical.connection());
     }
   }
 
-  /** Whether the first statement of a transaction may be sent again although it may have run. */
+  /// Whether the first statement of a transaction may be sent again although it may have run.
   private boolean isHarmless(StatementTraits traits) {
     return state.autoCommit ? retryReads && traits.readOnly() : !traits.mayCommit();
   }
@@ -292,7 +286,7 @@ final class PhysicalLink {
     return lost(failure);
   }
 
-  /** The server reports some errors of a statement as protocol violations, and goes on. */
+  /// The server reports some errors of a statement as protocol violations, and goes on.
   private boolean isLoss(SQLException e) {
     return SqlStates.meansConnectionLost(e)
         && !(SqlStates.PROTOCOL_VIOLATION.equals(e.getSQLState()) && physical.isOpen());
@@ -379,10 +373,8 @@ final class PhysicalLink {
     }
   }
 
-  /**
-   * True when the next statement will reach a server, if need be after moving to another host. A
-   * connection that lost a transaction is not valid, so a pool throws it away.
-   */
+  /// True when the next statement will reach a server, if need be after moving to another host. A
+  /// connection that lost a transaction is not valid, so a pool throws it away.
   boolean isValid(int timeoutSeconds) throws SQLException {
     if (timeoutSeconds < 0) {
       throw new SQLException("invalid timeout " + timeoutSeconds, "22023");

@@ -6,12 +6,10 @@ import java.net.InetAddress;
 import java.net.Socket;
 import javax.net.SocketFactory;
 
-/**
- * Lets the driver close the socket with which it checks a discovered address. It is public only
- * because PgJDBC instantiates it by name.
- */
+/// Lets the driver close the socket with which it checks a discovered address. It is public only
+/// because PgJDBC instantiates it by name.
 public final class ProbeSocketFactory extends SocketFactory {
-  /** For PgJDBC. */
+  /// For PgJDBC.
   public ProbeSocketFactory() {}
 
   @Override

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The calls that set up a statement for one execution, kept so that a replay can repeat them. */
+/// The calls that set up a statement for one execution, kept so that a replay can repeat them.
 final class Recipe {
-  /** About what an object and the references to it take. */
+  /// About what an object and the references to it take.
   static final int OVERHEAD_BYTES = 64;
 
   private final long bytesMax;
@@ -35,7 +35,7 @@ final class Recipe {
     calls.clear();
   }
 
-  /** Why the calls cannot be repeated; null when they can. */
+  /// Why the calls cannot be repeated; null when they can.
   @Nullable String refusal() {
     return refusal;
   }

@@ -7,10 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A forward-only result set that keeps a digest of the rows read. After a replay it goes on with
- * the new result, from the same row.
- */
+/// A forward-only result set that keeps a digest of the rows read. After a replay it goes on with
+/// the new result, from the same row.
 final class RecordedResultSet extends MassifResultSet implements Execution.Observation {
   private static final int DIGEST_BYTES = 1024;
 
@@ -22,12 +20,10 @@ final class RecordedResultSet extends MassifResultSet implements Execution.Obser
   private long read;
   private boolean atEnd;
 
-  /** Whether another row follows, if the application has asked without going there. */
+  /// Whether another row follows, if the application has asked without going there.
   private @Nullable Boolean more;
 
-  /**
-   * @param source gets these rows from the statement
-   */
+  /// @param source gets these rows from the statement
   RecordedResultSet(
       ResultSet rows,
       MassifStatement statement,

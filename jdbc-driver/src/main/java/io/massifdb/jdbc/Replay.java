@@ -14,14 +14,12 @@ import java.util.Properties;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The log of the open transaction, and its replay after a conflict.
- *
- * <p>The application's decisions depend only on what it has seen. If the same statements show it
- * the same again, it would have sent the same, and need not know of the conflict. Otherwise, and
- * whenever something has happened that the log cannot repeat or compare, it gets the conflict and
- * an aborted transaction, as without replay. Confined to the thread that uses the connection.
- */
+/// The log of the open transaction, and its replay after a conflict.
+///
+/// The application's decisions depend only on what it has seen. If the same statements show it the
+/// same again, it would have sent the same, and need not know of the conflict. Otherwise, and
+/// whenever something has happened that the log cannot repeat or compare, it gets the conflict and
+/// an aborted transaction, as without replay. Confined to the thread that uses the connection.
 final class Replay {
   static final String TOO_LARGE = "it exceeds " + DriverOption.REPLAY_BYTES.key;
   static final String LARGE_OBJECT = "it used a large object";
@@ -37,7 +35,7 @@ final class Replay {
   private int attempts;
   private @Nullable String refusal;
 
-  /** The properties of a URL that concern replay. */
+  /// The properties of a URL that concern replay.
   record Settings(boolean enabled, int attemptsMax, int bytesMax) {
     static Settings of(Properties properties) throws SQLException {
       boolean enabled = DriverOption.REPLAY.isTrue(properties);
@@ -69,7 +67,7 @@ final class Replay {
     return new Recipe(bytesMax);
   }
 
-  /** Runs a statement for the first time, and logs it. */
+  /// Runs a statement for the first time, and logs it.
   <T> T execute(Execution<T> execution, Call<T> first) throws SQLException {
     StatementTraits traits = execution.traits;
     if (!link.inTransaction()) {
@@ -104,7 +102,7 @@ final class Replay {
     }
   }
 
-  /** Logs a statement that PgJDBC has sent by itself. */
+  /// Logs a statement that PgJDBC has sent by itself.
   void sent(String sql) {
     if (enabled && refusal == null) {
       log.add(
@@ -148,7 +146,7 @@ final class Replay {
     refusal = null;
   }
 
-  /** The open transaction, if there is one, will not be replayed. */
+  /// The open transaction, if there is one, will not be replayed.
   void refuse(String reason) {
     if (enabled && link.inTransaction()) {
       setRefusal(reason);
@@ -248,7 +246,7 @@ final class Replay {
         .orElse(null);
   }
 
-  /** Leaves the session as the conflict did, so that half a replay can never be committed. */
+  /// Leaves the session as the conflict did, so that half a replay can never be committed.
   private void abandon(boolean commits) throws SQLException {
     link.rollback();
     if (commits) {

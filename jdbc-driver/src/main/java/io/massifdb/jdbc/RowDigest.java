@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.core.Oid;
 import org.postgresql.jdbc.PgResultSet;
 
-/**
- * SHA-256 of the columns of a result and of the rows added. PgJDBC changes from text to binary
- * transfer after a few executions of a statement, so the digest is the same for both.
- */
+/// SHA-256 of the columns of a result and of the rows added. PgJDBC changes from text to binary
+/// transfer after a few executions of a statement, so the digest is the same for both.
 final class RowDigest {
   private final MessageDigest digest;
   private final int[] types;

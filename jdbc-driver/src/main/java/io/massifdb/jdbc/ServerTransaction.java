@@ -2,11 +2,11 @@ package io.massifdb.jdbc;
 
 import org.postgresql.core.TransactionState;
 
-/** What the server said last about the transaction of a physical connection. */
+/// What the server said last about the transaction of a physical connection.
 final class ServerTransaction {
   private ServerTransaction() {}
 
-  /** An error has aborted it: COMMIT would roll it back, and PgJDBC would not say so. */
+  /// An error has aborted it: COMMIT would roll it back, and PgJDBC would not say so.
   static boolean isAborted(Cluster.Physical physical) {
     return physical.connection().getTransactionState() == TransactionState.FAILED;
   }

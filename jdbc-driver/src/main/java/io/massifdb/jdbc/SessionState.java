@@ -9,10 +9,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.core.BaseConnection;
 
-/**
- * Everything that was set on a connection and that a new physical connection must be given so that
- * nobody notices the exchange. Confined to the thread that uses the connection.
- */
+/// Everything that was set on a connection and that a new physical connection must be given so that
+/// nobody notices the exchange. Confined to the thread that uses the connection.
 final class SessionState {
   final SessionVariables variables = new SessionVariables();
   boolean autoCommit = true;
@@ -24,10 +22,10 @@ final class SessionState {
   private final Map<String, String> clientInfo = new LinkedHashMap<>();
   @Nullable Map<String, Class<?>> typeMap;
 
-  /** Something in the server's session cannot be made again: temporary tables, locks, LISTEN. */
+  /// Something in the server's session cannot be made again: temporary tables, locks, LISTEN.
   boolean unrestorable;
 
-  /** The application holds an object of PgJDBC, and may use the session unseen. */
+  /// The application holds an object of PgJDBC, and may use the session unseen.
   boolean unwrapped;
 
   boolean canBeRestored() {

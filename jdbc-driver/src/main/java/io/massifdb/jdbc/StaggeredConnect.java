@@ -11,11 +11,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Connects to the first host that answers. The hosts are tried in order; the next one starts when
- * the one before it failed, or has not answered for a moment, so that a silent host costs that
- * moment and not the connect timeout. Connections that come too late are closed.
- */
+/// Connects to the first host that answers. The hosts are tried in order; the next one starts when
+/// the one before it failed, or has not answered for a moment, so that a silent host costs that
+/// moment and not the connect timeout. Connections that come too late are closed.
 final class StaggeredConnect {
   private final List<HostAddress> order;
   private final long staggerMillis;
@@ -23,7 +21,7 @@ final class StaggeredConnect {
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
   private final AtomicReference<@Nullable Answer> winner = new AtomicReference<>();
 
-  /** {@code staggerMillis} 0: strictly one after the other. */
+  /// `staggerMillis` 0: strictly one after the other.
   StaggeredConnect(List<HostAddress> order, long staggerMillis, Attempt attempt) {
     this.order = order;
     this.staggerMillis = staggerMillis;
@@ -37,12 +35,12 @@ final class StaggeredConnect {
   private record Answer(
       HostAddress host, Cluster.@Nullable Physical physical, @Nullable SQLException failure) {}
 
-  /** The hosts that failed, in the order of their failure. */
+  /// The hosts that failed, in the order of their failure.
   final List<HostAddress> failedHosts = new ArrayList<>();
 
   final List<SQLException> failures = new ArrayList<>();
 
-  /** Null when no host accepts; {@link #failures} tells why then. */
+  /// Null when no host accepts; [#failures] tells why then.
   Cluster.@Nullable Physical connect() throws SQLException {
     boolean alone = order.size() == 1 || staggerMillis == 0;
     int started = 0;

@@ -9,33 +9,31 @@ import javax.sql.DataSource;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 
-/**
- * Runs a piece of work as one transaction, again and again until it commits.
- *
- * <pre>{@code
- * long id = TransactionRunner.run(dataSource, connection -> insertOrder(connection, order));
- * }</pre>
- *
- * <p>The work is repeated when the server says that it conflicted with another transaction (40001,
- * 40P01) and when the connection was lost before COMMIT was sent. A commit whose outcome is unknown
- * (08007) is never repeated: it is thrown. The work must therefore leave commit and rollback to the
- * runner, and have no effects outside the database.
- */
+/// Runs a piece of work as one transaction, again and again until it commits.
+///
+/// ```
+/// long id = TransactionRunner.run(dataSource, connection -> insertOrder(connection, order));
+/// ```
+///
+/// The work is repeated when the server says that it conflicted with another transaction (40001,
+/// 40P01) and when the connection was lost before COMMIT was sent. A commit whose outcome is
+/// unknown (08007) is never repeated: it is thrown. The work must therefore leave commit and
+/// rollback to the runner, and have no effects outside the database.
 public final class TransactionRunner {
   private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
 
   private TransactionRunner() {}
 
-  /** What is done inside the transaction. */
+  /// What is done inside the transaction.
   public interface Work<T> {
-    /** Does the work on a connection that has autocommit off. */
+    /// Does the work on a connection that has autocommit off.
     T apply(Connection connection) throws SQLException;
   }
 
-  /** Work without a result. */
+  /// Work without a result.
   public interface Action {
-    /** Does the work on a connection that has autocommit off. */
+    /// Does the work on a connection that has autocommit off.
     void apply(Connection connection) throws SQLException;
   }
 
@@ -44,10 +42,10 @@ public final class TransactionRunner {
   /// @param attempts the maximum number of attempts, including the first
   /// @param deadline no attempt starts later than this after the first
   public record Options(int attempts, Duration deadline) {
-    /** Ten attempts within 30 seconds. */
+    /// Ten attempts within 30 seconds.
     public static final Options DEFAULT = new Options(10, Duration.ofSeconds(30));
 
-    /** Checks the numbers. */
+    /// Checks the numbers.
     public Options {
       if (attempts < 1 || deadline.isNegative()) {
         throw new IllegalArgumentException("attempts " + attempts + ", deadline " + deadline);
@@ -55,12 +53,12 @@ public final class TransactionRunner {
     }
   }
 
-  /** Runs the work until it commits, with {@link Options#DEFAULT}. */
+  /// Runs the work until it commits, with [Options#DEFAULT].
   public static <T> T run(DataSource dataSource, Work<T> work) throws SQLException {
     return run(dataSource, Options.DEFAULT, work);
   }
 
-  /** The same for work without a result. */
+  /// The same for work without a result.
   public static void execute(DataSource dataSource, Action action) throws SQLException {
     run(
         dataSource,

@@ -37,7 +37,7 @@ class DialerTest {
     }
   }
 
-  /** Answers one start-up message with an error, and returns that message. */
+  /// Answers one start-up message with an error, and returns that message.
   private static String refuse(ServerSocket listener, String state, String message)
       throws IOException {
     try (Socket client = listener.accept()) {

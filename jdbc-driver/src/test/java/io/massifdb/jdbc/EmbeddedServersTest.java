@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class EmbeddedServersTest {
   static final List<String> EVENTS = new ArrayList<>();
 
-  /** A provider whose servers only write down that they live. */
+  /// A provider whose servers only write down that they live.
   public static final class Recording implements EmbeddedServerProvider {
     @Override
     public EmbeddedServer open(String kind, String location, Properties properties)

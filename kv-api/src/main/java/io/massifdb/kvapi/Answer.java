@@ -125,12 +125,12 @@ public sealed interface Answer {
     ABORTED,
     /// S is below the garbage collection threshold.
     TOO_OLD,
-    /** C would reach the expiry of a descriptor lease. */
+    /// C would reach the expiry of a descriptor lease.
     DESCRIPTOR_EXPIRED,
-    /** The deadline passed while waiting; nothing was done. */
+    /// The deadline passed while waiting; nothing was done.
     DEADLINE,
     CANCELLED,
-    /** The batch, its answer or its command exceeds a message; a smaller batch may succeed. */
+    /// The batch, its answer or its command exceeds a message; a smaller batch may succeed.
     TOO_LARGE,
     INVALID
   }

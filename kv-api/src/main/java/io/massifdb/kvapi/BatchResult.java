@@ -26,7 +26,7 @@ public sealed interface BatchResult {
     }
   }
 
-  /** Not executed. {@code leaseholder}: where to try, if known. */
+  /// Not executed. `leaseholder`: where to try, if known.
   record NotLeaseholder(@Nullable NodeId leaseholder, @Nullable RangeDescriptor descriptor)
       implements BatchResult {}
 
@@ -34,10 +34,10 @@ public sealed interface BatchResult {
   /// that this node knows.
   record RangeMismatch(List<RangeDescriptor> current) implements BatchResult {}
 
-  /** Not executed: no such replica here. */
+  /// Not executed: no such replica here.
   record RangeNotFound() implements BatchResult {}
 
-  /** Not executed: try again after a moment (overload, no quorum yet, shutting down). */
+  /// Not executed: try again after a moment (overload, no quorum yet, shutting down).
   record Unavailable(String message) implements BatchResult {}
 
   /// Possibly executed: the connection was lost, or the outcome of the proposal is unknown.

@@ -1,14 +1,12 @@
 package io.massifdb.kvapi;
 
-/**
- * Asks for the committed versions of spans with timestamps in (from, to]. It acts as a read at
- * {@code to}: nothing commits in the spans at or below it afterwards, so the answer never changes.
- *
- * @param to at or below a timestamp that the oracle has issued
- * @param withBefore fills {@link Change#before}
- * @param follows the reader will soon ask for what comes after {@code to}, so leaseholders should
- *     remember which keys they write
- */
+/// Asks for the committed versions of spans with timestamps in (from, to]. It acts as a read at
+/// `to`: nothing commits in the spans at or below it afterwards, so the answer never changes.
+///
+/// @param to at or below a timestamp that the oracle has issued
+/// @param withBefore fills [Change#before]
+/// @param follows the reader will soon ask for what comes after `to`, so leaseholders should
+///   remember which keys they write
 public record ChangeQuery(
     KeySpans spans,
     Timestamp from,
@@ -52,7 +50,7 @@ public record ChangeQuery(
     return new ChangeQuery(spans, from, other, mode, withBefore, follows);
   }
 
-  /** The query is refused once the garbage collection threshold has passed this. */
+  /// The query is refused once the garbage collection threshold has passed this.
   public Timestamp oldestNeeded() {
     return mode == ChangeMode.LIVE ? to : from;
   }

@@ -16,11 +16,11 @@ public record Contention(
     boolean shared,
     long nanos) {
   public enum Kind {
-    /** The request waited for a lock, and went on. */
+    /// The request waited for a lock, and went on.
     WAITED,
     /// The request was refused while it waited, because of a deadline, a deadlock or NOWAIT.
     GAVE_UP,
-    /** The row was changed after the transaction's snapshot, or is being changed. */
+    /// The row was changed after the transaction's snapshot, or is being changed.
     CHANGED
   }
 

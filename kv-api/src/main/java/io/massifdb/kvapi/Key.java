@@ -4,12 +4,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A key of the ordered key space: bytes compared as unsigned numbers, lexicographically. Immutable
- * by contract: neither side changes the array after handing it over.
- */
+/// A key of the ordered key space: bytes compared as unsigned numbers, lexicographically. Immutable
+/// by contract: neither side changes the array after handing it over.
 public record Key(byte[] bytes) implements Comparable<Key> {
-  /** The smallest key; no data lives at it. */
+  /// The smallest key; no data lives at it.
   public static final Key MIN = new Key(new byte[0]);
 
   /// Sorts after every key of the store, because all real keys start with a byte below 0xFF.
@@ -25,12 +23,12 @@ public record Key(byte[] bytes) implements Comparable<Key> {
     return new Key(bytes);
   }
 
-  /** The smallest key greater than this one. */
+  /// The smallest key greater than this one.
   public Key next() {
     return new Key(Arrays.copyOf(bytes, bytes.length + 1));
   }
 
-  /** The smallest key greater than every key that starts with this one. */
+  /// The smallest key greater than every key that starts with this one.
   public Key prefixEnd() {
     for (int i = bytes.length - 1; i >= 0; i--) {
       if (bytes[i] != (byte) 0xFF) {

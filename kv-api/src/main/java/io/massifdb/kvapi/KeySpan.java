@@ -2,7 +2,7 @@ package io.massifdb.kvapi;
 
 import org.jspecify.annotations.Nullable;
 
-/** The keys from {@code start} (inclusive) to {@code end} (exclusive). Never empty. */
+/// The keys from `start` (inclusive) to `end` (exclusive). Never empty.
 public record KeySpan(Key start, Key end) {
   public static final KeySpan ALL = new KeySpan(Key.MIN, Key.MAX);
 
@@ -32,21 +32,21 @@ public record KeySpan(Key start, Key end) {
     return start.compareTo(other.end) < 0 && other.start.compareTo(end) < 0;
   }
 
-  /** The common part, or null when there is none. */
+  /// The common part, or null when there is none.
   public @Nullable KeySpan intersect(KeySpan other) {
     Key from = start.compareTo(other.start) >= 0 ? start : other.start;
     Key to = end.compareTo(other.end) <= 0 ? end : other.end;
     return from.compareTo(to) < 0 ? new KeySpan(from, to) : null;
   }
 
-  /** The smallest span that holds both. */
+  /// The smallest span that holds both.
   public KeySpan hull(KeySpan other) {
     return new KeySpan(
         start.compareTo(other.start) <= 0 ? start : other.start,
         end.compareTo(other.end) >= 0 ? end : other.end);
   }
 
-  /** The part at or after the key, or null when there is none. */
+  /// The part at or after the key, or null when there is none.
   public @Nullable KeySpan from(Key key) {
     if (key.compareTo(start) <= 0) {
       return this;
@@ -54,7 +54,7 @@ public record KeySpan(Key start, Key end) {
     return key.compareTo(end) < 0 ? new KeySpan(key, end) : null;
   }
 
-  /** The part before the key, or null when there is none. */
+  /// The part before the key, or null when there is none.
   public @Nullable KeySpan before(Key key) {
     if (key.compareTo(end) >= 0) {
       return this;

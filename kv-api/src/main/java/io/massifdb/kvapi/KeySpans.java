@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What one scan reads: at least one span, in key order, none overlapping another. */
+/// What one scan reads: at least one span, in key order, none overlapping another.
 public record KeySpans(List<KeySpan> all) {
   public KeySpans {
     all = List.copyOf(all);
@@ -23,7 +23,7 @@ public record KeySpans(List<KeySpan> all) {
     return new KeySpans(List.of(span));
   }
 
-  /** The keys of any of the spans, which may overlap and come in any order. */
+  /// The keys of any of the spans, which may overlap and come in any order.
   public static KeySpans union(List<KeySpan> spans) {
     List<KeySpan> sorted = new ArrayList<>(spans);
     sorted.sort(Comparator.comparing(KeySpan::start));
@@ -76,7 +76,7 @@ public record KeySpans(List<KeySpan> all) {
     return parts.isEmpty() ? null : new KeySpans(parts);
   }
 
-  /** The same spans, or their hull when there are more than {@code countMax}. */
+  /// The same spans, or their hull when there are more than `countMax`.
   public List<KeySpan> atMost(int countMax) {
     return all.size() <= countMax ? all : List.of(hull());
   }

@@ -4,28 +4,26 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * The layout of the key space. The first byte names the area:
- *
- * <pre>
- * 0x01 system area (range 1): unversioned entries: node registry, directory root, oracle window, settings
- * 0x02 range directory, second level: unversioned entries, start key of a range -> its descriptor
- * 0x03 transactional system data: the SQL catalog (versioned)
- * 0x04.. tables, from here to the end: prefix-free varint table id, index id, key columns (versioned)
- * </pre>
- *
- * No key of the store is a proper prefix of another.
- */
+/// The layout of the key space. The first byte names the area:
+///
+/// ```
+/// 0x01 system area (range 1): unversioned entries: node registry, directory root, oracle window, settings
+/// 0x02 range directory, second level: unversioned entries, start key of a range -> its descriptor
+/// 0x03 transactional system data: the SQL catalog (versioned)
+/// 0x04.. tables, from here to the end: prefix-free varint table id, index id, key columns (versioned)
+/// ```
+///
+/// No key of the store is a proper prefix of another.
 public final class Keys {
   public static final Key SYSTEM_START = Key.of(0x01);
   public static final Key DIRECTORY_START = Key.of(0x02);
   public static final Key CATALOG_START = Key.of(0x03);
   public static final Key TABLES_START = Key.of(0x04);
 
-  /** Upper end (exclusive) of the timestamps that the oracle may issue; 8 bytes big-endian. */
+  /// Upper end (exclusive) of the timestamps that the oracle may issue; 8 bytes big-endian.
   public static final Key ORACLE_WINDOW = Key.of(0x01, 0x10);
 
-  /** Prefix of the node registry: + 4 bytes node id -> encoded {@link NodeDescriptor}. */
+  /// Prefix of the node registry: + 4 bytes node id -> encoded [NodeDescriptor].
   public static final Key NODE_REGISTRY = Key.of(0x01, 0x20);
 
   /// Prefix + node id (4 bytes) -> the node's membership status (1 byte). Absent if it never
@@ -39,22 +37,20 @@ public final class Keys {
   /// before it may have lost row locks.
   public static final Key LOCK_LOSSES = Key.of(0x01, 0x23);
 
-  /** The last range id given out; 8 bytes big-endian. */
+  /// The last range id given out; 8 bytes big-endian.
   public static final Key LAST_RANGE_ID = Key.of(0x01, 0x30);
 
-  /** Cluster id and other facts of the bootstrap. */
+  /// Cluster id and other facts of the bootstrap.
   public static final Key CLUSTER = Key.of(0x01, 0x40);
 
-  /** The cluster's active format version; 4 bytes big-endian. Absent: 1. */
+  /// The cluster's active format version; 4 bytes big-endian. Absent: 1.
   public static final Key ACTIVE_VERSION = Key.of(0x01, 0x41);
 
-  /** Prefix of the cluster settings: + UTF-8 name and a zero byte -> UTF-8 value. */
+  /// Prefix of the cluster settings: + UTF-8 name and a zero byte -> UTF-8 value.
   public static final Key SETTINGS = Key.of(0x01, 0x50);
 
-  /**
-   * First level of the directory, in range 1: + start key -> descriptor of a range of the second
-   * level.
-   */
+  /// First level of the directory, in range 1: + start key -> descriptor of a range of the second
+  /// level.
   public static final Key DIRECTORY_ROOT = Key.of(0x01, 0x60);
 
   private Keys() {}
@@ -83,9 +79,7 @@ public final class Keys {
     return new Key(bytes);
   }
 
-  /**
-   * The id with which all keys of a table start: one byte below 240, else 240 + n and n + 1 bytes.
-   */
+  /// The id with which all keys of a table start: one byte below 240, else 240 + n and n + 1 bytes.
   public static Key tablePrefix(Key key) {
     int first = key.bytes()[0] & 0xFF;
     return new Key(

@@ -16,9 +16,7 @@ public record Locality(String region, String zone) {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{0,63}");
   public static final Locality NONE = new Locality("", "");
 
-  /**
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// @throws IllegalArgumentException with a message for the user
   public Locality {
     requireName("region", region);
     requireName("zone", zone);
@@ -31,11 +29,9 @@ public record Locality(String region, String zone) {
     }
   }
 
-  /**
-   * Reads {@code region=eu,zone=a}; each part may be missing.
-   *
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// Reads `region=eu,zone=a`; each part may be missing.
+  ///
+  /// @throws IllegalArgumentException with a message for the user
   public static Locality parse(String text) {
     Map<String, String> tiers = new TreeMap<>();
     for (String part : text.isEmpty() ? new String[0] : text.split(",", -1)) {

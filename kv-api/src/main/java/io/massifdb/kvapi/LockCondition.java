@@ -1,6 +1,6 @@
 package io.massifdb.kvapi;
 
-/** When a read by key takes its lock. */
+/// When a read by key takes its lock.
 public enum LockCondition {
   ALWAYS,
   /// Locks only a key that has a row at S.

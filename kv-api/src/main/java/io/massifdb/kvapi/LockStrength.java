@@ -9,14 +9,14 @@ public enum LockStrength {
   /// while their queue advances. The lock delays other locks and writes briefly, but does not
   /// exclude them.
   SPECULATIVE,
-  /** Keeps the row from being deleted, but not from being overwritten. */
+  /// Keeps the row from being deleted, but not from being overwritten.
   KEY_SHARED,
   SHARED,
   /// For overwriting the row. Like [#EXCLUSIVE], but compatible with [#KEY_SHARED].
   NO_KEY_EXCLUSIVE,
   EXCLUSIVE;
 
-  /** Whether two transactions cannot both hold it. */
+  /// Whether two transactions cannot both hold it.
   public boolean isExclusive() {
     return compareTo(NO_KEY_EXCLUSIVE) >= 0;
   }

@@ -1,6 +1,6 @@
 package io.massifdb.kvapi;
 
-/** A member of the cluster and the addresses ({@code host:port}) at which it can be reached. */
+/// A member of the cluster and the addresses (`host:port`) at which it can be reached.
 public record NodeDescriptor(
     NodeId id,
     String rpcAddress,

@@ -1,6 +1,6 @@
 package io.massifdb.kvapi;
 
-/** A node of the cluster, numbered from 1 in the order of joining. */
+/// A node of the cluster, numbered from 1 in the order of joining.
 public record NodeId(int value) implements Comparable<NodeId> {
   @Override
   public int compareTo(NodeId other) {

@@ -5,7 +5,7 @@ public record RangeId(long value) implements Comparable<RangeId> {
   /// Holds the node registry, the directory root, the oracle window and the cluster settings.
   public static final RangeId SYSTEM = new RangeId(1);
 
-  /** Whether it is the system range, the directory or the first range of the catalog. */
+  /// Whether it is the system range, the directory or the first range of the catalog.
   public boolean isReserved() {
     return value <= 3;
   }

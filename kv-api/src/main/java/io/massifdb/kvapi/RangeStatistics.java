@@ -2,15 +2,13 @@ package io.massifdb.kvapi;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a range or a span holds, or the change that a command makes to it. Bytes are uncompressed
- * and do not depend on where or how the engine stores an entry.
- *
- * @param liveBytes of the newest version of each key, unless that is a deletion
- * @param liveKeys keys whose newest version is not a deletion
- * @param versionBytes of all versions: live, superseded and deletions
- * @param estimates above zero when the other figures may be off; a recount brings it back to zero
- */
+/// What a range or a span holds, or the change that a command makes to it. Bytes are uncompressed
+/// and do not depend on where or how the engine stores an entry.
+///
+/// @param liveBytes of the newest version of each key, unless that is a deletion
+/// @param liveKeys keys whose newest version is not a deletion
+/// @param versionBytes of all versions: live, superseded and deletions
+/// @param estimates above zero when the other figures may be off; a recount brings it back to zero
 public record RangeStatistics(
     long liveBytes,
     long liveKeys,
@@ -21,13 +19,13 @@ public record RangeStatistics(
     long estimates) {
   public static final RangeStatistics ZERO = new RangeStatistics(0, 0, 0, 0, 0, 0, 0);
 
-  /** Nothing is known. Added to other statistics, it turns them into an estimate. */
+  /// Nothing is known. Added to other statistics, it turns them into an estimate.
   public static final RangeStatistics UNKNOWN = new RangeStatistics(0, 0, 0, 0, 0, 0, 1);
 
   /// The size counted for a version or an intent in addition to its key and values.
   public static final int TIMESTAMP_BYTES = 8;
 
-  /** The size of a version; {@code value} is null for a deletion. */
+  /// The size of a version; `value` is null for a deletion.
   public static long bytesOf(Key key, byte @Nullable [] value) {
     return (long) key.length() + TIMESTAMP_BYTES + (value == null ? 0 : value.length);
   }
@@ -38,7 +36,7 @@ public record RangeStatistics(
     return new RangeStatistics(bytes, keys, bytes, keys, 0, 0, 0);
   }
 
-  /** Versions that are not live: superseded ones and deletions. */
+  /// Versions that are not live: superseded ones and deletions.
   public static RangeStatistics ofDeadVersions(long versions, long bytes) {
     return new RangeStatistics(0, 0, bytes, versions, 0, 0, 0);
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// every place that must handle it. Sequences number the writes of a transaction and are never
 /// reused.
 public sealed interface Request {
-  /** The keys that the request touches; a point for single-key requests. Routing uses its start. */
+  /// The keys that the request touches; a point for single-key requests. Routing uses its start.
   KeySpan span();
 
   /// If not null, the request is refused unless the transaction has held the key's lock since then.
@@ -190,7 +190,7 @@ public sealed interface Request {
     }
   }
 
-  /** A put that is refused with {@link Answer.ConditionFailed} when a live value exists. */
+  /// A put that is refused with [Answer.ConditionFailed] when a live value exists.
   record ConditionalPut(Key key, byte[] value, int sequence) implements Request {
     @Override
     public KeySpan span() {
@@ -246,7 +246,7 @@ public sealed interface Request {
 
   // ---- transaction records
 
-  /** Ends (or stages) the header's transaction at its anchor; see {@link CommitForm}. */
+  /// Ends (or stages) the header's transaction at its anchor; see [CommitForm].
   record EndTransaction(Key anchor, CommitForm form) implements Request {
     @Override
     public KeySpan span() {
@@ -287,7 +287,7 @@ public sealed interface Request {
     }
   }
 
-  /** Compare-and-set from STAGING({@code stagedAt}) to COMMITTED({@code stagedAt}) or ABORTED. */
+  /// Compare-and-set from STAGING(`stagedAt`) to COMMITTED(`stagedAt`) or ABORTED.
   record RecoverTransaction(
       Key anchor, TransactionId transaction, Timestamp stagedAt, boolean allInPlace)
       implements Request {
@@ -316,7 +316,7 @@ public sealed interface Request {
   /// until the transaction ends.
   record TrimIntents(KeySpan span, int above, int upTo) implements Request {}
 
-  /** Removes a COMMITTED record after all its intents were resolved. */
+  /// Removes a COMMITTED record after all its intents were resolved.
   record RemoveRecord(Key anchor, TransactionId transaction) implements Request {
     @Override
     public KeySpan span() {
@@ -378,7 +378,7 @@ public sealed interface Request {
     }
   }
 
-  /** Merges the range that holds {@code key} with its right neighbour. */
+  /// Merges the range that holds `key` with its right neighbour.
   record Merge(Key key) implements Request {
     @Override
     public KeySpan span() {
@@ -386,7 +386,7 @@ public sealed interface Request {
     }
   }
 
-  /** Moves leadership and lease of the range that holds {@code key}. */
+  /// Moves leadership and lease of the range that holds `key`.
   record TransferLease(Key key, NodeId target) implements Request {
     @Override
     public KeySpan span() {
@@ -471,7 +471,7 @@ public sealed interface Request {
       }
     }
 
-    /** Asks for the {@link Answer.Size} of the span. */
+    /// Asks for the [Answer.Size] of the span.
     record MeasureSpan(KeySpan span) implements Upkeep {}
 
     /// Releases the manual split at `at`, so that the two ranges may be merged.

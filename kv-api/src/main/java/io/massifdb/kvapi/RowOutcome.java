@@ -1,12 +1,11 @@
 package io.massifdb.kvapi;
 
-
 /// What happened to a row that is no longer at its key. Another row may have taken the key since.
 public sealed interface RowOutcome {
-  /** The row has another primary key in the same table. */
+  /// The row has another primary key in the same table.
   record Moved(Key to) implements RowOutcome {}
 
-  /** The row cannot be followed. */
+  /// The row cannot be followed.
   enum Gone implements RowOutcome {
     DELETED,
     TO_OTHER_PARTITION,

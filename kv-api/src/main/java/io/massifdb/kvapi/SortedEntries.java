@@ -5,15 +5,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Keys in strictly ascending order with their values, packed into one array. Never empty.
- *
- * <pre>
- * for each entry: key length (4), key, value length (4), value
- * </pre>
- *
- * @param span from the first key to just after the last
- */
+/// Keys in strictly ascending order with their values, packed into one array. Never empty.
+///
+/// ```
+/// for each entry: key length (4), key, value length (4), value
+/// ```
+///
+/// @param span from the first key to just after the last
 public record SortedEntries(KeySpan span, byte[] packed) {
   private static final int LENGTH_BYTES = 4;
 
@@ -21,11 +19,9 @@ public record SortedEntries(KeySpan span, byte[] packed) {
     void visit(Key key, byte[] value);
   }
 
-  /**
-   * Reads packed entries that came from outside.
-   *
-   * @throws IllegalArgumentException when they are malformed or out of order
-   */
+  /// Reads packed entries that came from outside.
+  ///
+  /// @throws IllegalArgumentException when they are malformed or out of order
   public static SortedEntries decode(byte[] packed) {
     Key[] bounds = {Key.MAX, Key.MIN};
     forEach(
@@ -44,7 +40,7 @@ public record SortedEntries(KeySpan span, byte[] packed) {
     forEach(packed, visitor);
   }
 
-  /** Visits the entries of {@link #packed} without their span. */
+  /// Visits the entries of [#packed] without their span.
   public static void forEach(byte[] packed, Visitor visitor) {
     ByteBuffer buffer = ByteBuffer.wrap(packed);
     while (buffer.hasRemaining()) {
@@ -63,7 +59,7 @@ public record SortedEntries(KeySpan span, byte[] packed) {
     return bytes;
   }
 
-  /** The entries below the key and those from it on; a part without entries is left out. */
+  /// The entries below the key and those from it on; a part without entries is left out.
   public List<SortedEntries> splitAt(Key border) {
     Builder left = new Builder();
     Builder right = new Builder();
@@ -82,7 +78,7 @@ public record SortedEntries(KeySpan span, byte[] packed) {
     return packed.length + " bytes of entries in " + span;
   }
 
-  /** Collects entries, which the caller adds in key order. */
+  /// Collects entries, which the caller adds in key order.
   public static final class Builder {
     private ByteBuffer buffer = ByteBuffer.allocate(256);
     private Key first = Key.MIN;

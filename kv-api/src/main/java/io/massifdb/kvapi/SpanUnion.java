@@ -9,7 +9,7 @@ import java.util.List;
 public final class SpanUnion {
   private SpanUnion() {}
 
-  /** The same keys in key order; spans that overlap become one. */
+  /// The same keys in key order; spans that overlap become one.
   public static List<KeySpan> of(Collection<KeySpan> spans) {
     List<KeySpan> union = new ArrayList<>();
     for (KeySpan span : spans.stream().sorted(Comparator.comparing(KeySpan::start)).toList()) {

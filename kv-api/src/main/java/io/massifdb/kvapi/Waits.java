@@ -1,8 +1,6 @@
 package io.massifdb.kvapi;
 
-/**
- * How long a request waited for other transactions, for its command's quorum, and for timestamps.
- */
+/// How long a request waited for other transactions, for its command's quorum, and for timestamps.
 public record Waits(long lockNanos, long consensusNanos, long oracleNanos) {
   public static final Waits NONE = new Waits(0, 0, 0);
 

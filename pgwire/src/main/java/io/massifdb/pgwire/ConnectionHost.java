@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /// The services that a connection needs from its server, mostly before it has a session. The server
 /// implements it.
 public interface ConnectionHost {
-  /** Whether the connection can switch to TLS. */
+  /// Whether the connection can switch to TLS.
   boolean offersTls();
 
-  /** Whether any user is let in without a password. */
+  /// Whether any user is let in without a password.
   boolean trustsAllUsers();
 
   /// Returns the reply to a client that only probes which server listens here, or null for any
@@ -26,7 +26,7 @@ public interface ConnectionHost {
   /// Called just before ReadyForQuery is written.
   default void beforeReady(MessageWriter writer) {}
 
-  /** Checks passwords; asked for only when the server does not trust. */
+  /// Checks passwords; asked for only when the server does not trust.
   Authenticator authenticator();
 
   /// Called when the connection fails before it has a session.
@@ -39,13 +39,10 @@ public interface ConnectionHost {
 
   byte[] random(int count);
 
-  /**
-   * Opens the session of an authenticated user.
-   *
-   * @param parameters of the start-up message: {@code user}, {@code database} (always there),
-   *     settings
-   * @throws SqlException 3D000 unknown database, 53300, 57P03 ...
-   */
+  /// Opens the session of an authenticated user.
+  ///
+  /// @param parameters of the start-up message: `user`, `database` (always there), settings
+  /// @throws SqlException 3D000 unknown database, 53300, 57P03 ...
   SessionPort open(
       Map<String, String> parameters, Authentication authentication, MessageWriter writer);
 

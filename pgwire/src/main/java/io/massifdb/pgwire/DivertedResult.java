@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 public interface DivertedResult {
   void columns(List<ResultSink.Column> columns);
 
-  /** The values in their text form. */
+  /// The values in their text form.
   void row(List<@Nullable String> values);
 
   void complete(String tag);

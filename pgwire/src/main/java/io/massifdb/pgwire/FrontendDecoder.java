@@ -69,7 +69,7 @@ public final class FrontendDecoder {
     end += more;
   }
 
-  /** Longer messages are allowed from now on. */
+  /// Longer messages are allowed from now on.
   public void loggedIn() {
     loggedIn = true;
   }
@@ -84,12 +84,12 @@ public final class FrontendDecoder {
     return end > start;
   }
 
-  /** True when the next complete message, if there is one already, is Sync. */
+  /// True when the next complete message, if there is one already, is Sync.
   public boolean isSyncNext() {
     return end - start >= 5 && buffer[start] == 'S' && length(start + 1) == 4;
   }
 
-  /** True when a message of this type is next, complete or not. */
+  /// True when a message of this type is next, complete or not.
   boolean isNext(char type) {
     return oversized == null && end > start && buffer[start] == type;
   }
@@ -100,7 +100,7 @@ public final class FrontendDecoder {
     return oversized == null ? new FrontendDecoder(this)::next : () -> null;
   }
 
-  /** The next message, or null when more bytes are needed. */
+  /// The next message, or null when more bytes are needed.
   public @Nullable FrontendMessage next() {
     return startup ? nextStartup() : nextTyped();
   }
@@ -157,7 +157,7 @@ public final class FrontendDecoder {
     return parameters;
   }
 
-  /** PostgreSQL converts nothing at start-up, so clients send UTF-8 or their own encoding. */
+  /// PostgreSQL converts nothing at start-up, so clients send UTF-8 or their own encoding.
   private static String startupValue(byte[] value, @Nullable TextEncoding own) {
     try {
       return TextEncoding.UTF8.decode(value);
@@ -323,7 +323,7 @@ public final class FrontendDecoder {
     return Arrays.copyOfRange(body.array(), from, skipText(body));
   }
 
-  /** Moves past the next zero byte and returns its index in the array. */
+  /// Moves past the next zero byte and returns its index in the array.
   private static int skipText(ByteBuffer body) {
     int from = body.arrayOffset() + body.position();
     byte[] array = body.array();

@@ -22,7 +22,7 @@ public final class MessageLookahead {
         : repeated.getFirst() instanceof FrontendMessage.Sync;
   }
 
-  /** Whether a Parse or a Bind is next, or has begun to arrive. */
+  /// Whether a Parse or a Bind is next, or has begun to arrive.
   public boolean isStatementNext() {
     if (repeated.isEmpty()) {
       return decoder.isNext('B') || decoder.isNext('P');

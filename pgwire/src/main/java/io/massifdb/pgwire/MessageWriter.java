@@ -47,7 +47,7 @@ public final class MessageWriter implements ResultSink {
   /// Whether a message is begun but not ended. Stays true if writing one of its values fails.
   private boolean unfinished;
 
-  /** Takes finished bytes; may block while the client does not read. */
+  /// Takes finished bytes; may block while the client does not read.
   @FunctionalInterface
   public interface Sink {
     void send(byte[] bytes, int length);
@@ -185,7 +185,7 @@ public final class MessageWriter implements ResultSink {
 
   // ---- login
 
-  /** One byte outside of the message format, in answer to a request for TLS or GSSAPI. */
+  /// One byte outside of the message format, in answer to a request for TLS or GSSAPI.
   public void declineEncryption() {
     ensure(1);
     buffer[size++] = 'N';
@@ -476,11 +476,9 @@ public final class MessageWriter implements ResultSink {
 
   // ---- errors and notices
 
-  /**
-   * As in PostgreSQL, an error that the client's encoding cannot express becomes 22P05.
-   *
-   * @param severity ERROR or FATAL
-   */
+  /// As in PostgreSQL, an error that the client's encoding cannot express becomes 22P05.
+  ///
+  /// @param severity ERROR or FATAL
   public void error(String severity, SqlException error) {
     try {
       errorResponse(severity, error);
@@ -675,7 +673,7 @@ public final class MessageWriter implements ResultSink {
     buffer[at + 3] = (byte) value;
   }
 
-  /** Texts of the protocol end with a zero byte, so they cannot contain one. */
+  /// Texts of the protocol end with a zero byte, so they cannot contain one.
   private void string(String text) {
     bytes(encoding.encode(text.indexOf('\0') < 0 ? text : text.replace("\0", "")));
     int8(0);

@@ -17,25 +17,23 @@ import java.util.Base64;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages by which a client proves its password: SCRAM, or MD5 for a role with such a hash.
- */
+/// The messages by which a client proves its password: SCRAM, or MD5 for a role with such a hash.
 public final class PasswordExchange {
   private final String user;
   private final Authenticator authenticator;
   private final MessageWriter writer;
 
-  /** Empty for a user without a password. */
+  /// Empty for a user without a password.
   private final String stored;
 
   private final byte[] nonce;
 
-  /** Null for MD5. */
+  /// Null for MD5.
   private final @Nullable ScramExchange scram;
 
   private boolean challenged;
 
-  /** Writes the request for a password. */
+  /// Writes the request for a password.
   public PasswordExchange(
       String user, Authenticator authenticator, IntFunction<byte[]> random, MessageWriter writer) {
     this.user = user;
@@ -61,7 +59,7 @@ public final class PasswordExchange {
     }
   }
 
-  /** Takes a password message; null while the client has more to send. */
+  /// Takes a password message; null while the client has more to send.
   public @Nullable Authentication receive(byte[] content) {
     if (scram == null) {
       authenticator.verify(
@@ -78,7 +76,7 @@ public final class PasswordExchange {
     return new Authentication.Password(stored);
   }
 
-  /** The content is the mechanism, a zero byte, a length and the client-first message. */
+  /// The content is the mechanism, a zero byte, a length and the client-first message.
   private static String challenge(ScramExchange scram, byte[] content) {
     int zero = 0;
     while (zero < content.length && content[zero] != 0) {

@@ -10,18 +10,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The state machine of one client connection, without IO: messages in, messages into the writer,
- * and what to do next.
- *
- * <pre>
- * STARTUP --Startup, trust--------------------------> READY <--> COPY
- *    |  \--Startup--> PASSWORD -------------------ok--/   \--error in the extended protocol--> SKIPPING --Sync--> READY
- *    \--TlsRequest: START_TLS, then STARTUP again;  Cancel: CLOSE
- * </pre>
- *
- * <p>Confined to one thread.
- */
+/// The state machine of one client connection, without IO: messages in, messages into the writer,
+/// and what to do next.
+///
+/// ```
+/// STARTUP --Startup, trust--------------------------> READY <--> COPY
+///    |  \--Startup--> PASSWORD -------------------ok--/   \--error in the extended protocol--> SKIPPING --Sync--> READY
+///    \--TlsRequest: START_TLS, then STARTUP again;  Cancel: CLOSE
+/// ```
+///
+/// Confined to one thread.
 public final class PgConnection {
   private static final Logger LOG = LoggerFactory.getLogger(PgConnection.class);
   private static final String DEFAULT_NAME = "massif";
@@ -54,10 +52,10 @@ public final class PgConnection {
     SKIPPING
   }
 
-  /** What the owner of the socket has to do after a message. */
+  /// What the owner of the socket has to do after a message.
   public enum Next {
     CONTINUE,
-    /** Answer "S" and switch to TLS in one step, then go on reading. */
+    /// Answer "S" and switch to TLS in one step, then go on reading.
     START_TLS,
     CLOSE
   }
@@ -68,7 +66,7 @@ public final class PgConnection {
     this.writer = writer;
   }
 
-  /** Handles all complete messages that the decoder has. Blocks while statements run. */
+  /// Handles all complete messages that the decoder has. Blocks while statements run.
   public Next process() {
     try (var _ = session == null ? null : session.serve(round != null)) {
       while (true) {
@@ -98,7 +96,7 @@ public final class PgConnection {
     }
   }
 
-  /** Ends the connection with a message, for example at shutdown. */
+  /// Ends the connection with a message, for example at shutdown.
   public Next fatal(SqlException error) {
     if (session == null) {
       host.loginFailed(parameters, error);
@@ -113,7 +111,7 @@ public final class PgConnection {
     return Next.CLOSE;
   }
 
-  /** The connection is gone: rolls back and forgets the session. */
+  /// The connection is gone: rolls back and forgets the session.
   public void close() {
     SessionPort open = session;
     session = null;
@@ -127,7 +125,7 @@ public final class PgConnection {
     return open == null || open.transactionStatus() == 'I';
   }
 
-  /** No transaction is open, and nothing has begun since the last ReadyForQuery. */
+  /// No transaction is open, and nothing has begun since the last ReadyForQuery.
   public boolean isBetweenTransactions() {
     return session != null && resting && isIdle();
   }
@@ -348,7 +346,9 @@ public final class PgConnection {
     try {
       converse(message, upcoming, open);
     } catch (SqlException e) {
-      if (open.hasDeferredChecks() && !e.state().equals(SqlState.QUERY_CANCELED) && !open.mustEnd()) {
+      if (open.hasDeferredChecks()
+          && !e.state().equals(SqlState.QUERY_CANCELED)
+          && !open.mustEnd()) {
         open.runDeferredChecks(); // the error of an earlier statement comes first
       }
       throw e;

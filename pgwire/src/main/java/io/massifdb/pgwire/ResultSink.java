@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 /// [#mark] until it has left for the client, so that the server can retry a statement unnoticed.
 /// Confined to the session's thread.
 public interface ResultSink {
-  /** A column of a result as the client is told about it. */
+  /// A column of a result as the client is told about it.
   record Column(String name, int tableOid, int columnNumber, SqlType type, short format) {}
 
-  /** The {@code client_encoding} that the client was last told by a ParameterStatus. */
+  /// The `client_encoding` that the client was last told by a ParameterStatus.
   TextEncoding encoding();
 
   void rowDescription(List<Column> columns);
 
-  /** Followed by {@link #value} for each column and {@link #endRow}. */
+  /// Followed by [#value] for each column and [#endRow].
   void beginRow(int columns);
 
-  /** Null for SQL NULL. */
+  /// Null for SQL NULL.
   void value(byte @Nullable [] value);
 
   void value(byte[] source, int from, int to);
@@ -58,7 +58,7 @@ public interface ResultSink {
 
   void ignored(IgnoredNotice notice);
 
-  /** {@code severity}: NOTICE, WARNING, INFO ... */
+  /// `severity`: NOTICE, WARNING, INFO ...
   void notice(String severity, String sqlState, String message);
 
   void notice(String severity, String sqlState, String message, @Nullable String detail);
@@ -79,7 +79,7 @@ public interface ResultSink {
   /// Writes a notification that some session sent with NOTIFY.
   void notification(int processId, String channel, String payload);
 
-  /** Position to which {@link #rewind} can return. */
+  /// Position to which [#rewind] can return.
   long mark();
 
   boolean canRewind(long mark);

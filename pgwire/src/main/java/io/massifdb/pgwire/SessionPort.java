@@ -26,30 +26,26 @@ public interface SessionPort extends AutoCloseable {
     return List.of();
   }
 
-  /** {@code I} idle, {@code T} in a transaction block, {@code E} in a failed one. */
+  /// `I` idle, `T` in a transaction block, `E` in a failed one.
   char transactionStatus();
 
-  /**
-   * Runs all statements of the text as one implicit transaction unless it holds transaction
-   * commands.
-   */
+  /// Runs all statements of the text as one implicit transaction unless it holds transaction
+  /// commands.
   void simpleQuery(String sql);
 
   void parse(FrontendMessage.Parse message);
 
   void bind(FrontendMessage.Bind message);
 
-  /** Writes ParameterDescription and RowDescription or NoData. */
+  /// Writes ParameterDescription and RowDescription or NoData.
   void describeStatement(String name);
 
   void describePortal(String name);
 
-  /**
-   * Runs a portal, or its next rows.
-   *
-   * @param upcoming if Sync is next, the implicit transaction may be committed, and run again on a
-   *     conflict, as part of this call. If a statement is next, the two may share round trips.
-   */
+  /// Runs a portal, or its next rows.
+  ///
+  /// @param upcoming if Sync is next, the implicit transaction may be committed, and run again on a
+  ///   conflict, as part of this call. If a statement is next, the two may share round trips.
   void execute(FrontendMessage.Execute message, MessageLookahead upcoming);
 
   /// Whether some statements have buffered responses but deferred checks that have not run yet.
@@ -64,22 +60,20 @@ public interface SessionPort extends AutoCloseable {
 
   void closePortal(String name);
 
-  /** Ends the implicit transaction, if one is open. */
+  /// Ends the implicit transaction, if one is open.
   void sync();
 
   /// Called before the first message after ReadyForQuery is served.
   void beginRound();
 
-  /**
-   * Whether the error just thrown is a conflict, and all that was done since {@link #beginRound}
-   * can be undone.
-   */
+  /// Whether the error just thrown is a conflict, and all that was done since [#beginRound] can be
+  /// undone.
   boolean mayRepeatRound();
 
-  /** Returns to the state of {@link #beginRound}, after a pause. */
+  /// Returns to the state of [#beginRound], after a pause.
   void undoRound();
 
-  /** Writes notifications that have come; called while the client waits between statements. */
+  /// Writes notifications that have come; called while the client waits between statements.
   void deliverNotifications();
 
   /// Whether the error just thrown is fatal, so that the client is told and disconnected.
@@ -91,7 +85,7 @@ public interface SessionPort extends AutoCloseable {
   /// an open block or copy.
   void failed();
 
-  /** Data of the client during COPY FROM STDIN; see {@link #isCopying}. */
+  /// Data of the client during COPY FROM STDIN; see [#isCopying].
   void copyData(byte[] content);
 
   /// @param lastBeforeSync whether the copy is the last work of the implicit transaction
@@ -99,10 +93,10 @@ public interface SessionPort extends AutoCloseable {
 
   void copyFail(String message);
 
-  /** Calls a function and answers with its value alone. */
+  /// Calls a function and answers with its value alone.
   void functionCall(FrontendMessage.FunctionCall call);
 
-  /** True from CopyInResponse to the end of the data. */
+  /// True from CopyInResponse to the end of the data.
   boolean isCopying();
 
   @Override

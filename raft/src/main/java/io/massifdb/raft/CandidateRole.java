@@ -16,7 +16,7 @@ import io.massifdb.raft.Message.TransferLeadership;
 import io.massifdb.raft.Message.VoteResponse;
 import java.util.List;
 
-/** Counts votes: real ones, or as pre-candidate promised ones. */
+/// Counts votes: real ones, or as pre-candidate promised ones.
 final class CandidateRole implements RoleBehaviour {
   private final Consensus consensus;
   private final Role role;
@@ -67,7 +67,7 @@ final class CandidateRole implements RoleBehaviour {
     return StepAnswer.DONE;
   }
 
-  /** A grant names the term that was asked for; one of an earlier question is worth nothing. */
+  /// A grant names the term that was asked for; one of an earlier question is worth nothing.
   private boolean isAnswer(PreVoteResponse response) {
     return response.rejected() || response.term() == consensus.term() + 1;
   }

@@ -5,16 +5,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * A change of a group's members, proposed by {@link RaftNode#proposeConfigurationChange}, carried
- * through the log and put into force by {@link RaftNode#applyConfigurationChange} where the host
- * applies it.
- *
- * <p>A change without a single step and with {@link Transition#AUTO} leaves a joint configuration.
- * One step is done at once; more of them go through a joint configuration.
- *
- * @param context bytes of the host that travel with the change
- */
+/// A change of a group's members, proposed by [RaftNode#proposeConfigurationChange], carried
+/// through the log and put into force by [RaftNode#applyConfigurationChange] where the host applies
+/// it.
+///
+/// A change without a single step and with [Transition#AUTO] leaves a joint configuration. One step
+/// is done at once; more of them go through a joint configuration.
+///
+/// @param context bytes of the host that travel with the change
 public record ConfigurationChange(Transition transition, List<Step> steps, byte[] context) {
   private static final int HEADER_BYTES = 5;
   private static final int STEP_BYTES = 9;
@@ -23,12 +21,12 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     steps = List.copyOf(steps);
   }
 
-  /** A change without context that decides by itself whether it must be joint. */
+  /// A change without context that decides by itself whether it must be joint.
   public static ConfigurationChange of(Step... steps) {
     return new ConfigurationChange(Transition.AUTO, List.of(steps), new byte[0]);
   }
 
-  /** The change that ends a joint configuration. */
+  /// The change that ends a joint configuration.
   public static ConfigurationChange leaveJoint() {
     return of();
   }
@@ -41,13 +39,13 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     return transition != Transition.AUTO || steps.size() > 1;
   }
 
-  /** How the transition ends. */
+  /// How the transition ends.
   public enum Transition {
-    /** Joint only if there is more than one step; the leader ends it. */
+    /// Joint only if there is more than one step; the leader ends it.
     AUTO(0),
-    /** Joint in any case; the leader ends it. */
+    /// Joint in any case; the leader ends it.
     JOINT_IMPLICIT(1),
-    /** Joint in any case; the host ends it by proposing {@link #leaveJoint}. */
+    /// Joint in any case; the host ends it by proposing [#leaveJoint].
     JOINT_EXPLICIT(2);
 
     private final int code;
@@ -66,15 +64,15 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     }
   }
 
-  /** What happens to one node. Node 0 makes the step void. */
+  /// What happens to one node. Node 0 makes the step void.
   public record Step(StepType type, long node) {}
 
-  /** The kinds of steps. */
+  /// The kinds of steps.
   public enum StepType {
     ADD_VOTER(0),
     ADD_LEARNER(1),
     REMOVE(2),
-    /** Changes nothing here; lets a host log new properties of a member in the context. */
+    /// Changes nothing here; lets a host log new properties of a member in the context.
     UPDATE(3);
 
     private final int code;
@@ -93,10 +91,8 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     }
   }
 
-  /**
-   * The form in an {@link Entry}'s data: nothing at all for {@link #leaveJoint} without context,
-   * else transition (1 byte), number of steps (4), per step type (1) and node (8), context (rest).
-   */
+  /// The form in an [Entry]'s data: nothing at all for [#leaveJoint] without context, else
+  /// transition (1 byte), number of steps (4), per step type (1) and node (8), context (rest).
   public byte[] encode() {
     if (leavesJoint() && context.length == 0) {
       return new byte[0];
@@ -110,7 +106,7 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     return buffer.put(context).array();
   }
 
-  /** Reads the data of a {@link EntryType#CONFIGURATION_CHANGE} entry. */
+  /// Reads the data of a [EntryType#CONFIGURATION_CHANGE] entry.
   public static ConfigurationChange decode(byte[] data) {
     if (data.length == 0) {
       return leaveJoint();

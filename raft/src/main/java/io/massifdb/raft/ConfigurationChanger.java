@@ -7,17 +7,15 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/**
- * The arithmetic of configuration changes: what a change makes of the active configuration, or why
- * it does not fit. It alters nothing by itself.
- *
- * <pre>
- *            simple (at most one voter differs)
- *            +--+
- *            v  |
- *   (1 2 3)()  -+  --enter joint-->  (1 2 4)(1 2 3)  --leave joint-->  (1 2 4)()
- * </pre>
- */
+/// The arithmetic of configuration changes: what a change makes of the active configuration, or why
+/// it does not fit. It alters nothing by itself.
+///
+/// ```
+///            simple (at most one voter differs)
+///            +--+
+///            v  |
+///   (1 2 3)()  -+  --enter joint-->  (1 2 4)(1 2 3)  --leave joint-->  (1 2 4)()
+/// ```
 final class ConfigurationChanger {
   private final ProgressTracker tracker;
   private final long lastIndex;
@@ -27,7 +25,7 @@ final class ConfigurationChanger {
     this.lastIndex = lastIndex;
   }
 
-  /** The configuration after a change, or the reason against it. */
+  /// The configuration after a change, or the reason against it.
   sealed interface Result {
     record Changed(ConfigurationState configuration, SortedMap<Long, Progress> members)
         implements Result {}

@@ -7,11 +7,9 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * A configuration being changed: a working copy of the sets and of the members' progress. Changes
- * to voters are always made on the incoming side; the outgoing side stays what it was before the
- * transition.
- */
+/// A configuration being changed: a working copy of the sets and of the members' progress. Changes
+/// to voters are always made on the incoming side; the outgoing side stays what it was before the
+/// transition.
 final class ConfigurationDraft {
   final SortedSet<Long> voters;
   final SortedSet<Long> outgoing;
@@ -84,9 +82,7 @@ final class ConfigurationDraft {
     voters.add(id);
   }
 
-  /**
-   * A voter of the outgoing side cannot be a learner at once: it becomes one when that side goes.
-   */
+  /// A voter of the outgoing side cannot be a learner at once: it becomes one when that side goes.
   private void makeLearner(long id) {
     Progress progress = members.get(id);
     if (progress == null) {

@@ -22,16 +22,12 @@ import io.massifdb.raft.Message.VoteResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What all roles of a node share: term, vote, known leader, log, members, and the passage from one
- * role to another. Here each message meets the term of the node, the rule on which all else rests:
- *
- * <ul>
- *   <li>a higher term makes this node a follower of that term (with the exceptions of pre-votes);
- *   <li>a lower term is ignored, apart from what is needed to tell the sender of the higher one;
- *   <li>the same term, or a message that belongs to none, is handled by the role.
- * </ul>
- */
+/// What all roles of a node share: term, vote, known leader, log, members, and the passage from one
+/// role to another. Here each message meets the term of the node, the rule on which all else rests:
+///
+/// - a higher term makes this node a follower of that term (with the exceptions of pre-votes);
+/// - a lower term is ignored, apart from what is needed to tell the sender of the higher one;
+/// - the same term, or a message that belongs to none, is handled by the role.
 final class Consensus {
   final RaftConfiguration settings;
   final long id;
@@ -47,7 +43,7 @@ final class Consensus {
   private RoleBehaviour behaviour;
   private int electionElapsed;
 
-  /** Ticks since a leader was heard or, if it may have been heard before, since the start. */
+  /// Ticks since a leader was heard or, if it may have been heard before, since the start.
   private int leaderSilence;
 
   private int electionTimeout;
@@ -132,7 +128,7 @@ final class Consensus {
     tracker.reset(id, log.lastIndex());
   }
 
-  /** Time passes for a node that does not lead. */
+  /// Time passes for a node that does not lead.
   void tickElection() {
     electionElapsed++;
     leaderSilence++;
@@ -176,7 +172,7 @@ final class Consensus {
     return StepAnswer.DONE;
   }
 
-  /** Returns false if the message is to be ignored. */
+  /// Returns false if the message is to be ignored.
   private boolean enterHigherTerm(Message message) {
     switch (message) {
       case VoteRequest request -> {
@@ -211,17 +207,15 @@ final class Consensus {
     return true;
   }
 
-  /** With check-quorum, a node that hears from a leader takes no part in unasked elections. */
+  /// With check-quorum, a node that hears from a leader takes no part in unasked elections.
   private boolean hearsLeader() {
     return settings.checkQuorum()
         && ((leader != RaftNode.NONE && electionElapsed < settings.electionTicks())
             || isBoundByLease());
   }
 
-  /**
-   * Whether a leader may count on this node to elect nobody else. Unlike the known leader, this
-   * outlives a restart and whatever makes this node leave the leader's term.
-   */
+  /// Whether a leader may count on this node to elect nobody else. Unlike the known leader, this
+  /// outlives a restart and whatever makes this node leave the leader's term.
   boolean isBoundByLease() {
     return settings.hasLeases() && leaderSilence < settings.electionTicks();
   }
@@ -308,7 +302,7 @@ final class Consensus {
     return leader;
   }
 
-  /** The leader of the term has spoken. */
+  /// The leader of the term has spoken.
   void hearFrom(long known) {
     leader = known;
     electionElapsed = 0;
@@ -319,7 +313,7 @@ final class Consensus {
     leader = RaftNode.NONE;
   }
 
-  /** For leaders, whose election timer is a plain interval. */
+  /// For leaders, whose election timer is a plain interval.
   boolean tickElectionInterval() {
     electionElapsed++;
     leaderSilence++;
@@ -330,7 +324,7 @@ final class Consensus {
     return true;
   }
 
-  /** Overrides the random choice until the next change of role. */
+  /// Overrides the random choice until the next change of role.
   void setElectionTimeout(int ticks) {
     electionTimeout = ticks;
   }
@@ -343,7 +337,7 @@ final class Consensus {
     return new SoftState(leader, role());
   }
 
-  /** Before this, a leader does not know what its predecessors have committed. */
+  /// Before this, a leader does not know what its predecessors have committed.
   boolean hasCommittedInTerm() {
     return log.matches(log.committed(), term);
   }

@@ -7,15 +7,15 @@ import io.massifdb.raft.Message.VoteRequest;
 import io.massifdb.raft.Message.VoteResponse;
 import java.util.TreeSet;
 
-/** Standing for election and voting. */
+/// Standing for election and voting.
 final class Elections {
-  /** What kind of election to hold. */
+  /// What kind of election to hold.
   enum Kind {
-    /** Only ask whether the next one would succeed. */
+    /// Only ask whether the next one would succeed.
     PRE_VOTE,
-    /** The real one. */
+    /// The real one.
     ELECTION,
-    /** The real one on behalf of the leader, which followers that hear from it take part in. */
+    /// The real one on behalf of the leader, which followers that hear from it take part in.
     TRANSFER
   }
 
@@ -25,7 +25,7 @@ final class Elections {
     this.consensus = consensus;
   }
 
-  /** Starts an election in the configured way, if this node may. */
+  /// Starts an election in the configured way, if this node may.
   void start() {
     start(consensus.settings.preVote() ? Kind.PRE_VOTE : Kind.ELECTION);
   }
@@ -90,10 +90,8 @@ final class Elections {
     }
   }
 
-  /**
-   * Learners vote too: one may have been promoted without knowing yet, and its vote may be needed
-   * for electing the leader that tells it.
-   */
+  /// Learners vote too: one may have been promoted without knowing yet, and its vote may be needed
+  /// for electing the leader that tells it.
   void answer(VoteRequest request) {
     boolean free =
         consensus.vote() == request.from()
@@ -120,7 +118,7 @@ final class Elections {
             log.term(log.committed())));
   }
 
-  /** A grant carries the term asked for, since the one who asks would ignore ours if lower. */
+  /// A grant carries the term asked for, since the one who asks would ignore ours if lower.
   void answer(PreVoteRequest request) {
     boolean free =
         request.term() > consensus.term()
@@ -135,7 +133,7 @@ final class Elections {
     }
   }
 
-  /** Also the answer to a request of a lower term: else candidates could wait for each other. */
+  /// Also the answer to a request of a lower term: else candidates could wait for each other.
   void reject(PreVoteRequest request) {
     RaftLog log = consensus.log;
     consensus.outbox.sendAfterAppend(
@@ -148,12 +146,10 @@ final class Elections {
             log.term(log.committed())));
   }
 
-  /**
-   * What the responder knows to be committed is committed here as well, if this log has that entry.
-   * Without that a group could be stuck: a leader that removed itself may be the only one to know
-   * that the change is committed, while the others still need its vote, which it refuses them for
-   * their shorter logs.
-   */
+  /// What the responder knows to be committed is committed here as well, if this log has that
+  /// entry. Without that a group could be stuck: a leader that removed itself may be the only one
+  /// to know that the change is committed, while the others still need its vote, which it refuses
+  /// them for their shorter logs.
   void learnCommit(Ballot ballot) {
     RaftLog log = consensus.log;
     if (ballot.commit() > log.committed() && log.matches(ballot.commit(), ballot.commitTerm())) {

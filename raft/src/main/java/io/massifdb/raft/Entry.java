@@ -3,29 +3,27 @@ package io.massifdb.raft;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * One position of the replicated log. The pair (term, index) identifies an entry for ever: no two
- * different entries carry the same pair.
- *
- * @param data opaque bytes, shared and never modified by anybody after the entry was created
- */
+/// One position of the replicated log. The pair (term, index) identifies an entry for ever: no two
+/// different entries carry the same pair.
+///
+/// @param data opaque bytes, shared and never modified by anybody after the entry was created
 public record Entry(long term, long index, EntryType type, byte[] data) {
-  /** What an entry weighs in every limit beside its data: term, index and type. */
+  /// What an entry weighs in every limit beside its data: term, index and type.
   static final int OVERHEAD_BYTES = 17;
 
   private static final byte[] NO_DATA = {};
 
-  /** An entry of bytes of the host. */
+  /// An entry of bytes of the host.
   public static Entry normal(long term, long index, byte[] data) {
     return new Entry(term, index, EntryType.NORMAL, data);
   }
 
-  /** An entry without content, as a new leader appends. */
+  /// An entry without content, as a new leader appends.
   static Entry empty(long term, long index) {
     return normal(term, index, NO_DATA);
   }
 
-  /** The weight by which every byte limit (messages, pages of the log, apply window) counts. */
+  /// The weight by which every byte limit (messages, pages of the log, apply window) counts.
   public long sizeBytes() {
     return OVERHEAD_BYTES + (long) data.length;
   }
@@ -46,10 +44,8 @@ public record Entry(long term, long index, EntryType type, byte[] data) {
     return size;
   }
 
-  /**
-   * The longest prefix that weighs at most the limit, but at least one entry if there is any, so
-   * that an oversized entry cannot block the log.
-   */
+  /// The longest prefix that weighs at most the limit, but at least one entry if there is any, so
+  /// that an oversized entry cannot block the log.
   public static List<Entry> limit(List<Entry> entries, long bytesMax) {
     long size = 0;
     for (int count = 0; count < entries.size(); count++) {

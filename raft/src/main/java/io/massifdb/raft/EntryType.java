@@ -1,9 +1,9 @@
 package io.massifdb.raft;
 
-/** How the data of an {@link Entry} is to be read. */
+/// How the data of an [Entry] is to be read.
 public enum EntryType {
-  /** Bytes of the host; empty for the entry every new leader begins with. */
+  /// Bytes of the host; empty for the entry every new leader begins with.
   NORMAL,
-  /** An encoded {@link ConfigurationChange}; empty data leaves a joint configuration. */
+  /// An encoded [ConfigurationChange]; empty data leaves a joint configuration.
   CONFIGURATION_CHANGE
 }

@@ -14,7 +14,7 @@ import io.massifdb.raft.Message.TimeoutNow;
 import io.massifdb.raft.Message.TransferLeadership;
 import java.util.List;
 
-/** Takes what the leader sends, and waits for the election timeout if it sends nothing. */
+/// Takes what the leader sends, and waits for the election timeout if it sends nothing.
 final class FollowerRole implements RoleBehaviour {
   private final Consensus consensus;
 
@@ -68,7 +68,7 @@ final class FollowerRole implements RoleBehaviour {
     return StepAnswer.DONE;
   }
 
-  /** A promise not to vote, as a lease needs it, holds after a crash only if the term does. */
+  /// A promise not to vote, as a lease needs it, holds after a crash only if the term does.
   private void answer(Heartbeat heartbeat) {
     HeartbeatResponse response =
         new HeartbeatResponse(
@@ -105,10 +105,8 @@ final class FollowerRole implements RoleBehaviour {
         new AppendResponse(consensus.id, leader, consensus.term(), index, false, 0, 0, stamp));
   }
 
-  /**
-   * Tells the leader where the logs may meet: the last entry of ours that is not newer, by term,
-   * than the one the leader asked for. That skips all of a diverged end at once.
-   */
+  /// Tells the leader where the logs may meet: the last entry of ours that is not newer, by term,
+  /// than the one the leader asked for. That skips all of a diverged end at once.
   private void reject(AppendEntries message) {
     RaftLog log = consensus.log;
     long from = Math.min(message.previousIndex(), log.lastIndex());

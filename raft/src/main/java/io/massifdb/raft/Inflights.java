@@ -2,12 +2,10 @@ package io.massifdb.raft;
 
 import java.util.Arrays;
 
-/**
- * The window of appends that were sent to one follower and not acknowledged: a ring of (last index,
- * bytes), full when it holds the permitted number of messages or when the permitted number of bytes
- * is reached (by the message that reaches it). The ring grows on demand, because a process may host
- * thousands of groups.
- */
+/// The window of appends that were sent to one follower and not acknowledged: a ring of (last
+/// index, bytes), full when it holds the permitted number of messages or when the permitted number
+/// of bytes is reached (by the message that reaches it). The ring grows on demand, because a
+/// process may host thousands of groups.
 final class Inflights {
   private final int messagesMax;
   private final long bytesMax;
@@ -22,7 +20,7 @@ final class Inflights {
     this.bytesMax = bytesMax;
   }
 
-  /** A message ending at the index leaves; indexes only ever grow. */
+  /// A message ending at the index leaves; indexes only ever grow.
   void add(long index, long messageBytes) {
     if (isFull()) {
       throw new AssertionError("append sent into a full window");
@@ -37,7 +35,7 @@ final class Inflights {
     bytes += messageBytes;
   }
 
-  /** Everything up to the index is acknowledged. */
+  /// Everything up to the index is acknowledged.
   void freeUpTo(long index) {
     while (count > 0 && indexes[start] <= index) {
       bytes -= sizes[start];

@@ -6,19 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a leader appends: the limit of uncommitted bytes, and one configuration change at a time.
- */
+/// What a leader appends: the limit of uncommitted bytes, and one configuration change at a time.
 final class LeaderProposals {
   private final Consensus consensus;
 
-  /**
-   * An index not below that of the last configuration change that may not be applied yet. A new
-   * leader does not search its log but assumes its last entry.
-   */
+  /// An index not below that of the last configuration change that may not be applied yet. A new
+  /// leader does not search its log but assumes its last entry.
   private long pendingChangeIndex;
 
-  /** Payload appended in this leadership and not applied; earlier entries do not count. */
+  /// Payload appended in this leadership and not applied; earlier entries do not count.
   private long uncommittedBytes;
 
   LeaderProposals(Consensus consensus) {
@@ -30,7 +26,7 @@ final class LeaderProposals {
     write(List.of(Entry.empty(0, 0)));
   }
 
-  /** Appends entries whose term and index are yet to be given. */
+  /// Appends entries whose term and index are yet to be given.
   ProposalAnswer append(List<Entry> proposed) {
     Refusal refusal = null;
     List<Entry> accepted = new ArrayList<>(proposed.size());
@@ -95,7 +91,7 @@ final class LeaderProposals {
     return index;
   }
 
-  /** A first proposal is never too large, and one without payload is always admitted. */
+  /// A first proposal is never too large, and one without payload is always admitted.
   private boolean reserve(long bytes) {
     if (uncommittedBytes > 0
         && bytes > 0
@@ -106,7 +102,7 @@ final class LeaderProposals {
     return true;
   }
 
-  /** Entries of former terms were never counted. */
+  /// Entries of former terms were never counted.
   void entriesApplied(List<Entry> entries) {
     for (Entry entry : entries) {
       if (entry.term() == consensus.term()) {

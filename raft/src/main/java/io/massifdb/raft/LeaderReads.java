@@ -5,14 +5,14 @@ import io.massifdb.raft.Message.ReadIndexResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Answers of a leader to requests for a read index, its own and those of followers. */
+/// Answers of a leader to requests for a read index, its own and those of followers.
 final class LeaderReads {
   private final Consensus consensus;
   private final Replication replication;
   private final LeaderLease lease;
   private final ReadOnlyRequests requests = new ReadOnlyRequests();
 
-  /** Requests from before the first commit of this term, when the commit index may be outdated. */
+  /// Requests from before the first commit of this term, when the commit index may be outdated.
   private List<ReadIndexRequest> waiting = new ArrayList<>();
 
   LeaderReads(Consensus consensus, Replication replication) {
@@ -32,12 +32,12 @@ final class LeaderReads {
     }
   }
 
-  /** Whether reads need no word of others: by a lease, or because no others have a say. */
+  /// Whether reads need no word of others: by a lease, or because no others have a say.
   boolean mayAnswerAlone() {
     return consensus.hasCommittedInTerm() && (isOnlyVoter() || (usesLease() && lease.holds()));
   }
 
-  /** A leader that removed itself is not the one voter that is left. */
+  /// A leader that removed itself is not the one voter that is left.
   private boolean isOnlyVoter() {
     return consensus.tracker.voters().isSingleton()
         && consensus.tracker.configuration().isVoter(consensus.id);
@@ -68,7 +68,7 @@ final class LeaderReads {
     lease.giveUp();
   }
 
-  /** What the heartbeats must carry that are about to be sent as time has passed. */
+  /// What the heartbeats must carry that are about to be sent as time has passed.
   long nextPosition() {
     if (usesLease()) {
       ask(new ReadOnlyRequests.LeaseMark(lease.now()));

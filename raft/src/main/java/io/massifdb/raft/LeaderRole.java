@@ -16,11 +16,9 @@ import io.massifdb.raft.Message.VoteResponse;
 import io.massifdb.raft.PeerProgress.State;
 import java.util.List;
 
-/**
- * Appends proposals, brings the followers' logs in line with its own, and commits what a quorum has
- * durably; it is one of the quorum itself, by an acknowledgement to itself that arrives when its
- * own write is durable.
- */
+/// Appends proposals, brings the followers' logs in line with its own, and commits what a quorum
+/// has durably; it is one of the quorum itself, by an acknowledgement to itself that arrives when
+/// its own write is durable.
 final class LeaderRole implements RoleBehaviour {
   private final Consensus consensus;
   private final Replication replication;
@@ -37,7 +35,7 @@ final class LeaderRole implements RoleBehaviour {
     reads = new LeaderReads(consensus, replication);
   }
 
-  /** The first act: an empty entry, since only an entry of the own term can be committed. */
+  /// The first act: an empty entry, since only an entry of the own term can be committed.
   void begin() {
     Progress own = consensus.tracker.member(consensus.id);
     if (own == null) {
@@ -72,7 +70,7 @@ final class LeaderRole implements RoleBehaviour {
     }
   }
 
-  /** A transfer that takes longer than an election has failed; proposals may go on. */
+  /// A transfer that takes longer than an election has failed; proposals may go on.
   private void tickTransfer() {
     if (transferee != RaftNode.NONE && ++transferElapsed >= consensus.settings.electionTicks()) {
       endTransfer();
@@ -84,7 +82,7 @@ final class LeaderRole implements RoleBehaviour {
     appliedIndexRose(); // what it would have proposed meanwhile was dropped
   }
 
-  /** Whether a read would be answered without asking anybody. */
+  /// Whether a read would be answered without asking anybody.
   boolean holdsLease() {
     return reads.mayAnswerAlone();
   }
@@ -172,10 +170,8 @@ final class LeaderRole implements RoleBehaviour {
     }
   }
 
-  /**
-   * The follower's hint says: at this index I have this term. Terms only grow along a log, so the
-   * logs cannot meet where ours has a higher term; one probe per term of our log is enough.
-   */
+  /// The follower's hint says: at this index I have this term. Terms only grow along a log, so the
+  /// logs cannot meet where ours has a higher term; one probe per term of our log is enough.
   private void appendRejected(AppendResponse response, Progress progress) {
     long hint = response.hintIndex();
     if (response.hintTerm() > 0) {
@@ -199,7 +195,7 @@ final class LeaderRole implements RoleBehaviour {
     reads.acknowledged(response.from(), response.readPosition());
   }
 
-  /** Only entries of the own term are committed by counting; earlier ones follow by their order. */
+  /// Only entries of the own term are committed by counting; earlier ones follow by their order.
   private boolean tryCommit() {
     long index = consensus.tracker.committedIndex();
     if (index <= consensus.log.committed() || !consensus.log.matches(index, consensus.term())) {

@@ -1,14 +1,12 @@
 package io.massifdb.raft;
 
-/**
- * Puts configurations into force: of applied changes and of snapshots.
- *
- * <p>A change takes effect where it is <em>applied</em>, not where it is appended. That is safe
- * because of three rules: a leader proposes a change only after every earlier one is applied at it;
- * a node does not stand for election while it knows of a committed change that it has not applied;
- * successive configurations have overlapping quorums (one voter differs, or the transition is
- * joint).
- */
+/// Puts configurations into force: of applied changes and of snapshots.
+///
+/// A change takes effect where it is *applied*, not where it is appended. That is safe because of
+/// three rules: a leader proposes a change only after every earlier one is applied at it; a node
+/// does not stand for election while it knows of a committed change that it has not applied;
+/// successive configurations have overlapping quorums (one voter differs, or the transition is
+/// joint).
 final class Membership {
   private final Consensus consensus;
 
@@ -30,11 +28,9 @@ final class Membership {
     return consensus.tracker.configuration();
   }
 
-  /**
-   * Takes over a snapshot of the leader.
-   *
-   * @return false if it brings nothing
-   */
+  /// Takes over a snapshot of the leader.
+  ///
+  /// @return false if it brings nothing
   boolean restore(Snapshot snapshot) {
     RaftLog log = consensus.log;
     if (snapshot.index() <= log.committed()) {
@@ -58,7 +54,7 @@ final class Membership {
     return true;
   }
 
-  /** Whether this node may stand for election. */
+  /// Whether this node may stand for election.
   boolean isPromotable() {
     Progress own = consensus.tracker.member(consensus.id);
     return own != null && !own.isLearner() && consensus.log.unstable().snapshot() == null;

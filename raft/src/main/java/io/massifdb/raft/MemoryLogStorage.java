@@ -4,21 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * A log in memory, for tests and the simulation; it shows what a durable implementation must do.
- * Confined to the thread that drives the node.
- */
+/// A log in memory, for tests and the simulation; it shows what a durable implementation must do.
+/// Confined to the thread that drives the node.
 public final class MemoryLogStorage implements LogStorage {
   private HardState hardState = HardState.EMPTY;
   private Snapshot snapshot = Snapshot.EMPTY;
 
-  /** The entry before {@link #entries}: its index and term outlive compaction. */
+  /// The entry before [#entries]: its index and term outlive compaction.
   private long baseIndex;
 
   private long baseTerm;
   private List<Entry> entries = new ArrayList<>();
 
-  /** An equal storage that shares nothing with this one: what a crash would find. */
+  /// An equal storage that shares nothing with this one: what a crash would find.
   public MemoryLogStorage copy() {
     MemoryLogStorage copy = new MemoryLogStorage();
     copy.hardState = hardState;
@@ -72,12 +70,12 @@ public final class MemoryLogStorage implements LogStorage {
     return Optional.of(snapshot);
   }
 
-  /** Stores term, vote and commit index. */
+  /// Stores term, vote and commit index.
   public void setHardState(HardState state) {
     hardState = state;
   }
 
-  /** Appends entries, replacing everything from the first one's index on. */
+  /// Appends entries, replacing everything from the first one's index on.
   public void append(List<Entry> added) {
     if (added.isEmpty() || added.getLast().index() < firstIndex()) {
       return;
@@ -95,7 +93,7 @@ public final class MemoryLogStorage implements LogStorage {
     entries.addAll(kept);
   }
 
-  /** Replaces the whole log by a newer snapshot. */
+  /// Replaces the whole log by a newer snapshot.
   public void applySnapshot(Snapshot newer) {
     if (snapshot.index() != 0 && snapshot.index() >= newer.index()) {
       throw new AssertionError("outdated snapshot " + newer + ", have " + snapshot);
@@ -106,7 +104,7 @@ public final class MemoryLogStorage implements LogStorage {
     entries = new ArrayList<>();
   }
 
-  /** Makes a snapshot of the state up to the index; the log stays as it is. */
+  /// Makes a snapshot of the state up to the index; the log stays as it is.
   public Snapshot createSnapshot(long index, ConfigurationState configuration, byte[] data) {
     if (index <= snapshot.index() || index > lastIndex()) {
       throw new AssertionError("snapshot at " + index + " of a log up to " + lastIndex());
@@ -115,7 +113,7 @@ public final class MemoryLogStorage implements LogStorage {
     return snapshot;
   }
 
-  /** Forgets the entries up to and including the index, which must be applied. */
+  /// Forgets the entries up to and including the index, which must be applied.
   public void compact(long index) {
     if (index <= baseIndex || index > lastIndex()) {
       throw new AssertionError("compaction at " + index + " of a log up to " + lastIndex());

@@ -2,26 +2,24 @@ package io.massifdb.raft;
 
 import io.massifdb.raft.PeerProgress.State;
 
-/**
- * A follower as its leader sees it, a small state machine of its own:
- *
- * <pre>
- *   PROBE     --acknowledged-->                REPLICATE
- *   REPLICATE --rejected, unreachable-->       PROBE
- *   PROBE, REPLICATE --log compacted-->        SNAPSHOT
- *   SNAPSHOT  --acknowledged near the log-->   REPLICATE
- *   SNAPSHOT  --reported as done or failed-->  PROBE
- * </pre>
- *
- * <p>Invariant: {@code match < next}; the entries between are in flight. In SNAPSHOT {@code next}
- * is the one after the snapshot.
- */
+/// A follower as its leader sees it, a small state machine of its own:
+///
+/// ```
+///   PROBE     --acknowledged-->                REPLICATE
+///   REPLICATE --rejected, unreachable-->       PROBE
+///   PROBE, REPLICATE --log compacted-->        SNAPSHOT
+///   SNAPSHOT  --acknowledged near the log-->   REPLICATE
+///   SNAPSHOT  --reported as done or failed-->  PROBE
+/// ```
+///
+/// Invariant: `match < next`; the entries between are in flight. In SNAPSHOT `next` is the one
+/// after the snapshot.
 final class Progress {
   private final Inflights inflights;
   private long match;
   private long next;
 
-  /** The highest commit index sent; may fall back when a message turns out to be lost. */
+  /// The highest commit index sent; may fall back when a message turns out to be lost.
   private long sentCommit;
 
   private State state = State.PROBE;
@@ -29,7 +27,7 @@ final class Progress {
   private boolean learner;
   private boolean recentlyActive;
 
-  /** Set after a probe or with a full window; a heartbeat's response lets one message through. */
+  /// Set after a probe or with a full window; a heartbeat's response lets one message through.
   private boolean appendPaused;
 
   Progress(long match, long next, boolean learner, Inflights inflights) {
@@ -39,7 +37,7 @@ final class Progress {
     this.inflights = inflights;
   }
 
-  /** A copy for trying out a configuration change; the window is shared. */
+  /// A copy for trying out a configuration change; the window is shared.
   Progress copy() {
     Progress copy = new Progress(match, next, learner, inflights);
     copy.sentCommit = sentCommit;
@@ -77,7 +75,7 @@ final class Progress {
     inflights.clear();
   }
 
-  /** An append with this many entries, from {@code next} on, was sent. */
+  /// An append with this many entries, from `next` on, was sent.
   void sentEntries(int entries, long bytes) {
     switch (state) {
       case REPLICATE -> {
@@ -100,16 +98,14 @@ final class Progress {
     sentCommit = commit;
   }
 
-  /** Whether the follower's commit index could rise if it were sent this one. */
+  /// Whether the follower's commit index could rise if it were sent this one.
   boolean canRaiseCommit(long commit) {
     return commit > sentCommit && sentCommit < next - 1;
   }
 
-  /**
-   * The follower acknowledged its log up to the index.
-   *
-   * @return false if that was known
-   */
+  /// The follower acknowledged its log up to the index.
+  ///
+  /// @return false if that was known
   boolean acknowledged(long index) {
     if (index <= match) {
       return false;
@@ -120,12 +116,10 @@ final class Progress {
     return true;
   }
 
-  /**
-   * The follower rejected an append that followed the index, and its log may meet the leader's at
-   * the hint.
-   *
-   * @return false if the rejection is outdated
-   */
+  /// The follower rejected an append that followed the index, and its log may meet the leader's at
+  /// the hint.
+  ///
+  /// @return false if the rejection is outdated
   boolean rejected(long index, long hint) {
     if (state == State.REPLICATE) {
       if (index <= match) {
@@ -155,7 +149,7 @@ final class Progress {
     appendPaused = true;
   }
 
-  /** The follower answered: it is alive, and a paused stream may send one message. */
+  /// The follower answered: it is alive, and a paused stream may send one message.
   void heartbeatAnswered() {
     recentlyActive = true;
     appendPaused = false;

@@ -9,9 +9,8 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The active configuration with what is known of each member: how far its log is, and how it votes.
- */
+/// The active configuration with what is known of each member: how far its log is, and how it
+/// votes.
 final class ProgressTracker {
   private final int inflightMessagesMax;
   private final long inflightBytesMax;
@@ -29,7 +28,7 @@ final class ProgressTracker {
     return JointQuorum.of(configuration.voters(), configuration.votersOutgoing());
   }
 
-  /** Begins anew with a configuration, knowing nothing of its members. */
+  /// Begins anew with a configuration, knowing nothing of its members.
   void restore(ConfigurationState restored, long lastIndex) {
     SortedMap<Long, Progress> fresh = new TreeMap<>();
     for (long id : restored.voters()) {
@@ -45,17 +44,15 @@ final class ProgressTracker {
     change(restored, fresh);
   }
 
-  /** Puts a changed configuration into force. */
+  /// Puts a changed configuration into force.
   void change(ConfigurationState changed, SortedMap<Long, Progress> changedMembers) {
     configuration = changed;
     voters = quorumOf(changed);
     members = changedMembers;
   }
 
-  /**
-   * The progress of a member that joins. It counts as active, lest the next quorum check fail
-   * before the member could say anything.
-   */
+  /// The progress of a member that joins. It counts as active, lest the next quorum check fail
+  /// before the member could say anything.
   Progress newMember(long lastIndex, boolean learner) {
     Progress progress = new Progress(0, Math.max(lastIndex, 1), learner, newInflights());
     progress.setRecentlyActive(true);
@@ -66,7 +63,7 @@ final class ProgressTracker {
     return new Inflights(inflightMessagesMax, inflightBytesMax);
   }
 
-  /** Forgets, at the beginning of a term or role, how far the members are and how they voted. */
+  /// Forgets, at the beginning of a term or role, how far the members are and how they voted.
   void reset(long self, long lastIndex) {
     votes.clear();
     members.replaceAll((id, old) ->
@@ -89,7 +86,7 @@ final class ProgressTracker {
     return members.get(id);
   }
 
-  /** Visits all members but one, in the order of their ids. */
+  /// Visits all members but one, in the order of their ids.
   void forEachBut(long self, ObjLongConsumer<Progress> action) {
     members.forEach((id, progress) -> {
       if (id != self) {
@@ -98,7 +95,7 @@ final class ProgressTracker {
     });
   }
 
-  /** The highest index that a quorum has acknowledged. */
+  /// The highest index that a quorum has acknowledged.
   long committedIndex() {
     return voters.committedIndex(id -> {
       Progress progress = members.get(id);
@@ -106,7 +103,7 @@ final class ProgressTracker {
     });
   }
 
-  /** Whether a quorum was heard of since the activity was last cleared. */
+  /// Whether a quorum was heard of since the activity was last cleared.
   boolean isQuorumActive() {
     Map<Long, Boolean> active = new HashMap<>();
     members.forEach((id, progress) -> active.put(id, progress.isRecentlyActive()));
@@ -117,7 +114,7 @@ final class ProgressTracker {
     votes.clear();
   }
 
-  /** Counts a vote; only the first one of a node counts. */
+  /// Counts a vote; only the first one of a node counts.
   VoteResult recordVote(long id, boolean granted) {
     votes.putIfAbsent(id, granted);
     return voters.voteResult(votes);

@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The whole log of a node: the durable part in the storage, the rest in an {@link UnstableLog}, and
- * three marks with {@code applied <= applying <= committed}. What lies between the first two was
- * handed out for application and is not acknowledged.
- */
+/// The whole log of a node: the durable part in the storage, the rest in an [UnstableLog], and
+/// three marks with `applied <= applying <= committed`. What lies between the first two was handed
+/// out for application and is not acknowledged.
 final class RaftLog {
   private static final long UNKNOWN_TERM = LogStorage.UNKNOWN_TERM;
 
@@ -53,7 +51,7 @@ final class RaftLog {
     return last >= 0 ? last : storage.lastIndex();
   }
 
-  /** Of the last entry; that of an empty log is the one of its snapshot. */
+  /// Of the last entry; that of an empty log is the one of its snapshot.
   long lastTerm() {
     long index = lastIndex();
     long term = term(index);
@@ -75,18 +73,16 @@ final class RaftLog {
     return term(index) == term;
   }
 
-  /** Whether a log that ends with the given entry contains everything that this one must keep. */
+  /// Whether a log that ends with the given entry contains everything that this one must keep.
   boolean isUpToDate(long theirIndex, long theirTerm) {
     long ourTerm = lastTerm();
     return theirTerm > ourTerm || (theirTerm == ourTerm && theirIndex >= lastIndex());
   }
 
-  /**
-   * Takes a leader's entries over, keeping those that are here already: only a real conflict may
-   * truncate, because appends can arrive late and out of order.
-   *
-   * @return the last index that now equals the leader's, or -1 if the entry before them is missing
-   */
+  /// Takes a leader's entries over, keeping those that are here already: only a real conflict may
+  /// truncate, because appends can arrive late and out of order.
+  ///
+  /// @return the last index that now equals the leader's, or -1 if the entry before them is missing
   long tryAppend(long previousIndex, long previousTerm, List<Entry> entries, long leaderCommit) {
     if (!matches(previousIndex, previousTerm)) {
       return -1;
@@ -112,11 +108,9 @@ final class RaftLog {
     unstable.truncateAndAppend(entries);
   }
 
-  /**
-   * The highest index not above the given one whose term is not above the given one: the best guess
-   * where this log and one with an entry of that index and term may meet. An index whose term is
-   * unknown counts as a guess.
-   */
+  /// The highest index not above the given one whose term is not above the given one: the best
+  /// guess where this log and one with an entry of that index and term may meet. An index whose
+  /// term is unknown counts as a guess.
   long findConflictByTerm(long fromIndex, long maxTerm) {
     long index = fromIndex;
     while (index > 0 && term(index) > maxTerm) {
@@ -125,11 +119,9 @@ final class RaftLog {
     return index;
   }
 
-  /**
-   * Entries from the index on, within the limit.
-   *
-   * @return null if the index is compacted
-   */
+  /// Entries from the index on, within the limit.
+  ///
+  /// @return null if the index is compacted
   @Nullable List<Entry> entries(long index, long bytesMax) {
     return index > lastIndex() ? List.of() : slice(index, lastIndex() + 1, bytesMax);
   }
@@ -150,7 +142,7 @@ final class RaftLog {
     committed = index;
   }
 
-  /** Begins with what was known before a restart, as far as it is beyond the last compaction. */
+  /// Begins with what was known before a restart, as far as it is beyond the last compaction.
   void restoreMarks(long storedCommit, long storedApplied) {
     if (storedCommit > lastIndex()) {
       throw new AssertionError(
@@ -161,13 +153,11 @@ final class RaftLog {
     applying = applied;
   }
 
-  /**
-   * A leader appends a change of the members only after it has applied the one before. So an
-   * earlier change in the log is committed if there is a later one, even if the commit index that
-   * was written with the later one was lost in a crash.
-   *
-   * @return the index of the last change that is known to be committed by this; 0 if none
-   */
+  /// A leader appends a change of the members only after it has applied the one before. So an
+  /// earlier change in the log is committed if there is a later one, even if the commit index that
+  /// was written with the later one was lost in a crash.
+  ///
+  /// @return the index of the last change that is known to be committed by this; 0 if none
   long committedByLaterChange() {
     long last = 0;
     long before = 0;
@@ -192,11 +182,9 @@ final class RaftLog {
     unstable.restore(snapshot);
   }
 
-  /**
-   * Committed entries to be applied, within the window of bytes being applied.
-   *
-   * @param allowUnstable whether entries may be applied before they are durable here
-   */
+  /// Committed entries to be applied, within the window of bytes being applied.
+  ///
+  /// @param allowUnstable whether entries may be applied before they are durable here
   List<Entry> nextCommitted(boolean allowUnstable) {
     if (!hasNextCommitted(allowUnstable)) {
       return List.of();
@@ -220,10 +208,8 @@ final class RaftLog {
     return allowUnstable ? committed : Math.min(committed, unstable.offset() - 1);
   }
 
-  /**
-   * The entries up to the index are being applied. Application pauses when the window is used up,
-   * which is also the case when the next entry did not fit into it.
-   */
+  /// The entries up to the index are being applied. Application pauses when the window is used up,
+  /// which is also the case when the next entry did not fit into it.
   void acceptApplying(long index, long bytes, boolean allowUnstable) {
     if (index > committed) {
       throw new AssertionError("applying " + index + " beyond commit " + committed);
@@ -233,7 +219,7 @@ final class RaftLog {
     applyingPaused = applyingBytes >= applyingBytesMax || index < appliableIndex(allowUnstable);
   }
 
-  /** Whether entries were handed out for application and not acknowledged. */
+  /// Whether entries were handed out for application and not acknowledged.
   boolean isApplying() {
     return applying > applied;
   }
@@ -248,7 +234,7 @@ final class RaftLog {
     applyingPaused = applyingBytes >= applyingBytesMax;
   }
 
-  /** Whether a configuration change is committed and not applied. */
+  /// Whether a configuration change is committed and not applied.
   boolean hasUnappliedConfigurationChange() {
     long low = applied + 1;
     while (low <= committed) {

@@ -9,23 +9,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * What waits, within one leadership, for the confirmation that this node still leads.
- *
- * <p>The questions are counted; a heartbeat carries the count at its sending, its response returns
- * it. When a quorum has returned a number, all questions up to it are confirmed: they had been
- * there before those followers acknowledged the leader. Numbers begin anew with each leadership,
- * whose term the responses carry, so that a delayed or duplicated response can confirm nothing that
- * came later.
- */
+/// What waits, within one leadership, for the confirmation that this node still leads.
+///
+/// The questions are counted; a heartbeat carries the count at its sending, its response returns
+/// it. When a quorum has returned a number, all questions up to it are confirmed: they had been
+/// there before those followers acknowledged the leader. Numbers begin anew with each leadership,
+/// whose term the responses carry, so that a delayed or duplicated response can confirm nothing
+/// that came later.
 final class ReadOnlyRequests {
-  /** Something that a quorum's acknowledgement answers. */
+  /// Something that a quorum's acknowledgement answers.
   sealed interface Question {}
 
-  /** A read, and the index it may be served at. */
+  /// A read, and the index it may be served at.
   record Read(ReadIndexRequest request, long index) implements Question {}
 
-  /** A possible beginning of the leader's lease. */
+  /// A possible beginning of the leader's lease.
   record LeaseMark(long tick) implements Question {}
 
   private final Map<Long, Long> acknowledged = new HashMap<>();
@@ -36,7 +34,7 @@ final class ReadOnlyRequests {
     unconfirmed.add(question);
   }
 
-  /** What a heartbeat must carry in order to confirm all there is; 0 if there is nothing. */
+  /// What a heartbeat must carry in order to confirm all there is; 0 if there is nothing.
   long position() {
     return unconfirmed.isEmpty() ? 0 : confirmedCount + unconfirmed.size();
   }
@@ -47,7 +45,7 @@ final class ReadOnlyRequests {
     }
   }
 
-  /** Takes out the questions that are confirmed by now. */
+  /// Takes out the questions that are confirmed by now.
   List<Question> takeConfirmed(JointQuorum voters) {
     long position =
         Math.min(

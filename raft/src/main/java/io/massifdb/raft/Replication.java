@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader sends to its followers. */
+/// What a leader sends to its followers.
 final class Replication {
   private final Consensus consensus;
 
@@ -20,17 +20,17 @@ final class Replication {
     consensus.tracker.forEachBut(consensus.id, (progress, id) -> sendAppend(id, progress));
   }
 
-  /** Sends entries as far as there are any, without telling of a new commit index alone. */
+  /// Sends entries as far as there are any, without telling of a new commit index alone.
   void broadcastEntries() {
     consensus.tracker.forEachBut(consensus.id, (progress, id) -> trySend(id, progress, false));
   }
 
-  /** Sends an append, be it without entries, unless the follower is paused. */
+  /// Sends an append, be it without entries, unless the follower is paused.
   void sendAppend(long to, Progress progress) {
     trySend(to, progress, true);
   }
 
-  /** Sends as many appends with entries as the follower's window takes. */
+  /// Sends as many appends with entries as the follower's window takes.
   void sendAllEntries(long to, Progress progress) {
     while (trySend(to, progress, false)) {
       // each round sends one message
@@ -69,10 +69,8 @@ final class Replication {
     return true;
   }
 
-  /**
-   * With a full window only empty appends are sent: if all in the window was lost, the answer to
-   * one of them makes the leader notice.
-   */
+  /// With a full window only empty appends are sent: if all in the window was lost, the answer to
+  /// one of them makes the leader notice.
   private @Nullable List<Entry> entriesFor(Progress progress) {
     if (progress.state() == State.REPLICATE && progress.inflights().isFull()) {
       return List.of();
@@ -96,12 +94,10 @@ final class Replication {
     return true;
   }
 
-  /**
-   * The commit index in a heartbeat never exceeds what the follower is known to have: beyond that
-   * its log may differ.
-   *
-   * @param readPosition see {@link ReadOnlyRequests}
-   */
+  /// The commit index in a heartbeat never exceeds what the follower is known to have: beyond that
+  /// its log may differ.
+  ///
+  /// @param readPosition see [ReadOnlyRequests]
   void broadcastHeartbeat(long readPosition) {
     consensus.tracker.forEachBut(
         consensus.id,

@@ -1,13 +1,13 @@
 package io.massifdb.raft;
 
-/** What a node currently is in its term. */
+/// What a node currently is in its term.
 public enum Role {
-  /** Takes entries from the leader of its term, if it knows one. */
+  /// Takes entries from the leader of its term, if it knows one.
   FOLLOWER,
-  /** Asks whether an election could succeed, without disturbing anybody's term. */
+  /// Asks whether an election could succeed, without disturbing anybody's term.
   PRE_CANDIDATE,
-  /** Asks for votes in a new term. */
+  /// Asks for votes in a new term.
   CANDIDATE,
-  /** The only node of its term that appends new entries. */
+  /// The only node of its term that appends new entries.
   LEADER
 }

@@ -2,18 +2,16 @@ package io.massifdb.raft;
 
 import java.util.Arrays;
 
-/**
- * Stands for the log up to and including an index. The core looks at index, term and configuration
- * only; a host that moves state machines of gigabytes puts a reference into the data and streams
- * the state on its own way.
- *
- * @param data opaque bytes, never modified after creation
- */
+/// Stands for the log up to and including an index. The core looks at index, term and configuration
+/// only; a host that moves state machines of gigabytes puts a reference into the data and streams
+/// the state on its own way.
+///
+/// @param data opaque bytes, never modified after creation
 public record Snapshot(long index, long term, ConfigurationState configuration, byte[] data) {
-  /** The snapshot of a log that has never begun. */
+  /// The snapshot of a log that has never begun.
   public static final Snapshot EMPTY = new Snapshot(0, 0, ConfigurationState.EMPTY, new byte[0]);
 
-  /** Whether it stands for nothing. */
+  /// Whether it stands for nothing.
   public boolean isEmpty() {
     return index == 0;
   }

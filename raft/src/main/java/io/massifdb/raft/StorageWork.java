@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the work for the storage threads, and the acknowledgements that come back from there. */
+/// Builds the work for the storage threads, and the acknowledgements that come back from there.
 final class StorageWork {
   private final Consensus consensus;
 
@@ -16,7 +16,7 @@ final class StorageWork {
     this.consensus = consensus;
   }
 
-  /** Null if nothing is to be written and no message waits for earlier writes. */
+  /// Null if nothing is to be written and no message waits for earlier writes.
   @Nullable StorageAppend append(
       @Nullable HardState hardState, List<Entry> entries, @Nullable Snapshot snapshot) {
     List<Message> waiting = consensus.outbox.afterAppend();
@@ -33,17 +33,15 @@ final class StorageWork {
     return new StorageAppend(consensus.id, hardState, entries, snapshot, responses);
   }
 
-  /**
-   * The acknowledgement that all writes up to now are durable; null if nobody waits for it.
-   *
-   * <p>It names the last entry of the log and the current term, and counts only if the term is
-   * still the same when it comes back. Comparing entries alone would not do: a leader's entries may
-   * be overwritten by another one's and then again by the same ones, so that an acknowledgement of
-   * the first write looks like one of the third while the second is still on its way to the disk.
-   * Since an ignored acknowledgement must not leave entries unstable for ever, it is asked for with
-   * every write (there is one with every change of term) as long as there are unstable entries, not
-   * just with those that bring new ones.
-   */
+  /// The acknowledgement that all writes up to now are durable; null if nobody waits for it.
+  ///
+  /// It names the last entry of the log and the current term, and counts only if the term is still
+  /// the same when it comes back. Comparing entries alone would not do: a leader's entries may be
+  /// overwritten by another one's and then again by the same ones, so that an acknowledgement of
+  /// the first write looks like one of the third while the second is still on its way to the disk.
+  /// Since an ignored acknowledgement must not leave entries unstable for ever, it is asked for
+  /// with every write (there is one with every change of term) as long as there are unstable
+  /// entries, not just with those that bring new ones.
   @Nullable StorageAppended appended(@Nullable Snapshot snapshot) {
     RaftLog log = consensus.log;
     boolean unstable = log.unstable().hasEntries();

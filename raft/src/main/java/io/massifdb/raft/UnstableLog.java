@@ -4,15 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The end of the log that the storage is not known to hold yet: possibly a snapshot, then entries
- * from {@code offset} on. A part of both is <em>in progress</em>: handed out for being written.
- *
- * <pre>
- *   durable log            | in progress        | not handed out yet
- *   ...          offset-1  | offset ...         | offsetInProgress ... last
- * </pre>
- */
+/// The end of the log that the storage is not known to hold yet: possibly a snapshot, then entries
+/// from `offset` on. A part of both is *in progress*: handed out for being written.
+///
+/// ```
+///   durable log            | in progress        | not handed out yet
+///   ...          offset-1  | offset ...         | offsetInProgress ... last
+/// ```
 final class UnstableLog {
   private final List<Entry> entries = new ArrayList<>();
   private long offset;
@@ -37,7 +35,7 @@ final class UnstableLog {
     return snapshot;
   }
 
-  /** The last index in here, or -1 if there is nothing. */
+  /// The last index in here, or -1 if there is nothing.
   long lastIndex() {
     if (!entries.isEmpty()) {
       return offset + entries.size() - 1;
@@ -45,7 +43,7 @@ final class UnstableLog {
     return snapshot == null ? -1 : snapshot.index();
   }
 
-  /** The term of an entry in here, else {@link LogStorage#UNKNOWN_TERM}. */
+  /// The term of an entry in here, else [LogStorage#UNKNOWN_TERM].
   long term(long index) {
     if (index < offset) {
       return snapshot != null && snapshot.index() == index
@@ -61,26 +59,24 @@ final class UnstableLog {
     return offsetInProgress < offset + entries.size();
   }
 
-  /** The entries that were not handed out yet. */
+  /// The entries that were not handed out yet.
   List<Entry> nextEntries() {
     return List.copyOf(entries.subList((int) (offsetInProgress - offset), entries.size()));
   }
 
-  /** The snapshot if it was not handed out yet. */
+  /// The snapshot if it was not handed out yet.
   @Nullable Snapshot nextSnapshot() {
     return snapshotInProgress ? null : snapshot;
   }
 
-  /** Everything in here is handed out now. */
+  /// Everything in here is handed out now.
   void acceptInProgress() {
     offsetInProgress = offset + entries.size();
     snapshotInProgress = snapshot != null;
   }
 
-  /**
-   * The log is durable up to an entry. An acknowledgement that does not match what is in here now
-   * (the entry was overwritten while being written) is ignored.
-   */
+  /// The log is durable up to an entry. An acknowledgement that does not match what is in here now
+  /// (the entry was overwritten while being written) is ignored.
   void stableTo(long index, long term) {
     if (index < offset || term(index) != term) {
       return;
@@ -105,7 +101,7 @@ final class UnstableLog {
     snapshotInProgress = false;
   }
 
-  /** Appends entries, replacing whatever there is from the first one's index on. */
+  /// Appends entries, replacing whatever there is from the first one's index on.
   void truncateAndAppend(List<Entry> added) {
     long from = added.getFirst().index();
     if (from <= offset) {
@@ -122,7 +118,7 @@ final class UnstableLog {
     entries.addAll(added);
   }
 
-  /** A copy of the entries from {@code low} inclusive to {@code high} exclusive, as limited. */
+  /// A copy of the entries from `low` inclusive to `high` exclusive, as limited.
   List<Entry> slice(long low, long high, long bytesMax) {
     if (low < offset || low > high || high > offset + entries.size()) {
       throw new AssertionError("slice " + low + ".." + high + " of a log from " + offset);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/raft/checklist.md names tests, scripts and bugs: all of them must exist. */
+/// docs/raft/checklist.md names tests, scripts and bugs: all of them must exist.
 class ChecklistIndexTest {
   private static final Path INDEX = Path.of("../docs/raft/checklist.md");
   private static final List<Path> SOURCES =

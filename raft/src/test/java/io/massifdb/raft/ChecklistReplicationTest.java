@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** As {@link ChecklistTest}: members, transfers, replication, storage. */
+/// As [ChecklistTest]: members, transfers, replication, storage.
 class ChecklistReplicationTest {
   private static final byte[] DATA = {7};
 
@@ -31,7 +31,7 @@ class ChecklistReplicationTest {
         ScriptSteps.parse(steps).toArray(ConfigurationChange.Step[]::new));
   }
 
-  /** The 2015 bug of single-server changes: a change before a commit of the own term. */
+  /// The 2015 bug of single-server changes: a change before a commit of the own term.
   @Test
   void item9NoChangeBeforeAnEntryOfTheTermIsApplied() {
     OneNode node =
@@ -46,7 +46,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.proposeConfigurationChange(change("v5"))).isEqualTo(refused);
   }
 
-  /** etcd#11284: a node elected itself by members that were outdated by a committed change. */
+  /// etcd#11284: a node elected itself by members that were outdated by a committed change.
   @Test
   void item9NoElectionWithACommittedChangeNotApplied() {
     Entry change = new Entry(1, 2, EntryType.CONFIGURATION_CHANGE, change("v4").encode());
@@ -60,10 +60,8 @@ class ChecklistReplicationTest {
     assertThat(node.raft.role()).isEqualTo(Role.CANDIDATE);
   }
 
-  /**
-   * etcd#7625, invariant "append": a change in the log tells that the changes before it are
-   * committed. A torn write may keep the change and lose the commit index written behind it.
-   */
+  /// etcd#7625, invariant "append": a change in the log tells that the changes before it are
+  /// committed. A torn write may keep the change and lose the commit index written behind it.
   @Test
   void item9AChangeInTheLogTellsThatTheOneBeforeIsCommitted() {
     List<Entry> log =
@@ -83,7 +81,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.role()).isEqualTo(Role.CANDIDATE);
   }
 
-  /** One change alone tells nothing: it may be overwritten. */
+  /// One change alone tells nothing: it may be overwritten.
   @Test
   void item9ASingleChangeInTheLogIsNotTakenForCommitted() {
     Entry change = new Entry(1, 2, EntryType.CONFIGURATION_CHANGE, change("v4").encode());
@@ -93,7 +91,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.role()).isEqualTo(Role.CANDIDATE);
   }
 
-  /** etcd#12359: nobody ended a joint configuration after a transfer that failed. */
+  /// etcd#12359: nobody ended a joint configuration after a transfer that failed.
   @Test
   void item9AJointConfigurationIsLeftAfterAFailedTransfer() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -111,7 +109,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.configuration().isJoint()).isFalse();
   }
 
-  /** apache/kafka#17146: a leader that removed itself crashed. */
+  /// apache/kafka#17146: a leader that removed itself crashed.
   @Test
   void item9ALeaderThatRemovedItselfStepsDown() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit();
@@ -124,7 +122,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.role()).as("does not stand for election").isEqualTo(Role.FOLLOWER);
   }
 
-  /** hashicorp/raft#524: a removed member brought the leader down by its elections. */
+  /// hashicorp/raft#524: a removed member brought the leader down by its elections.
   @Test
   void item9ARemovedMemberDoesNotDisturb() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit();
@@ -134,7 +132,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.role()).isEqualTo(Role.LEADER);
   }
 
-  /** A learner may have been promoted without knowing it, and its vote be needed. */
+  /// A learner may have been promoted without knowing it, and its vote be needed.
   @Test
   void item10ALearnerVotes() {
     OneNode node =
@@ -144,7 +142,7 @@ class ChecklistReplicationTest {
     assertThat(node.drain()).containsExactly(new VoteResponse(1, 2, 2, false, 0, 0));
   }
 
-  /** tikv#4045: a learner was told to take over, and nobody led. */
+  /// tikv#4045: a learner was told to take over, and nobody led.
   @Test
   void item10ALearnerNeitherStandsForElectionNorIsHandedOverTo() {
     ConfigurationState members = ConfigurationState.of(List.of(2L, 3L), List.of(1L));
@@ -158,7 +156,7 @@ class ChecklistReplicationTest {
     assertThat(leader.raft.leadTransferee()).isEqualTo(RaftNode.NONE);
   }
 
-  /** redpanda#2606: a transfer under load went on for ever. */
+  /// redpanda#2606: a transfer under load went on for ever.
   @Test
   void item11ATransferHasADeadline() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -170,7 +168,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.propose(DATA)).isInstanceOf(ProposalAnswer.Appended.class);
   }
 
-  /** apache/ratis#844: an append of the old leader called the target's election off. */
+  /// apache/ratis#844: an append of the old leader called the target's election off.
   @Test
   void item11TheTargetIsBeyondItsOldLeaderAtOnce() {
     OneNode node = new OneNode(OneNode::production);
@@ -199,7 +197,7 @@ class ChecklistReplicationTest {
     return node;
   }
 
-  /** etcd#10225, dgraph#2707: the leader waited for ever for a snapshot that had failed. */
+  /// etcd#10225, dgraph#2707: the leader waited for ever for a snapshot that had failed.
   @Test
   void item12AFailedSnapshotIsSentAgain() {
     OneNode node = waitingForSnapshot();
@@ -208,7 +206,7 @@ class ChecklistReplicationTest {
     assertThat(node.drain(InstallSnapshot.class)).hasSize(1);
   }
 
-  /** etcd-io/raft#110: an acknowledgement below the awaited snapshot, yet enough, was ignored. */
+  /// etcd-io/raft#110: an acknowledgement below the awaited snapshot, yet enough, was ignored.
   @Test
   void item12AnyAcknowledgementThatTheLogGoesOnFromEndsTheWait() {
     OneNode node = waitingForSnapshot();
@@ -217,7 +215,7 @@ class ChecklistReplicationTest {
     assertThat(node.drain(AppendEntries.class)).anyMatch(append -> append.to() == 3);
   }
 
-  /** nebula#1769: a candidate refused the snapshot that it needed. */
+  /// nebula#1769: a candidate refused the snapshot that it needed.
   @Test
   void item12ACandidateTakesASnapshot() {
     OneNode node = new OneNode(OneNode::plain);
@@ -230,7 +228,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.commitIndex()).isEqualTo(40);
   }
 
-  /** ArcadeDB#4752: what was under way to one follower had no limit in bytes. */
+  /// ArcadeDB#4752: what was under way to one follower had no limit in bytes.
   @Test
   void item13TheWindowIsLimitedInBytesToo() {
     OneNode node = new OneNode(settings -> settings.maxBytesPerMessage(50).maxInflightBytes(100));
@@ -243,7 +241,7 @@ class ChecklistReplicationTest {
     assertThat(node.progress(2).inflightFull()).isTrue();
   }
 
-  /** apache/ratis#521: heartbeats waited behind data. */
+  /// apache/ratis#521: heartbeats waited behind data.
   @Test
   void item13HeartbeatsPassAFullWindow() {
     OneNode node = new OneNode(settings -> settings.maxInflightMessages(1)).leadAndCommit();
@@ -255,7 +253,7 @@ class ChecklistReplicationTest {
     assertThat(node.drain(Heartbeat.class)).hasSize(2);
   }
 
-  /** A probe that was lost one-way stopped the stream for ever. */
+  /// A probe that was lost one-way stopped the stream for ever.
   @Test
   void item13AHeartbeatsAnswerResumesAPausedProbe() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -268,7 +266,7 @@ class ChecklistReplicationTest {
     assertThat(node.drain(AppendEntries.class)).anyMatch(append -> append.to() == 2);
   }
 
-  /** The classic leak: what was counted is never given back, or given back twice. */
+  /// The classic leak: what was counted is never given back, or given back twice.
   @Test
   void item14UncommittedBytesAreGivenBackAsCounted() {
     OneNode node =
@@ -289,7 +287,7 @@ class ChecklistReplicationTest {
     assertThat(node.raft.propose(new byte[60])).isInstanceOf(ProposalAnswer.Appended.class);
   }
 
-  /** etcd#10508, etcd#14370: a cluster of one acknowledged before it had synced. */
+  /// etcd#10508, etcd#14370: a cluster of one acknowledged before it had synced.
   @Test
   void item15TheLeaderCountsItselfWhenItsWriteIsDurable() {
     OneNode node =
@@ -313,7 +311,7 @@ class ChecklistReplicationTest {
     }
   }
 
-  /** cockroach#124440: a late acknowledgement counted for the entry that had taken the place. */
+  /// cockroach#124440: a late acknowledgement counted for the entry that had taken the place.
   @Test
   void item15AnAcknowledgementOfAnEarlierTermDoesNotCount() {
     OneNode node = new OneNode(settings -> settings.asyncStorageWrites(true));
@@ -339,7 +337,7 @@ class ChecklistReplicationTest {
         .orElseThrow();
   }
 
-  /** etcd#14098 and others: a log that lost its end must not be gone on with silently. */
+  /// etcd#14098 and others: a log that lost its end must not be gone on with silently.
   @Test
   void item17ALogThatIsShorterThanItsCommitIsRefused() {
     OneNode node = new OneNode(OneNode::plain);
@@ -349,7 +347,7 @@ class ChecklistReplicationTest {
         .hasMessageContaining("beyond the log's end");
   }
 
-  /** What is told below the log's end by a leader shows that this log has lost something. */
+  /// What is told below the log's end by a leader shows that this log has lost something.
   @Test
   void item18AWipedMemberIsNoticedByTheLeadersHeartbeat() {
     OneNode node = new OneNode(OneNode::plain);
@@ -358,7 +356,7 @@ class ChecklistReplicationTest {
         .hasMessageContaining("was the log lost?");
   }
 
-  /** Heartbeats that are bundled by a host must keep commit and read position of each group. */
+  /// Heartbeats that are bundled by a host must keep commit and read position of each group.
   @Test
   void item19AHeartbeatCarriesCommitAndReadPosition() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();

@@ -16,11 +16,9 @@ import io.massifdb.raft.Message.VoteResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * What other systems got wrong, as far as it can be told of a single node: elections, reads,
- * leases; docs/raft/checklist.md has the whole list and the tests for each of its items. Every test
- * names the bug it is about.
- */
+/// What other systems got wrong, as far as it can be told of a single node: elections, reads,
+/// leases; docs/raft/checklist.md has the whole list and the tests for each of its items. Every
+/// test names the bug it is about.
 class ChecklistTest {
   private static final byte[] DATA = {7};
 
@@ -33,7 +31,7 @@ class ChecklistTest {
         ScriptSteps.parse(steps).toArray(ConfigurationChange.Step[]::new));
   }
 
-  /** hashicorp/raft#661: vote and term in two writes gave two votes in a term after a crash. */
+  /// hashicorp/raft#661: vote and term in two writes gave two votes in a term after a crash.
   @Test
   void item1VoteAndTermAreOneWriteBeforeTheReply() {
     OneNode node = new OneNode(settings -> settings.asyncStorageWrites(true));
@@ -46,7 +44,7 @@ class ChecklistTest {
     assertThat(write.responses()).containsExactly(new VoteResponse(1, 2, 5, false, 0, 0));
   }
 
-  /** Whoever is elected for a log that a crash takes away may lead without committed entries. */
+  /// Whoever is elected for a log that a crash takes away may lead without committed entries.
   @Test
   void item1ACandidateAsksForVotesWhenItsTermAndLogAreDurable() {
     OneNode node = new OneNode(settings -> settings.asyncStorageWrites(true));
@@ -56,7 +54,7 @@ class ChecklistTest {
     assertThat(node.raft.ready().messages()).singleElement().isInstanceOf(StorageAppend.class);
   }
 
-  /** apache/kafka#9348: resuming as leader of the old term gave one identity to two records. */
+  /// apache/kafka#9348: resuming as leader of the old term gave one identity to two records.
   @Test
   void item1ARestartedLeaderDoesNotLeadItsOldTerm() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit().restart();
@@ -66,7 +64,7 @@ class ChecklistTest {
     assertThat(node.raft.term()).isEqualTo(term + 1);
   }
 
-  /** A crash that keeps entries but not the hard state beside them must not lead to two leaders. */
+  /// A crash that keeps entries but not the hard state beside them must not lead to two leaders.
   @Test
   void item1TheTermOfStoredEntriesIsKnownAfterACrash() {
     OneNode node =
@@ -74,7 +72,7 @@ class ChecklistTest {
     assertThat(node.raft.term()).isEqualTo(4);
   }
 
-  /** logcabin#44: an entry of an old term on a majority was taken for committed. */
+  /// logcabin#44: an entry of an old term on a majority was taken for committed.
   @Test
   void item2OnlyEntriesOfTheOwnTermAreCommittedByCounting() {
     OneNode node =
@@ -86,7 +84,7 @@ class ChecklistTest {
     assertThat(node.raft.commitIndex()).isEqualTo(3);
   }
 
-  /** Beyond what the leader has compared, this log may have what no other one has. */
+  /// Beyond what the leader has compared, this log may have what no other one has.
   @Test
   void item2AFollowerCommitsOnlyWhatTheLeaderHasCompared() {
     List<Entry> log = List.of(Entry.normal(2, 2, DATA), Entry.normal(2, 3, DATA));
@@ -95,7 +93,7 @@ class ChecklistTest {
     assertThat(node.raft.commitIndex()).isEqualTo(2);
   }
 
-  /** openraft#1796, canonical/raft#279: two cohorts refused each other for ever. */
+  /// openraft#1796, canonical/raft#279: two cohorts refused each other for ever.
   @Test
   void item3ARefusedPreVoteBringsTheCandidateUpToTheHigherTerm() {
     OneNode longer =
@@ -110,7 +108,7 @@ class ChecklistTest {
         .containsExactly(10L, 10L);
   }
 
-  /** etcd#8501: a candidate of a lower term got no answer and went on for ever. */
+  /// etcd#8501: a candidate of a lower term got no answer and went on for ever.
   @Test
   void item3APreVoteOfALowerTermIsAnsweredWithTheHigherOne() {
     OneNode node = new OneNode(OneNode::production, voters(1L, 2L, 3L), 7, List.of());
@@ -118,7 +116,7 @@ class ChecklistTest {
     assertThat(node.drain()).containsExactly(new PreVoteResponse(1, 2, 7, true, 1, 1));
   }
 
-  /** etcd#8243: a leader of a lower term was ignored, and never learned why. */
+  /// etcd#8243: a leader of a lower term was ignored, and never learned why.
   @Test
   void item3ALeaderOfALowerTermLearnsOfTheHigherOne() {
     OneNode node = new OneNode(OneNode::production, voters(1L, 2L, 3L), 7, List.of());
@@ -126,7 +124,7 @@ class ChecklistTest {
     assertThat(node.drain()).containsExactly(new AppendResponse(1, 2, 7, 0, false, 0, 0, 0));
   }
 
-  /** A grant that answers an earlier question must not count for the present one. */
+  /// A grant that answers an earlier question must not count for the present one.
   @Test
   void item3AnOldGrantOfAPreVoteDoesNotCount() {
     OneNode node = new OneNode(OneNode::production, voters(1L, 2L, 3L), 5, List.of());
@@ -138,7 +136,7 @@ class ChecklistTest {
     assertThat(node.raft.role()).isEqualTo(Role.CANDIDATE);
   }
 
-  /** cockroach#107060: followers that heard a useless leader could not elect another one. */
+  /// cockroach#107060: followers that heard a useless leader could not elect another one.
   @Test
   void item4AFollowerThatForgetsItsLeaderVotes() {
     OneNode node = new OneNode(OneNode::production);
@@ -152,14 +150,14 @@ class ChecklistTest {
     assertThat(node.drain()).containsExactly(new PreVoteResponse(1, 2, 2, false, 0, 0));
   }
 
-  /** A leader cut off from its quorum must not go on for ever. */
+  /// A leader cut off from its quorum must not go on for ever.
   @Test
   void item4ALeaderWithoutQuorumStepsDown() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit().tick(10);
     assertThat(node.raft.role()).isEqualTo(Role.FOLLOWER);
   }
 
-  /** Wishes for a transfer, one after the other, put the check of the quorum off for ever. */
+  /// Wishes for a transfer, one after the other, put the check of the quorum off for ever.
   @Test
   void item4TransfersDoNotPostponeTheCheckOfTheQuorum() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit();
@@ -170,7 +168,7 @@ class ChecklistTest {
     assertThat(node.raft.role()).isEqualTo(Role.FOLLOWER);
   }
 
-  /** etcd#7331, redisraft#22: a new leader read below what its predecessor had acknowledged. */
+  /// etcd#7331, redisraft#22: a new leader read below what its predecessor had acknowledged.
   @Test
   void item5NoReadIndexBeforeTheFirstCommitOfTheTerm() {
     OneNode node = new OneNode(OneNode::plain).lead();
@@ -181,7 +179,7 @@ class ChecklistTest {
     assertThat(node.reads).isEmpty();
   }
 
-  /** etcd#20418: late answers to a heartbeat confirmed a request that came after it. */
+  /// etcd#20418: late answers to a heartbeat confirmed a request that came after it.
   @Test
   void item5LateAnswersToAHeartbeatDoNotConfirmLaterReads() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -198,7 +196,7 @@ class ChecklistTest {
     assertThat(node.reads).hasSize(1);
   }
 
-  /** etcd-io/raft#105: a group of one must answer, at once, but not before its first commit. */
+  /// etcd-io/raft#105: a group of one must answer, at once, but not before its first commit.
   @Test
   void item5ASingleVoterAnswersAloneAfterItsFirstCommit() {
     OneNode node = new OneNode(OneNode::plain, voters(1L), 1, List.of());
@@ -212,7 +210,7 @@ class ChecklistTest {
     assertThat(node.reads).extracting(ReadState::index).containsExactly(node.raft.lastIndex());
   }
 
-  /** A leader that removed itself took the one voter that was left for itself. */
+  /// A leader that removed itself took the one voter that was left for itself.
   @Test
   void item5ARemovedLeaderDoesNotReadInTheNameOfTheLastVoter() {
     OneNode node = new OneNode(OneNode::plain, voters(1L, 2L), 1, List.of()).leadAndCommit();
@@ -241,7 +239,7 @@ class ChecklistTest {
     }
   }
 
-  /** sofa-jraft#25: a lease read asked only whether the node believes that it leads. */
+  /// sofa-jraft#25: a lease read asked only whether the node believes that it leads.
   @Test
   void item6ALeaseEndsLongBeforeTheLeaderNotices() {
     OneNode node = withLease();
@@ -256,7 +254,7 @@ class ChecklistTest {
     assertThat(node.reads).as("has to ask").hasSize(1);
   }
 
-  /** A lease counted from the answers is too long by the time that they were under way. */
+  /// A lease counted from the answers is too long by the time that they were under way.
   @Test
   void item6ALeaseBeginsWhenTheHeartbeatWasSent() {
     OneNode node = new OneNode(OneNode::lease).tick(10).leadAndCommit().tick(1);
@@ -269,7 +267,7 @@ class ChecklistTest {
     assertThat(node.raft.holdsLease()).isFalse();
   }
 
-  /** A voter that restarts forgot that a leader counts on it. */
+  /// A voter that restarts forgot that a leader counts on it.
   @Test
   void item6ARestartedVoterKeepsThePromiseItMayHaveMade() {
     OneNode node = new OneNode(OneNode::lease).restart();
@@ -280,9 +278,7 @@ class ChecklistTest {
     assertThat(node.drain(VoteResponse.class)).hasSize(1);
   }
 
-  /**
-   * A higher term, learned of by an old answer, made a voter forget the leader that counts on it.
-   */
+  /// A higher term, learned of by an old answer, made a voter forget the leader that counts on it.
   @Test
   void item6APromiseOutlivesTheTermItWasMadeIn() {
     OneNode node = new OneNode(OneNode::lease).tick(10);
@@ -299,7 +295,7 @@ class ChecklistTest {
     assertThat(node.drain(VoteResponse.class)).hasSize(1);
   }
 
-  /** The promise must be as durable as the term that it was made in. */
+  /// The promise must be as durable as the term that it was made in.
   @Test
   void item6APromiseLeavesOnlyWithItsTermDurable() {
     OneNode node = new OneNode(settings -> OneNode.lease(settings).asyncStorageWrites(true));
@@ -310,7 +306,7 @@ class ChecklistTest {
         .containsExactly(new HeartbeatResponse(1, 2, 4, 3, 0));
   }
 
-  /** Whoever asks another node to take over has no lease from then on. */
+  /// Whoever asks another node to take over has no lease from then on.
   @Test
   void item6And11ATransferEndsTheLease() {
     OneNode node = withLease();
@@ -325,7 +321,7 @@ class ChecklistTest {
     assertThat(node.raft.holdsLease()).isFalse();
   }
 
-  /** A doubled read of a follower is answered twice with the same context, never with another. */
+  /// A doubled read of a follower is answered twice with the same context, never with another.
   @Test
   void item5ADoubledReadIsAnsweredByItsContext() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();

@@ -19,17 +19,17 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Sequences of configuration changes against a naive model of sets. */
+/// Sequences of configuration changes against a naive model of sets.
 class ConfigurationModelTest {
   private static final long NODES = 6;
 
-  /** What a change means, in the simplest words: roles that nodes have now and will have. */
+  /// What a change means, in the simplest words: roles that nodes have now and will have.
   private static final class Model {
     SortedSet<Long> voters = new TreeSet<>(List.of(1L, 2L, 3L));
     SortedSet<Long> learners = new TreeSet<>();
     SortedSet<Long> outgoing = new TreeSet<>();
 
-    /** Learners as they will be when the transition is over. */
+    /// Learners as they will be when the transition is over.
     SortedSet<Long> learnersLater = new TreeSet<>();
 
     void apply(ConfigurationChange change) {
@@ -88,7 +88,7 @@ class ConfigurationModelTest {
     }
   }
 
-  /** Whether some nodes could decide by one configuration, and all the others by the other one. */
+  /// Whether some nodes could decide by one configuration, and all the others by the other one.
   private static boolean decidesApart(ConfigurationState one, ConfigurationState other) {
     for (int side = 0; side < 1 << NODES; side++) {
       if (wins(one, side) && wins(other, ~side)) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** etcd's scripts for the arithmetic of configuration changes. */
+/// etcd's scripts for the arithmetic of configuration changes.
 class ConfigurationScriptTest {
   @TestFactory
   Stream<DynamicTest> configurationChanges() {

@@ -26,9 +26,9 @@ import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a node's outputs in the words of the interaction scripts. */
+/// Writes a node's outputs in the words of the interaction scripts.
 final class Describe {
-  /** Marks a change as one that the scripts call version 1; our core knows one version only. */
+  /// Marks a change as one that the scripts call version 1; our core knows one version only.
   static final byte[] VERSION_1_CONTEXT = {'v', '1'};
 
   private Describe() {}
@@ -181,7 +181,7 @@ final class Describe {
     return line(message).print("");
   }
 
-  /** A message in the shape of the scripts, which know one kind of message with many fields. */
+  /// A message in the shape of the scripts, which know one kind of message with many fields.
   private static final class Line {
     final Message message;
     final String type;

@@ -9,13 +9,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Carries out the directives of the interaction scripts on a group of nodes. Beyond etcd's there
- * are {@code restart ID [applied=INDEX]} (what the append thread has not written is lost), {@code
- * duplicate-msgs ID [type=TYPE]}, {@code reverse-msgs ID} (those in flight to the node arrive in
- * the opposite order), {@code read-index ID CONTEXT}, and, to be noticed at the next {@code
- * restart}, {@code corrupt-log ID INDEX} and {@code wipe-disk ID}.
- */
+/// Carries out the directives of the interaction scripts on a group of nodes. Beyond etcd's there
+/// are `restart ID [applied=INDEX]` (what the append thread has not written is lost),
+/// `duplicate-msgs ID [type=TYPE]`, `reverse-msgs ID` (those in flight to the node arrive in the
+/// opposite order), `read-index ID CONTEXT`, and, to be noticed at the next `restart`, `corrupt-log
+/// ID INDEX` and `wipe-disk ID`.
 final class InteractionEnvironment implements Function<Directive, String> {
   private final List<ScriptNode> nodes = new ArrayList<>();
   private final ScriptOutput output = new ScriptOutput();
@@ -30,7 +28,7 @@ final class InteractionEnvironment implements Function<Directive, String> {
     return text.isEmpty() && error.isEmpty() ? "ok" : text + error;
   }
 
-  /** Returns an error that belongs into the output, or nothing. */
+  /// Returns an error that belongs into the output, or nothing.
   private String handle(Directive d) {
     switch (d.command()) {
       case "add-nodes" -> addNodes(d);

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** etcd's interaction scripts, the acceptance test of the core, and our own about faults. */
+/// etcd's interaction scripts, the acceptance test of the core, and our own about faults.
 class InteractionScriptTest {
   @TestFactory
   Stream<DynamicTest> interactions() {

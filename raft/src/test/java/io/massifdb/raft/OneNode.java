@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/** Node 1, whose peers are played by the test: its storage, and a host that does all at once. */
+/// Node 1, whose peers are played by the test: its storage, and a host that does all at once.
 final class OneNode {
   final MemoryLogStorage storage = new MemoryLogStorage();
   private final UnaryOperator<RaftConfiguration.Builder> settings;
@@ -19,7 +19,7 @@ final class OneNode {
     return settings;
   }
 
-  /** As production runs it. */
+  /// As production runs it.
   static RaftConfiguration.Builder production(RaftConfiguration.Builder settings) {
     return settings.preVote(true).checkQuorum(true).stepDownOnRemoval(true);
   }
@@ -32,7 +32,7 @@ final class OneNode {
     return Objects.requireNonNull(raft.progress(peer));
   }
 
-  /** A member of 1, 2, 3 with election timeout 5, heartbeats at each tick, and an empty log. */
+  /// A member of 1, 2, 3 with election timeout 5, heartbeats at each tick, and an empty log.
   OneNode(UnaryOperator<RaftConfiguration.Builder> settings) {
     this(settings, ConfigurationState.of(List.of(1L, 2L, 3L), List.of()), 1, List.of());
   }
@@ -56,13 +56,13 @@ final class OneNode {
     return new RaftNode(settings.apply(builder).build(), storage);
   }
 
-  /** Begins again with what was stored. */
+  /// Begins again with what was stored.
   OneNode restart() {
     raft = start(1);
     return this;
   }
 
-  /** Carries out everything there is and returns the messages. */
+  /// Carries out everything there is and returns the messages.
   List<Message> drain() {
     List<Message> messages = new ArrayList<>();
     while (raft.hasReady()) {
@@ -71,7 +71,7 @@ final class OneNode {
     return messages;
   }
 
-  /** Carries out what there is at the moment. */
+  /// Carries out what there is at the moment.
   List<Message> turn() {
     Ready ready = raft.ready();
     if (ready.snapshot() != null) {
@@ -91,10 +91,10 @@ final class OneNode {
     return ready.messages();
   }
 
-  /** Reads that were answered. */
+  /// Reads that were answered.
   final List<ReadState> reads = new ArrayList<>();
 
-  /** Those of a kind among the messages that {@link #drain} returns now. */
+  /// Those of a kind among the messages that [#drain] returns now.
   <M extends Message> List<M> drain(Class<M> kind) {
     return drain().stream().filter(kind::isInstance).map(kind::cast).toList();
   }
@@ -106,7 +106,7 @@ final class OneNode {
     return this;
   }
 
-  /** Wins an election by the votes of all. */
+  /// Wins an election by the votes of all.
   OneNode lead() {
     raft.campaign();
     drain();
@@ -128,13 +128,13 @@ final class OneNode {
     return this;
   }
 
-  /** Another member acknowledges all that the node has. */
+  /// Another member acknowledges all that the node has.
   OneNode acknowledge(long peer) {
     raft.step(new AppendResponse(peer, 1, raft.term(), raft.lastIndex(), false, 0, 0, 0));
     return this;
   }
 
-  /** Leads, and has committed the first entry of its term. */
+  /// Leads, and has committed the first entry of its term.
   OneNode leadAndCommit() {
     lead();
     for (long voter : members.voters()) {

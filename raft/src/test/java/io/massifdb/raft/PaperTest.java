@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Claims of the Raft paper and thesis, each at a single node whose peers are played by the test.
- */
+/// Claims of the Raft paper and thesis, each at a single node whose peers are played by the test.
 class PaperTest {
   private static final byte[] DATA = {7};
 
@@ -38,7 +36,7 @@ class PaperTest {
     return node(List.of(), new HardState(1, 0, 1));
   }
 
-  /** Carries out everything there is, as a host would, and returns the messages. */
+  /// Carries out everything there is, as a host would, and returns the messages.
   private List<Message> drain(RaftNode node) {
     List<Message> messages = new ArrayList<>();
     while (node.hasReady()) {
@@ -61,7 +59,7 @@ class PaperTest {
     return drain(node);
   }
 
-  /** §5.1: a server with an older term updates it; a candidate or leader becomes follower. */
+  /// §5.1: a server with an older term updates it; a candidate or leader becomes follower.
   @Test
   void higherTermMakesAFollower() {
     RaftNode node = freshNode();
@@ -71,7 +69,7 @@ class PaperTest {
     assertThat(node.term()).isEqualTo(7);
   }
 
-  /** §5.1: a request with a stale term is rejected. */
+  /// §5.1: a request with a stale term is rejected.
   @Test
   void staleTermIsIgnored() {
     RaftNode node = node(List.of(), new HardState(5, 0, 1));
@@ -80,7 +78,7 @@ class PaperTest {
     assertThat(node.leader()).isEqualTo(RaftNode.NONE);
   }
 
-  /** §5.2: a follower that hears nothing for the election timeout starts an election. */
+  /// §5.2: a follower that hears nothing for the election timeout starts an election.
   @Test
   void silenceStartsAnElection() {
     RaftNode node = freshNode();
@@ -93,7 +91,7 @@ class PaperTest {
     assertThat(drain(node)).hasOnlyElementsOfType(VoteRequest.class).hasSize(2);
   }
 
-  /** §5.2: each server votes for at most one candidate in a term, also after a restart. */
+  /// §5.2: each server votes for at most one candidate in a term, also after a restart.
   @Test
   void oneVotePerTermEvenAfterRestart() {
     RaftNode node = freshNode();
@@ -106,7 +104,7 @@ class PaperTest {
     assertThat(drain(restarted)).containsExactly(new VoteResponse(1, 2, 2, false, 0, 0));
   }
 
-  /** §5.4.1: no vote for a candidate whose log is less up-to-date. */
+  /// §5.4.1: no vote for a candidate whose log is less up-to-date.
   @Test
   void noVoteForAShorterOrOlderLog() {
     RaftNode node = node(List.of(Entry.normal(2, 2, DATA)), new HardState(2, 0, 1));
@@ -116,9 +114,7 @@ class PaperTest {
     assertThat(drain(node)).containsExactly(new VoteResponse(1, 3, 3, false, 0, 0));
   }
 
-  /**
-   * §5.3: conflicting entries are overwritten; §5.4.2: entries before the own term do not commit.
-   */
+  /// §5.3: conflicting entries are overwritten; §5.4.2: entries before the own term do not commit.
   @Test
   void leaderCommitsOnlyEntriesOfItsTermByCounting() {
     RaftNode node = node(List.of(Entry.normal(2, 2, DATA)), new HardState(2, 0, 1));
@@ -129,7 +125,7 @@ class PaperTest {
     assertThat(node.commitIndex()).isEqualTo(3);
   }
 
-  /** §5.3: a follower removes what conflicts, and keeps what a late append has already. */
+  /// §5.3: a follower removes what conflicts, and keeps what a late append has already.
   @Test
   void followerOverwritesConflictsOnly() {
     RaftNode node =
@@ -142,7 +138,7 @@ class PaperTest {
     assertThat(storage.term(3)).isEqualTo(3);
   }
 
-  /** Thesis 3.8: the leader counts itself only when its own write is durable. */
+  /// Thesis 3.8: the leader counts itself only when its own write is durable.
   @Test
   void leaderDoesNotCountItsOwnUnwrittenEntry() {
     storage.applySnapshot(
@@ -159,9 +155,7 @@ class PaperTest {
     assertThat(node.commitIndex()).isEqualTo(before + 1);
   }
 
-  /**
-   * Thesis 6.4: no read index before an entry of the own term is committed, then a quorum's word.
-   */
+  /// Thesis 6.4: no read index before an entry of the own term is committed, then a quorum's word.
   @Test
   void readIndexWaitsForTheFirstCommitAndAQuorum() {
     RaftNode node = freshNode();
@@ -189,7 +183,7 @@ class PaperTest {
     assertThat(node.hasReady() ? node.ready().readStates() : List.of()).isEmpty();
   }
 
-  /** Reads of followers go through the leader; proposals do not if forwarding is disabled. */
+  /// Reads of followers go through the leader; proposals do not if forwarding is disabled.
   @Test
   void followersForwardReadsAndDropProposals() {
     storage.applySnapshot(
@@ -205,7 +199,7 @@ class PaperTest {
     assertThat(drain(node)).hasOnlyElementsOfType(ReadIndexRequest.class);
   }
 
-  /** The limit of uncommitted bytes drops proposals, but never the first one. */
+  /// The limit of uncommitted bytes drops proposals, but never the first one.
   @Test
   void uncommittedBytesAreLimited() {
     storage.applySnapshot(
@@ -221,7 +215,7 @@ class PaperTest {
     assertThat(node.propose(new byte[1])).isInstanceOf(ProposalAnswer.Appended.class);
   }
 
-  /** A change that would leave no voter never gets into the log. */
+  /// A change that would leave no voter never gets into the log.
   @Test
   void changesThatCannotApplyAreRefused() {
     RaftNode node = freshNode();
@@ -235,7 +229,7 @@ class PaperTest {
         .isEqualTo(new ProposalAnswer.ChangeRefused(ProposalAnswer.Refusal.NOT_APPLICABLE));
   }
 
-  /** What the host must not do is told at once. */
+  /// What the host must not do is told at once.
   @Test
   void brokenContractIsAnAssertionError() {
     RaftNode node = freshNode();

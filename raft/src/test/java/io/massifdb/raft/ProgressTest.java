@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What a leader makes of rejections. */
+/// What a leader makes of rejections.
 class ProgressTest {
   private static Progress probed(long match, long next) {
     return new Progress(match, next, false, new Inflights(256, Long.MAX_VALUE));
@@ -17,7 +17,7 @@ class ProgressTest {
     assertThat(progress.next()).isEqualTo(5);
   }
 
-  /** Else leader and member would answer each other without end, as fast as the network is. */
+  /// Else leader and member would answer each other without end, as fast as the network is.
   @Test
   void whatWasAcknowledgedIsNotDisputed() {
     Progress progress = probed(7, 8);

@@ -15,17 +15,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 
-/** The public scripts of etcd's raft, which do not belong to this repository. */
+/// The public scripts of etcd's raft, which do not belong to this repository.
 public final class ScriptFiles {
   private static final String PROPERTY = "massif.etcd.testdata";
 
   private ScriptFiles() {}
 
-  /**
-   * One test per script of a folder; each begins with a fresh function from directive to output.
-   *
-   * @param count how many scripts there must be at least
-   */
+  /// One test per script of a folder; each begins with a fresh function from directive to output.
+  ///
+  /// @param count how many scripts there must be at least
   public static Stream<DynamicTest> tests(
       String folder, int count, Supplier<Function<Directive, String>> interpreter) {
     String root = System.getProperty(PROPERTY, "");
@@ -61,7 +59,7 @@ public final class ScriptFiles {
     }
   }
 
-  /** Counted apart from the parser: no directive may get lost by how the file is read. */
+  /// Counted apart from the parser: no directive may get lost by how the file is read.
   private static int separators(Path file) {
     try (Stream<String> lines = Files.lines(file)) {
       return (int) lines.filter("----"::equals).count();
@@ -70,7 +68,7 @@ public final class ScriptFiles {
     }
   }
 
-  /** Log lines are no behaviour; output that consists of nothing else is as good as "ok". */
+  /// Log lines are no behaviour; output that consists of nothing else is as good as "ok".
   private static String comparable(String output) {
     String kept =
         String.join("\n", output.lines().filter(line -> !isLogLine(line.strip())).toList());

@@ -3,7 +3,7 @@ package io.massifdb.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The messages in flight of a scripted group, and the work of its nodes. */
+/// The messages in flight of a scripted group, and the work of its nodes.
 final class ScriptNetwork {
   private final List<ScriptNode> nodes;
   private final ScriptOutput output;
@@ -67,7 +67,7 @@ final class ScriptNetwork {
     inFlight.addAll(responses);
   }
 
-  /** Delivers or drops the messages of that type (empty: any) to a node; returns how many. */
+  /// Delivers or drops the messages of that type (empty: any) to a node; returns how many.
   int deliver(long to, String type, boolean drop) {
     List<Message> chosen =
         inFlight.stream()
@@ -86,7 +86,7 @@ final class ScriptNetwork {
     return chosen.size();
   }
 
-  /** Messages to a node arrive twice. */
+  /// Messages to a node arrive twice.
   void duplicate(long to, String type) {
     List<Message> again =
         inFlight.stream()
@@ -96,7 +96,7 @@ final class ScriptNetwork {
     inFlight.addAll(again);
   }
 
-  /** Messages to a node arrive in the opposite order, those of its own threads at their places. */
+  /// Messages to a node arrive in the opposite order, those of its own threads at their places.
   void reverse(long to) {
     List<Integer> places = new ArrayList<>();
     for (int i = 0; i < inFlight.size(); i++) {
@@ -110,12 +110,12 @@ final class ScriptNetwork {
     }
   }
 
-  /** What a node's own threads had to say to it does not survive a crash. */
+  /// What a node's own threads had to say to it does not survive a crash.
   void forgetLocal(long node) {
     inFlight.removeIf(m -> m.to() == node && isLocal(m));
   }
 
-  /** Messages that must be delivered reliably. */
+  /// Messages that must be delivered reliably.
   private static boolean isLocal(Message message) {
     return message.from() == message.to() || message instanceof Message.LocalMessage;
   }
@@ -127,7 +127,7 @@ final class ScriptNetwork {
     output.print(Describe.message(message));
   }
 
-  /** Lets the nodes work until there is nothing left; returns the number of rounds. */
+  /// Lets the nodes work until there is nothing left; returns the number of rounds.
   int stabilize(List<ScriptNode> all) {
     List<ScriptNode> chosen = all.stream().filter(node -> !node.isStopped()).toList();
     int rounds = 0;

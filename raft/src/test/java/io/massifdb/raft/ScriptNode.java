@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a scripted group with its storage threads and its state machine. */
+/// A member of a scripted group with its storage threads and its state machine.
 final class ScriptNode implements LogStorage {
   final MemoryLogStorage disk = new MemoryLogStorage();
   final Deque<Message.StorageAppend> appendWork = new ArrayDeque<>();
   final Deque<Message.StorageApply> applyWork = new ArrayDeque<>();
 
-  /** A snapshot of the state machine after each applied entry; the last one is what is sent. */
+  /// A snapshot of the state machine after each applied entry; the last one is what is sent.
   final List<Snapshot> history = new ArrayList<>();
 
   private final RaftConfiguration.Builder settings;
@@ -32,10 +32,8 @@ final class ScriptNode implements LogStorage {
     raft = new RaftNode(configuration, this);
   }
 
-  /**
-   * Begins again with the log as it is on disk (work of the append thread that was not done is
-   * lost) and the state machine as it was at the given index.
-   */
+  /// Begins again with the log as it is on disk (work of the append thread that was not done is
+  /// lost) and the state machine as it was at the given index.
   void restart(long applied) {
     appendWork.clear();
     applyWork.clear();
@@ -44,7 +42,7 @@ final class ScriptNode implements LogStorage {
     raft = new RaftNode(configuration, this);
   }
 
-  /** Something happens to the disk that the host will find out when it starts again. */
+  /// Something happens to the disk that the host will find out when it starts again.
   void damage(String what) {
     damage = what;
   }
@@ -53,7 +51,7 @@ final class ScriptNode implements LogStorage {
     return damage;
   }
 
-  /** For good: it has no answer for anybody any more. */
+  /// For good: it has no answer for anybody any more.
   void stop() {
     stopped = true;
     appendWork.clear();

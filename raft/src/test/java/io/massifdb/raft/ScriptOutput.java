@@ -2,7 +2,7 @@ package io.massifdb.raft;
 
 import java.util.function.Supplier;
 
-/** Collects what the directives print; log level NONE silences all of it. */
+/// Collects what the directives print; log level NONE silences all of it.
 final class ScriptOutput {
   private StringBuilder text = new StringBuilder();
   private boolean quiet;
@@ -17,7 +17,7 @@ final class ScriptOutput {
     print(part + "\n");
   }
 
-  /** Indents what is printed meanwhile. */
+  /// Indents what is printed meanwhile.
   void indented(Runnable action) {
     StringBuilder outer = text;
     text = new StringBuilder();
@@ -41,7 +41,7 @@ final class ScriptOutput {
     }
   }
 
-  /** Takes out the output of one directive. */
+  /// Takes out the output of one directive.
   String take() {
     String result = text.toString();
     text = new StringBuilder();

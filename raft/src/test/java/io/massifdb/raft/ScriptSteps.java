@@ -5,7 +5,7 @@ import io.massifdb.raft.ConfigurationChange.StepType;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads {@code v1 l2 r3 u4}: make 1 a voter, 2 a learner, remove 3, update 4. */
+/// Reads `v1 l2 r3 u4`: make 1 a voter, 2 a learner, remove 3, update 4.
 final class ScriptSteps {
   private ScriptSteps() {}
 

@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Claims of the Raft paper that {@link PaperTest} leaves out, and those of the thesis' chapters on
- * membership (4), clients' reads (6.4) and leadership transfer (3.10), one by one.
- */
+/// Claims of the Raft paper that [PaperTest] leaves out, and those of the thesis' chapters on
+/// membership (4), clients' reads (6.4) and leadership transfer (3.10), one by one.
 class ThesisTest {
   private static final byte[] DATA = {7};
 
@@ -32,7 +30,7 @@ class ThesisTest {
     return ConfigurationState.of(List.of(ids), List.of());
   }
 
-  /** §5.2: a candidate that hears from a leader of its term recognises it. */
+  /// §5.2: a candidate that hears from a leader of its term recognises it.
   @Test
   void aCandidateYieldsToTheLeaderOfItsTerm() {
     OneNode node = new OneNode(OneNode::plain);
@@ -42,7 +40,7 @@ class ThesisTest {
     assertThat(node.raft.leader()).isEqualTo(2);
   }
 
-  /** §5.2: a split vote ends by a new election in a new term. */
+  /// §5.2: a split vote ends by a new election in a new term.
   @Test
   void aSplitVoteLeadsToANewTerm() {
     OneNode node = new OneNode(OneNode::plain, voters(1L, 2L, 3L, 4L), 1, List.of());
@@ -55,7 +53,7 @@ class ThesisTest {
     assertThat(node.raft.term()).isEqualTo(3);
   }
 
-  /** §5.2: election timeouts are random, so that split votes are rare. */
+  /// §5.2: election timeouts are random, so that split votes are rare.
   @Test
   void electionTimeoutsAreDrawnAnew() {
     int[] drawn = {0};
@@ -67,7 +65,7 @@ class ThesisTest {
     assertThat(drawn[0]).isGreaterThan(before + 1);
   }
 
-  /** §5.3: a follower without the preceding entry rejects, and the leader goes back. */
+  /// §5.3: a follower without the preceding entry rejects, and the leader goes back.
   @Test
   void theLeaderFindsWhereTheLogsMeet() {
     List<Entry> log = IntStream.rangeClosed(2, 9).mapToObj(i -> Entry.normal(2, i, DATA)).toList();
@@ -79,7 +77,7 @@ class ThesisTest {
     assertThat(probe.entries()).isNotEmpty();
   }
 
-  /** §5.3: a leader never overwrites or deletes entries of its own log. */
+  /// §5.3: a leader never overwrites or deletes entries of its own log.
   @Test
   void aLeaderOnlyAppends() {
     OneNode node =
@@ -90,7 +88,7 @@ class ThesisTest {
     assertThat(node.raft.termOf(3)).isEqualTo(3);
   }
 
-  /** Figure 8: an entry of an old term on a majority is committed with one of the own term only. */
+  /// Figure 8: an entry of an old term on a majority is committed with one of the own term only.
   @Test
   void figure8() {
     OneNode node =
@@ -105,7 +103,7 @@ class ThesisTest {
     assertThat(node.raft.commitIndex()).as("(e): both").isEqualTo(3);
   }
 
-  /** §5.5: requests that arrive again do no harm. */
+  /// §5.5: requests that arrive again do no harm.
   @Test
   void appendsAreIdempotent() {
     OneNode node = new OneNode(OneNode::plain);
@@ -117,7 +115,7 @@ class ThesisTest {
     assertThat(node.drain(AppendResponse.class)).allMatch(m -> !m.rejected() && m.index() == 2);
   }
 
-  /** §7: a follower that has the snapshot's last entry keeps its log; else the log is discarded. */
+  /// §7: a follower that has the snapshot's last entry keeps its log; else the log is discarded.
   @Test
   void aSnapshotReplacesALogThatDiffers() {
     OneNode same =
@@ -132,7 +130,7 @@ class ThesisTest {
     assertThat(other.raft.firstIndex()).as("the log is discarded").isEqualTo(3);
   }
 
-  /** Thesis 4.1: a change of one server needs no joint configuration. */
+  /// Thesis 4.1: a change of one server needs no joint configuration.
   @Test
   void oneServerAtATimeIsASimpleChange() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -142,7 +140,7 @@ class ThesisTest {
     assertThat(node.raft.configuration()).isEqualTo(voters(1L, 2L, 3L, 4L));
   }
 
-  /** Thesis 4.2.1: a new server catches up without a vote, so that it delays no commit. */
+  /// Thesis 4.2.1: a new server catches up without a vote, so that it delays no commit.
   @Test
   void aLearnerDoesNotCount() {
     OneNode node =
@@ -158,7 +156,7 @@ class ThesisTest {
     assertThat(node.raft.commitIndex()).isEqualTo(before + 1);
   }
 
-  /** Thesis 4.2.2: a leader that is being removed leads until that is committed, uncounted. */
+  /// Thesis 4.2.2: a leader that is being removed leads until that is committed, uncounted.
   @Test
   void aLeaderManagesAGroupThatItLeaves() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit();
@@ -169,7 +167,7 @@ class ThesisTest {
     assertThat(node.raft.role()).isEqualTo(Role.FOLLOWER);
   }
 
-  /** Thesis 4.2.3: a server that hears from a leader ignores requests for votes. */
+  /// Thesis 4.2.3: a server that hears from a leader ignores requests for votes.
   @Test
   void aDisruptiveServerIsIgnoredWhileALeaderIsHeard() {
     OneNode node = new OneNode(OneNode::production);
@@ -183,7 +181,7 @@ class ThesisTest {
     assertThat(node.drain(VoteResponse.class)).as("unless the leader wants it").hasSize(1);
   }
 
-  /** Thesis 4.3: in a joint configuration both majorities are needed, to commit and to win. */
+  /// Thesis 4.3: in a joint configuration both majorities are needed, to commit and to win.
   @Test
   void aJointConfigurationNeedsBothMajorities() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -206,7 +204,7 @@ class ThesisTest {
     assertThat(node.raft.configuration().isJoint()).isFalse();
   }
 
-  /** Thesis 6.4: the leader's commit index, a round of heartbeats, then the read may be served. */
+  /// Thesis 6.4: the leader's commit index, a round of heartbeats, then the read may be served.
   @Test
   void aReadIndexIsTheCommitIndexAtTheTimeOfTheRequest() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -221,7 +219,7 @@ class ThesisTest {
     assertThat(node.reads).extracting(ReadState::index).containsExactly(index);
   }
 
-  /** Thesis 6.4: one round of heartbeats serves all reads that came before it. */
+  /// Thesis 6.4: one round of heartbeats serves all reads that came before it.
   @Test
   void oneRoundConfirmsManyReads() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -234,7 +232,7 @@ class ThesisTest {
     assertThat(node.reads).hasSize(5);
   }
 
-  /** Thesis 6.4: followers serve reads too, by asking the leader for the index. */
+  /// Thesis 6.4: followers serve reads too, by asking the leader for the index.
   @Test
   void followersReadByTheLeadersIndex() {
     OneNode node = new OneNode(OneNode::plain);
@@ -247,7 +245,7 @@ class ThesisTest {
     assertThat(node.reads).extracting(ReadState::index).containsExactly(17L);
   }
 
-  /** Thesis 6.4.1: with a lease no message is needed for a read. */
+  /// Thesis 6.4.1: with a lease no message is needed for a read.
   @Test
   void aLeaseAnswersWithoutMessages() {
     OneNode node =
@@ -262,7 +260,7 @@ class ThesisTest {
     assertThat(node.reads).hasSize(1);
   }
 
-  /** Thesis 3.10: the target is brought up to date first, and told then. */
+  /// Thesis 3.10: the target is brought up to date first, and told then.
   @Test
   void aTransferWaitsUntilTheTargetHasEverything() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();
@@ -273,7 +271,7 @@ class ThesisTest {
     assertThat(node.drain(TimeoutNow.class)).extracting(TimeoutNow::to).containsExactly(2L);
   }
 
-  /** Thesis 3.10: the target stands for election at once, without waiting or asking before. */
+  /// Thesis 3.10: the target stands for election at once, without waiting or asking before.
   @Test
   void theTargetOfATransferStandsAtOnce() {
     OneNode node = new OneNode(OneNode::production);
@@ -283,7 +281,7 @@ class ThesisTest {
     assertThat(node.drain()).hasSize(2).allMatch(m -> m instanceof VoteRequest v && v.transfer());
   }
 
-  /** Thesis 3.10: the wish to lead may come from a follower. */
+  /// Thesis 3.10: the wish to lead may come from a follower.
   @Test
   void aFollowerMayAskForTheLeadership() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();

@@ -13,17 +13,15 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Starts the {@link HistoryMove}s of a store that are due, one at a time, and flushes the engine
- * after versions have left DATA: only a flush lets it compact their tombstones away. A round in
- * which nothing is due sends no message. Thread-safe.
- */
+/// Starts the [HistoryMove]s of a store that are due, one at a time, and flushes the engine after
+/// versions have left DATA: only a flush lets it compact their tombstones away. A round in which
+/// nothing is due sends no message. Thread-safe.
 final class HistoryUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryUpkeep.class);
   private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
   private static final int ROUNDS_PER_AGE = 4;
 
-  /** A flush causes a compaction, which is too costly to repeat after every move. */
+  /// A flush causes a compaction, which is too costly to repeat after every move.
   private static final int ROUNDS_BETWEEN_FLUSHES = 12;
 
   private static final long TOMBSTONES_MIN = 1_000;

@@ -149,7 +149,9 @@ final class MergeQueue {
   /// round finds the same boundary between smaller ranges.
   private void join(Neighbours pair, KeySpan wanted) throws InterruptedException {
     LOG.info(
-        "most commits span two ranges, trying to merge them: left={} right={}", pair.left().range(), pair.right().range());
+        "most commits span two ranges, trying to merge them: left={} right={}",
+        pair.left().range(),
+        pair.right().range());
     if (!cut(pair.right(), pair.rightRange(), wanted.end())
         || !cut(pair.left(), pair.leftRange(), wanted.start())) {
       return;

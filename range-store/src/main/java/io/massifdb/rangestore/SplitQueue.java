@@ -47,7 +47,7 @@ final class SplitQueue {
   private sealed interface Check {
     long spanEpoch();
 
-    /** There was nothing to split off at {@code bytes}. */
+    /// There was nothing to split off at `bytes`.
     record Passed(long spanEpoch, long bytes) implements Check {}
 
     record Failed(long spanEpoch, long atNanos) implements Check {}
@@ -131,7 +131,7 @@ final class SplitQueue {
     return range.span().start().compareTo(Keys.TABLES_START) >= 0;
   }
 
-  /** Whether a range of tables is far above its limit, and a split can help. */
+  /// Whether a range of tables is far above its limit, and a split can help.
   boolean isOverdue(Replica replica) {
     if (sizeOf(replica) / BACKPRESSURE_FACTOR <= splitBytes()) {
       return false;

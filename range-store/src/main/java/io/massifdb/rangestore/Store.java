@@ -119,12 +119,10 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
             failure);
   }
 
-  /**
-   * Reads what engine and log hold; no replica runs before {@link #start}. Registers its channels
-   * with the transport. The engine is closed by the caller, after the store.
-   *
-   * @throws IOException when the log cannot be read, is damaged or was lost
-   */
+  /// Reads what engine and log hold; no replica runs before [#start]. Registers its channels with
+  /// the transport. The engine is closed by the caller, after the store.
+  ///
+  /// @throws IOException when the log cannot be read, is damaged or was lost
   public static Store open(
       StoreConfiguration configuration, StoreSeams seams, StorePorts ports, StoreFailure failure)
       throws IOException {
@@ -150,10 +148,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     strays.start();
   }
 
-  /**
-   * Creates those of the first replicas of a cluster that belong to this node. Idempotent: a range
-   * that the engine knows, or that has left this node, is left alone. After {@link #start}.
-   */
+  /// Creates those of the first replicas of a cluster that belong to this node. Idempotent: a range
+  /// that the engine knows, or that has left this node, is left alone. After [#start].
   public void bootstrap(List<RangeDescriptor> first) {
     for (RangeDescriptor range : first) {
       Optional<ReplicaDescriptor> own = range.replicaOn(configuration.node());
@@ -217,12 +213,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return freed;
   }
 
-  /** See {@link RaftLoop#pause}. */
+  /// See [RaftLoop#pause].
   public void pause(Set<RangeId> ranges) {
     loop.pause(ranges);
   }
 
-  /** The ids of the replicas whose state was lost and has not come back. */
+  /// The ids of the replicas whose state was lost and has not come back.
   public Map<RangeId, Long> replicasWithoutState() {
     return loop.withoutState();
   }
@@ -255,12 +251,12 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return loop.confirmLeadership(range, term);
   }
 
-  /** The node that leads a range, as far as this store knows. */
+  /// The node that leads a range, as far as this store knows.
   public Optional<NodeId> leaderOf(RangeId range) {
     return loop.group(range).flatMap(ReplicaGroup::leader);
   }
 
-  /** Why this store cannot serve although its Raft loop ticks; empty while it can. */
+  /// Why this store cannot serve although its Raft loop ticks; empty while it can.
   public Optional<String> stall() {
     return loop.stall();
   }
@@ -302,7 +298,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return services.history().visited().sum();
   }
 
-  /** Batches that replicas without a lease served, since they were opened. */
+  /// Batches that replicas without a lease served, since they were opened.
   public long followerReads() {
     return replicas.values().stream().mapToLong(Replica::followerReads).sum();
   }
@@ -323,7 +319,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         replica.load());
   }
 
-  /** A range that was never counted holds at least what the engine stores for it. */
+  /// A range that was never counted holds at least what the engine stores for it.
   private long bytes(RangeStatistics statistics, KeySpan span) {
     long stored =
         statistics.isEstimate()
@@ -337,7 +333,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return present().stream().flatMap(replica -> replica.descriptor().stream()).toList();
   }
 
-  /** Empty without a replica of the range, or while that waits for its first state. */
+  /// Empty without a replica of the range, or while that waits for its first state.
   public Optional<RangeDescriptor> descriptor(RangeId range) {
     return Optional.ofNullable(replicas.get(range)).flatMap(Replica::descriptor);
   }
@@ -350,7 +346,7 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         .toList();
   }
 
-  /** While set, other stores hand no lease to this one. It still stands for election. */
+  /// While set, other stores hand no lease to this one. It still stands for election.
   public void declineLeases(boolean declines) {
     loop.declineLeases(declines);
   }

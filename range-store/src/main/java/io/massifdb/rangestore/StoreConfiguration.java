@@ -8,16 +8,14 @@ import io.massifdb.rangestore.mvcc.RowCacheSettings;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import java.time.Duration;
 
-/**
- * The settings of a node's store.
- *
- * @param splitBytes a range larger than this is split
- * @param merges whether small neighbours are merged in the background
- * @param splitCheckInterval how often sizes are looked at
- * @param mvcc how long old versions are kept and how far behind ranges close
- * @param rows how much of what scans read stays in memory
- * @param settings the cluster settings and the active format version
- */
+/// The settings of a node's store.
+///
+/// @param splitBytes a range larger than this is split
+/// @param merges whether small neighbours are merged in the background
+/// @param splitCheckInterval how often sizes are looked at
+/// @param mvcc how long old versions are kept and how far behind ranges close
+/// @param rows how much of what scans read stays in memory
+/// @param settings the cluster settings and the active format version
 public record StoreConfiguration(
     NodeId node,
     ReplicaSettings replicas,

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.settings.SettingText;
 import java.time.Duration;
 import java.util.List;
 
-/** The cluster settings of stores. */
+/// The cluster settings of stores.
 public final class StoreSettings {
   public static final ClusterSetting<Duration> GC_TTL =
       ClusterSetting.duration(

@@ -3,7 +3,7 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
 
-/** Reads the result of a split or a merge. */
+/// Reads the result of a split or a merge.
 final class UpkeepResults {
   private UpkeepResults() {}
 

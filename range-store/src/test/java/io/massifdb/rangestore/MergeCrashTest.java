@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Merges on three whole stores, whatever of them crashes in the middle. */
+/// Merges on three whole stores, whatever of them crashes in the middle.
 class MergeCrashTest {
   private static final Duration BUDGET = Duration.ofSeconds(5);
 
@@ -35,7 +35,7 @@ class MergeCrashTest {
     return new Request.Merge(StoreWorld.key("a"));
   }
 
-  /** The tables' ranges of a node. */
+  /// The tables' ranges of a node.
   private static Set<Key> starts(StoreWorld.Node node) {
     Set<Key> starts = new TreeSet<>();
     Store store = node.store;
@@ -96,11 +96,9 @@ class MergeCrashTest {
     serves(world, "2+");
   }
 
-  /**
-   * One node, or all, lose power some microseconds after the merge began. Whatever came of it, it
-   * can be done afterwards, and nothing is lost. The first node runs the clients, so it crashes
-   * only with all.
-   */
+  /// One node, or all, lose power some microseconds after the merge began. Whatever came of it, it
+  /// can be done afterwards, and nothing is lost. The first node runs the clients, so it crashes
+  /// only with all.
   @Test
   @Tag("slow")
   void aCrashAtAnyMoment() {
@@ -139,7 +137,7 @@ class MergeCrashTest {
         .spawn("merge", () -> world.send(null, List.of(merge()), BUDGET));
   }
 
-  /** The log that the node needs is gone, so it gets the whole, over what it has of the parts. */
+  /// The log that the node needs is gone, so it gets the whole, over what it has of the parts.
   @Test
   void aNodeThatMissedTheMergeIsBroughtOverItByASnapshot() {
     int missed = 0;

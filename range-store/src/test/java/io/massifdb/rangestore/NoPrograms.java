@@ -3,7 +3,7 @@ package io.massifdb.rangestore;
 import io.massifdb.kvapi.port.ScanEvaluator;
 import org.jspecify.annotations.Nullable;
 
-/** For stores whose tests read and write plain values. */
+/// For stores whose tests read and write plain values.
 public final class NoPrograms implements ScanEvaluator {
   @Override
   public Evaluation begin(byte[] program, long rowLimit, boolean rowByRow) {

@@ -19,15 +19,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/**
- * Splits on three whole stores, of which one loses power in the middle, and maybe again while it is
- * brought back by snapshots, since the others have cut their logs. That a replica of the right side
- * may be left with its log alone is the subject of {@code LostStateTest}.
- */
+/// Splits on three whole stores, of which one loses power in the middle, and maybe again while it
+/// is brought back by snapshots, since the others have cut their logs. That a replica of the right
+/// side may be left with its log alone is the subject of `LostStateTest`.
 class SplitCrashTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  /** Power goes some microseconds after a split began, with any part of what was not flushed. */
+  /// Power goes some microseconds after a split began, with any part of what was not flushed.
   @Test
   void aCrashAtAnyMoment() {
     int seeds = Integer.getInteger("massif.split.seeds", 6);
@@ -84,7 +82,7 @@ class SplitCrashTest {
         .spawn("split", () -> world.send(null, List.of(split), PATIENCE));
   }
 
-  /** The tables' ranges of a node. */
+  /// The tables' ranges of a node.
   private static Set<Key> starts(StoreWorld.Node node) {
     Set<Key> starts = new TreeSet<>();
     Store store = node.store;
@@ -98,7 +96,7 @@ class SplitCrashTest {
     return starts;
   }
 
-  /** With the first node and this one alone, so its replicas vote and store. */
+  /// With the first node and this one alone, so its replicas vote and store.
   private static void serves(StoreWorld world, StoreWorld.Node away) {
     StoreWorld.Node first = world.nodes.getFirst();
     StoreWorld.Node third = world.nodes.get(away == world.nodes.get(1) ? 2 : 1);

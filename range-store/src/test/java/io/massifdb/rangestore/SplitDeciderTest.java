@@ -138,7 +138,7 @@ class SplitDeciderTest {
     writeRows(Key.of(table), rows);
   }
 
-  /** Rows of about 1 kB in two versions. */
+  /// Rows of about 1 kB in two versions.
   private void writeRows(Key table, int rows) {
     MvccWriter writer = new MvccWriter();
     for (int row = 0; row < rows; row++) {

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Whole stores over the Raft loop, in virtual time. */
+/// Whole stores over the Raft loop, in virtual time.
 class StoreTest extends StoreWorld {
   StoreTest() {
     super(7);
@@ -37,7 +37,7 @@ class StoreTest extends StoreWorld {
     assertThat(read("a")).isEqualTo("2");
   }
 
-  /** Item 18 of the checklist of consensus: who forgot its votes must not vote again. */
+  /// Item 18 of the checklist of consensus: who forgot its votes must not vote again.
   @Test
   void aStoreWithoutItsLogDoesNotStart() throws IOException {
     List<RangeDescriptor> ranges = cluster(1);
@@ -88,7 +88,7 @@ class StoreTest extends StoreWorld {
         .endsWith(key("08.0"), key("16.0"));
   }
 
-  /** About a tenth of a range. */
+  /// About a tenth of a range.
   private void ingest(int batch) {
     SortedEntries.Builder entries = new SortedEntries.Builder();
     for (int i = 0; i < 4; i++) {

@@ -42,7 +42,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Some whole stores over the Raft loop, in virtual time, and their clients. */
+/// Some whole stores over the Raft loop, in virtual time, and their clients.
 class StoreWorld {
   private static final Duration LONG = Duration.ofSeconds(60);
 
@@ -61,7 +61,7 @@ class StoreWorld {
     network = new SimulatedNetwork(timeline, random.split("network"));
   }
 
-  /** A node: what survives a crash, and its present life. */
+  /// A node: what survives a crash, and its present life.
   final class Node {
     final NodeId id;
     final SimulatedDisk disk = new SimulatedDisk();
@@ -126,7 +126,7 @@ class StoreWorld {
       engine.crash(random);
     }
 
-    /** As a crash that loses everything that was not flushed. */
+    /// As a crash that loses everything that was not flushed.
     void losePower() {
       scheduler.kill();
       store = null;
@@ -135,7 +135,7 @@ class StoreWorld {
     }
   }
 
-  /** Tries every node with every descriptor known anywhere; runs on a simulated thread. */
+  /// Tries every node with every descriptor known anywhere; runs on a simulated thread.
   List<Answer> send(@Nullable TransactionHeader header, List<Request> requests, Duration budget) {
     Key key = requests.getFirst().span().start();
     for (int attempt = 0; attempt < 200; attempt++) {
@@ -167,13 +167,13 @@ class StoreWorld {
     return Arrays.asList(all);
   }
 
-  /** One node, once; a node that is down does not answer. */
+  /// One node, once; a node that is down does not answer.
   private BatchResult sendTo(NodeId node, BatchRequest request, Duration timeout) {
     Store store = nodes.get(node.value() - 1).store;
     return store == null ? new BatchResult.Unavailable("down") : store.execute(request);
   }
 
-  /** Runs work on a simulated thread of the first node until it is done. */
+  /// Runs work on a simulated thread of the first node until it is done.
   <T> T run(Supplier<T> work) {
     AtomicReference<T> result = new AtomicReference<>();
     nodes.getFirst().scheduler.spawn("client", () -> result.set(work.get()));
@@ -223,7 +223,7 @@ class StoreWorld {
     return cluster(IntStream.rangeClosed(1, size).boxed().toList(), size);
   }
 
-  /** Some nodes, of which the given ones have replicas of everything. */
+  /// Some nodes, of which the given ones have replicas of everything.
   List<RangeDescriptor> cluster(List<Integer> members, int size) {
     List<ReplicaDescriptor> replicas = new ArrayList<>();
     for (int member : members) {

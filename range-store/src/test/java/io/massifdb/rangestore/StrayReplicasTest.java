@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What the directory must say before a replica is destroyed. */
+/// What the directory must say before a replica is destroyed.
 class StrayReplicasTest {
   private static final RangeDescriptor OWN = range(7, "m", "z", 4, 1, 1, 2, 3);
 
@@ -48,7 +48,7 @@ class StrayReplicasTest {
     assertThat(isGone(2, range(7, "m", "z", 5, 2, 1, 2, 4))).isFalse();
   }
 
-  /** Seed 520196 of the simulation: the store stopped between the removal and the tombstone. */
+  /// Seed 520196 of the simulation: the store stopped between the removal and the tombstone.
   @Test
   void aReplicaThatAppliedItsRemovalHasLeft() {
     ConfigurationState members = ConfigurationState.of(List.of(1L, 2L, 3L), List.of());

@@ -2,7 +2,7 @@ package io.massifdb.rangestore;
 
 import io.massifdb.kvapi.seam.Scheduler;
 
-/** A thread of the JDK as what a scheduler gives back. */
+/// A thread of the JDK as what a scheduler gives back.
 public record ThreadTask(Thread thread) implements Scheduler.Task {
   @Override
   public void interrupt() {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The voters of ranges of whole stores change, whatever else happens. */
+/// The voters of ranges of whole stores change, whatever else happens.
 class VoterChangeTest {
   private static List<Integer> without(int gone) {
     return Stream.of(2, 3, 4, 5).filter(node -> node != gone).toList();
@@ -53,7 +53,7 @@ class VoterChangeTest {
     w.serves("2");
   }
 
-  /** All ranges, the system range and the directory among them. */
+  /// All ranges, the system range and the directory among them.
   @Test
   void everythingMovesToOtherNodesAndTheOldOnesGo() {
     VoterChangeWorld w = new VoterChangeWorld(3, 7);
@@ -88,10 +88,8 @@ class VoterChangeTest {
     w.serves("2++");
   }
 
-  /**
-   * Seed 300858 of the simulation: the log of who came back was cut where its predecessor's could
-   * have been, which stopped the store.
-   */
+  /// Seed 300858 of the simulation: the log of who came back was cut where its predecessor's could
+  /// have been, which stopped the store.
   @Test
   void whoComesBackBeginsANewLog() {
     StoreWorld world = new StoreWorld(600);
@@ -117,7 +115,7 @@ class VoterChangeTest {
     }
   }
 
-  /** Else nobody could repair the range until the time of the change is over. */
+  /// Else nobody could repair the range until the time of the change is over.
   @Test
   void aNewVoterThatDoesNotAnswerIsGivenUp() {
     VoterChangeWorld w = new VoterChangeWorld(6, 5);
@@ -131,7 +129,7 @@ class VoterChangeTest {
     w.serves("2");
   }
 
-  /** Of the two who are to stay one is away: the third is needed. */
+  /// Of the two who are to stay one is away: the third is needed.
   @Test
   void whoIsNeededForAQuorumStays() {
     VoterChangeWorld w = new VoterChangeWorld(12, 4);
@@ -183,7 +181,7 @@ class VoterChangeTest {
     }
   }
 
-  /** Some microseconds after the change began a node, or all, lose power. */
+  /// Some microseconds after the change began a node, or all, lose power.
   @Test
   @Tag("slow")
   void aCrashAtAnyMoment() {
@@ -237,7 +235,7 @@ class VoterChangeTest {
     }
   }
 
-  /** Who was a member then is none now, so that only the directory can tell. */
+  /// Who was a member then is none now, so that only the directory can tell.
   @Test
   void aReplicaThatWasAwayWhileAllOthersMovedIsDestroyed() {
     VoterChangeWorld w = new VoterChangeWorld(6, 7);
@@ -276,7 +274,7 @@ class VoterChangeTest {
     assertThat(learners).isPositive();
   }
 
-  /** The new replica gets a snapshot of a range that is cut, or was, meanwhile. */
+  /// The new replica gets a snapshot of a range that is cut, or was, meanwhile.
   @Test
   void aSplitAtAnyMomentOfAMove() {
     for (int seed = 0; seed < 25; seed++) {
@@ -334,7 +332,7 @@ class VoterChangeTest {
     assertThat(merged).isPositive();
   }
 
-  /** It keeps the frozen right side until somebody tells that it was taken over long ago. */
+  /// It keeps the frozen right side until somebody tells that it was taken over long ago.
   @Test
   void aNodeThatLosesTheLeftSideBeforeItAppliedTheMergeLosesTheRightOneToo() {
     int missed = 0;
@@ -369,7 +367,7 @@ class VoterChangeTest {
     assertThat(missed).isPositive();
   }
 
-  /** In key order, the newest of each. */
+  /// In key order, the newest of each.
   private static List<RangeDescriptor> tables(VoterChangeWorld w) {
     return w.world.nodes.stream()
         .map(node -> node.store)

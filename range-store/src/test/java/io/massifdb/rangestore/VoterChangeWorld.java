@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Stores of which the first has no replica but runs the clients; the next three have all. */
+/// Stores of which the first has no replica but runs the clients; the next three have all.
 final class VoterChangeWorld {
   static final Duration BUDGET = Duration.ofSeconds(3);
   static final RangeId TABLES = new RangeId(4);
@@ -53,7 +53,7 @@ final class VoterChangeWorld {
     return world.run(() -> world.send(null, List.of(request), BUDGET).getFirst());
   }
 
-  /** Until it is done, whatever it takes. */
+  /// Until it is done, whatever it takes.
   void move(Key key, List<Integer> present, List<Integer> wanted) {
     Answer answer = ask(change(key, present, wanted));
     for (int i = 0; i < 40 && !(answer instanceof Answer.Done); i++) {
@@ -74,7 +74,7 @@ final class VoterChangeWorld {
     return world.nodes.get(number - 1);
   }
 
-  /** The nodes that have a replica of a range. */
+  /// The nodes that have a replica of a range.
   Set<Integer> holders(RangeId range) {
     return world.nodes.stream()
         .filter(node -> descriptor(node, range) != null)
@@ -92,7 +92,7 @@ final class VoterChangeWorld {
             .orElse(null);
   }
 
-  /** The newest that is known anywhere. */
+  /// The newest that is known anywhere.
   RangeDescriptor descriptor(RangeId range) {
     return world.nodes.stream()
         .flatMap(node -> Stream.ofNullable(descriptor(node, range)))
@@ -109,7 +109,7 @@ final class VoterChangeWorld {
         .toList();
   }
 
-  /** Replicas are where the range says, nowhere else, and all say the same. */
+  /// Replicas are where the range says, nowhere else, and all say the same.
   void settles(RangeId range, Integer... nodes) {
     Set<Integer> expected = new TreeSet<>(List.of(nodes));
     boolean settled =

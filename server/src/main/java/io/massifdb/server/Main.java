@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The commands that run or administer nodes. Exit codes: 0 fine, 1 failed, 2 bad usage. */
+/// The commands that run or administer nodes. Exit codes: 0 fine, 1 failed, 2 bad usage.
 @Command(
     name = "massif",
     mixinStandardHelpOptions = true,
@@ -44,7 +44,7 @@ public final class Main implements Invocation {
     this.environment = environment;
   }
 
-  /** Ends the process with the command's exit code. */
+  /// Ends the process with the command's exit code.
   public static void main(String[] arguments) {
     ProcessExit.arm();
     System.exit(run(arguments));

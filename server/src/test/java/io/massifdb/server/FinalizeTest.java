@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The directories of earlier releases stay as they are until the upgrade is finalized. */
+/// The directories of earlier releases stay as they are until the upgrade is finalized.
 @Timeout(120)
 class FinalizeTest {
   private static final List<String> FEATURES_OF_5 =

@@ -23,7 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-/** The three nodes of an unpacked fixture, in this process and on free ports. */
+/// The three nodes of an unpacked fixture, in this process and on free ports.
 final class FixtureCluster implements AutoCloseable {
   static final int NODES = 3;
 
@@ -71,14 +71,14 @@ final class FixtureCluster implements AutoCloseable {
         configuration(directory, index, rpc), node -> Optional.of(rpc.get(node.value() - 1)));
   }
 
-  /** Starts a node that was closed. */
+  /// Starts a node that was closed.
   NodeProcess restart(int index) throws Exception {
     nodes.set(index, launch(index));
     node(index).ready().get(90, TimeUnit.SECONDS);
     return node(index);
   }
 
-  /** However old the fixture is, the oracle accepts the date and its old versions are kept. */
+  /// However old the fixture is, the oracle accepts the date and its old versions are kept.
   static NodeConfiguration configuration(Path directory, int node, List<String> rpc)
       throws IOException {
     Instant written = Instant.parse(Files.readString(directory.resolve("written-at")).strip());
@@ -105,7 +105,7 @@ final class FixtureCluster implements AutoCloseable {
     return nodes.get(index);
   }
 
-  /** A session whose values come as the text that psql shows. */
+  /// A session whose values come as the text that psql shows.
   Connection connect(int node, String database) throws SQLException {
     Connection connection =
         DriverManager.getConnection(

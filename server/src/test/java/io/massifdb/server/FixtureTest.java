@@ -37,10 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Data directories that releases wrote, killed in the middle of a transaction, open with this
- * build. src/test/fixtures/make-fixture.sh makes them.
- */
+/// Data directories that releases wrote, killed in the middle of a transaction, open with this
+/// build. src/test/fixtures/make-fixture.sh makes them.
 class FixtureTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final String QUERY = "> ";
@@ -131,7 +129,7 @@ class FixtureTest {
     assertThat(Main.run("node", "status", "--rpc", process.rpcAddress())).isZero();
   }
 
-  /** Among the rows are those on which the killed transaction left intents. */
+  /// Among the rows are those on which the killed transaction left intents.
   private static void write(Connection session) throws SQLException {
     try (Statement statement = session.createStatement()) {
       for (String sql :
@@ -166,7 +164,7 @@ class FixtureTest {
                     SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state)));
   }
 
-  /** The first DDL has resolved what the release kept as written. */
+  /// The first DDL has resolved what the release kept as written.
   private static void checkDefinitions(Connection session) throws SQLException {
     try (Statement statement = session.createStatement()) {
       statement.execute("ALTER TABLE accounts RENAME balance TO cents");
@@ -183,7 +181,7 @@ class FixtureTest {
         .containsExactly("t");
   }
 
-  /** The table has stored its owner's name, unless the newest format was active then. */
+  /// The table has stored its owner's name, unless the newest format was active then.
   private static void checkOwner(Connection session) throws SQLException {
     try (Statement statement = session.createStatement()) {
       statement.execute("ALTER ROLE heir RENAME TO second");
@@ -245,10 +243,8 @@ class FixtureTest {
     return hashes;
   }
 
-  /**
-   * The build that wrote format 7 listed a domain's check once more for each domain over it.
-   * PostgreSQL lists it once, and the archives stay as they were written.
-   */
+  /// The build that wrote format 7 listed a domain's check once more for each domain over it.
+  /// PostgreSQL lists it once, and the archives stay as they were written.
   private static List<String> corrected(List<String> recorded) {
     List<String> lines = new ArrayList<>(recorded);
     String check = "base_amount_check|CHECK ((VALUE > 0))";
@@ -258,7 +254,7 @@ class FixtureTest {
     return lines;
   }
 
-  /** The recorded queries again, each followed by its rows. */
+  /// The recorded queries again, each followed by its rows.
   private static List<String> answers(Connection session, List<String> recorded)
       throws SQLException {
     List<String> lines = new ArrayList<>();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Drains, restarts and cluster settings, on one cluster. */
+/// Drains, restarts and cluster settings, on one cluster.
 @Timeout(90)
 class MaintenanceTest {
   private static final String NODE =
@@ -64,7 +64,7 @@ class MaintenanceTest {
         task -> new Thread(task).start());
   }
 
-  /** A connection of our driver at node 1; it avoids that node for a moment after a drain. */
+  /// A connection of our driver at node 1; it avoids that node for a moment after a drain.
   private static Connection atFirst(String properties) throws Throwable {
     List<Connection> found = new ArrayList<>();
     eventually(() -> {
@@ -165,7 +165,7 @@ class MaintenanceTest {
     }
   }
 
-  /** Without discovery the driver never hears of the drain, so the node ends a busy session. */
+  /// Without discovery the driver never hears of the drain, so the node ends a busy session.
   @Test
   void aWriteThatMeetsTheEndOfItsSessionRunsOnce() throws Throwable {
     try (Connection session = atFirst("&massif.discover=false");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Indexes whose expressions the rows store, as in format 6, before and after finalizing. */
+/// Indexes whose expressions the rows store, as in format 6, before and after finalizing.
 @Timeout(120)
 class StoredIndexExpressionsTest {
   private static final List<String> TABLES = List.of("small", "large", "by_kind");

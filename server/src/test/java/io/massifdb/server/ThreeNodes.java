@@ -31,7 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.function.Executable;
 
-/** Three nodes in this process, numbered from 1, that can be stopped and started. */
+/// Three nodes in this process, numbered from 1, that can be stopped and started.
 final class ThreeNodes implements AutoCloseable {
   private final Path directory;
   private final List<String> addresses;
@@ -47,7 +47,7 @@ final class ThreeNodes implements AutoCloseable {
     processes.values().forEach(process -> process.ready().join());
   }
 
-  /** Node 3 has another retention by its flag. */
+  /// Node 3 has another retention by its flag.
   NodeProcess launch(int node) {
     NodeProcess process =
         NodeProcess.start(
@@ -95,13 +95,13 @@ final class ThreeNodes implements AutoCloseable {
     return DriverManager.getConnection("jdbc:postgresql://" + sql(node) + "/massif?user=massif");
   }
 
-  /** Our driver, which tries the nodes in the order of their numbers. */
+  /// Our driver, which tries the nodes in the order of their numbers.
   String url() {
     return "jdbc:massif://%s,%s,%s/massif?massif.loadBalance=false&massif.hostDownSeconds=0"
         .formatted(sql(1), sql(2), sql(3));
   }
 
-  /** Status and body of {@code /health}. */
+  /// Status and body of `/health`.
   String health(int node) throws IOException {
     HttpURLConnection http =
         (HttpURLConnection)
@@ -139,7 +139,7 @@ final class ThreeNodes implements AutoCloseable {
             e -> assertThat(e.getSQLState()).as(e.getMessage()).isEqualTo(state));
   }
 
-  /** Repeats assertions until they hold. */
+  /// Repeats assertions until they hold.
   static void eventually(Executable assertions) throws Throwable {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     while (true) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One slot reads the transactions from before, across and after the finalizing of an upgrade. */
+/// One slot reads the transactions from before, across and after the finalizing of an upgrade.
 @Timeout(60)
 class UpgradedStreamTest {
   @Test

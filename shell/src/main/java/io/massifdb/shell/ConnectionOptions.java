@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The options that say where to connect and as whom. */
+/// The options that say where to connect and as whom.
 final class ConnectionOptions {
   @Option(
       names = "--url",
@@ -67,7 +67,7 @@ final class ConnectionOptions {
   @Parameters(index = "1", arity = "0..1", paramLabel = "USER", description = "User, as -U.")
   private @Nullable String userArgument;
 
-  /** What the options say, by libpq's keywords. */
+  /// What the options say, by libpq's keywords.
   Map<String, String> keywords(Host system) throws ShellException {
     if (neverAsk && askFirst) {
       throw new ShellException("-w and -W exclude each other");

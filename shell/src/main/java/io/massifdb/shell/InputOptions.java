@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/** The options that say what is run, and how. */
+/// The options that say what is run, and how.
 final class InputOptions {
   @Option(
       names = {"-c", "--command"},
@@ -120,7 +120,7 @@ final class InputOptions {
     return variables;
   }
 
-  /** Runs the input in the order of the options on the command line. */
+  /// Runs the input in the order of the options on the command line.
   void run(Interpreter interpreter, List<OptionSpec> order) {
     if (singleTransaction) {
       interpreter.beginSingleTransaction();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say how results look and where they go. */
+/// The options that say how results look and where they go.
 final class OutputOptions {
   @Option(
       names = "--format",

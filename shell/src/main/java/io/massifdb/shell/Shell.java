@@ -39,13 +39,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
-/**
- * The command {@code sql}: an interactive shell on a terminal, else a runner of scripts.
- *
- * <p>Exit code 0: every statement succeeded; 1: one failed, or there is no connection; 2: bad
- * usage. An interactive session ends with 0. A program that already has a server opens a shell on
- * it with {@link #interactive}.
- */
+/// The command `sql`: an interactive shell on a terminal, else a runner of scripts.
+///
+/// Exit code 0: every statement succeeded; 1: one failed, or there is no connection; 2: bad usage.
+/// An interactive session ends with 0. A program that already has a server opens a shell on it with
+/// [#interactive].
 @Command(
     name = "sql",
     sortOptions = false,
@@ -82,13 +80,13 @@ public final class Shell implements Callable<Integer> {
   private boolean usesEnvironment;
   private List<OptionSpec> order = List.of();
 
-  /** A shell on the streams of this process, for a program that names the server itself. */
+  /// A shell on the streams of this process, for a program that names the server itself.
   public Shell() {
     this(System.in, System.out, System.err, ProcessText.environment(), true);
     usesEnvironment = false;
   }
 
-  /** A shell on given streams; it connects as libpq's variables in {@code environment} say. */
+  /// A shell on given streams; it connects as libpq's variables in `environment` say.
   Shell(
       InputStream in,
       OutputStream out,
@@ -103,7 +101,7 @@ public final class Shell implements Callable<Integer> {
     this.usesEnvironment = true;
   }
 
-  /** Runs the command and ends the process with its exit code. */
+  /// Runs the command and ends the process with its exit code.
   public static void main(String... arguments) {
     // The driver's warnings repeat what the shell says better, in the middle of the user's typing.
     LogManager.getLogManager().reset();
@@ -114,7 +112,7 @@ public final class Shell implements Callable<Integer> {
             .execute(List.of(arguments)));
   }
 
-  /** Runs the command for a program that names the server itself, and returns the exit code. */
+  /// Runs the command for a program that names the server itself, and returns the exit code.
   public static int run(List<String> arguments) {
     return new Shell().execute(arguments);
   }
@@ -133,13 +131,11 @@ public final class Shell implements Callable<Integer> {
     return call();
   }
 
-  /**
-   * Opens an interactive shell on a server and returns when the user leaves it. Where standard
-   * input is no terminal, runs what it holds.
-   *
-   * @param banner shown first, may have several lines
-   * @return the exit code
-   */
+  /// Opens an interactive shell on a server and returns when the user leaves it. Where standard
+  /// input is no terminal, runs what it holds.
+  ///
+  /// @param banner shown first, may have several lines
+  /// @return the exit code
   public int interactive(String toUrl, String banner) {
     connection.url = toUrl;
     return start(banner);
@@ -166,7 +162,7 @@ public final class Shell implements Callable<Integer> {
     return CommandLine.ExitCode.OK;
   }
 
-  /** What the options come to. */
+  /// What the options come to.
   private record Setup(
       ConnectionTarget target, Variables variables, Settings settings, TextEncoding encoding) {}
 

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** The version of this build, from what Maven puts into the jar. */
+/// The version of this build, from what Maven puts into the jar.
 final class Version {
   static final String TEXT = read();
 

@@ -9,14 +9,14 @@ import java.net.Socket;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/** A way to the test server that breaks once when a text passes, as if the node had died there. */
+/// A way to the test server that breaks once when a text passes, as if the node had died there.
 final class CuttingProxy implements AutoCloseable {
   private final ServerSocket listener = new ServerSocket(0, 8, InetAddress.getLoopbackAddress());
   private final String trigger;
   private final boolean delivered;
   private final AtomicBoolean armed = new AtomicBoolean(true);
 
-  /** With {@code delivered} the server gets the text, and only its answer is lost. */
+  /// With `delivered` the server gets the text, and only its answer is lost.
   CuttingProxy(String trigger, boolean delivered) throws IOException {
     this.trigger = trigger;
     this.delivered = delivered;

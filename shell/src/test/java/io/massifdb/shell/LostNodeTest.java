@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts whose connection breaks at a chosen statement. */
+/// Scripts whose connection breaks at a chosen statement.
 class LostNodeTest {
   @BeforeAll
   static void createTable() {

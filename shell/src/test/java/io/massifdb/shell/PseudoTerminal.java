@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** The shell as a process on a pty of 24 lines, which {@code script} provides. */
+/// The shell as a process on a pty of 24 lines, which `script` provides.
 final class PseudoTerminal implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(25);
   private static final Pattern ESCAPES =
@@ -47,7 +47,7 @@ final class PseudoTerminal implements AutoCloseable {
     notifyAll();
   }
 
-  /** All that was shown, without the terminal's control sequences. */
+  /// All that was shown, without the terminal's control sequences.
   synchronized String text() {
     return ESCAPES.matcher(received.toString(UTF_8)).replaceAll("");
   }
@@ -58,7 +58,7 @@ final class PseudoTerminal implements AutoCloseable {
     return this;
   }
 
-  /** Waits for these texts, in this order and after those that were waited for before. */
+  /// Waits for these texts, in this order and after those that were waited for before.
   synchronized PseudoTerminal expect(String... texts) throws InterruptedException {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     for (String wanted : texts) {
@@ -74,7 +74,7 @@ final class PseudoTerminal implements AutoCloseable {
     return this;
   }
 
-  /** Enters a line, and waits for these texts and the next prompt. */
+  /// Enters a line, and waits for these texts and the next prompt.
   void enter(String line, String... texts) throws IOException, InterruptedException {
     type(line + "\r").expect("\n").expect(texts).expect("> ");
   }

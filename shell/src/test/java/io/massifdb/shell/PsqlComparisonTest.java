@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The shell beside psql, both on PostgreSQL; the only test of the shell that needs it installed.
- */
+/// The shell beside psql, both on PostgreSQL; the only test of the shell that needs it installed.
 @Tag("slow")
 class PsqlComparisonTest {
   private static final String RESET =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Scripts and data as people save them: the right result, or file, line and cause. */
+/// Scripts and data as people save them: the right result, or file, line and cause.
 class SavedFilesTest {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 

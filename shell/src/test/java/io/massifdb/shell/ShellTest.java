@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Options, scripts and backslash commands. */
+/// Options, scripts and backslash commands.
 class ShellTest {
   @TempDir private Path folder;
 

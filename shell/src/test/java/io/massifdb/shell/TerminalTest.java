@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The interactive shell in a real terminal, under LC_ALL=C. */
+/// The interactive shell in a real terminal, under LC_ALL=C.
 @Tag("slow")
 class TerminalTest {
   @TempDir private Path home;

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One embedded MassifDB for all tests of the module, and runs of the shell on it. */
+/// One embedded MassifDB for all tests of the module, and runs of the shell on it.
 final class TestServer {
   private static final EmbeddedCluster CLUSTER = EmbeddedCluster.start(1, 0, 0, null);
 
@@ -39,7 +39,7 @@ final class TestServer {
     return CLUSTER.nodes().getFirst().httpAddress();
   }
 
-  /** Leads to the server, and away from the files of whoever runs the tests. */
+  /// Leads to the server, and away from the files of whoever runs the tests.
   static Map<String, String> environment(String... pairs) {
     Map<String, String> environment =
         new HashMap<>(
@@ -73,14 +73,14 @@ final class TestServer {
     return run(environment(), input.getBytes(UTF_8), arguments);
   }
 
-  /** The rows of statements that must succeed. */
+  /// The rows of statements that must succeed.
   static String sql(String statements) {
     Run run = run("-Atq", "-e", statements);
     assertThat(run.exitCode()).as(run.errors()).isZero();
     return run.out().strip();
   }
 
-  /** The shell as a process of its own, as a command of sh. */
+  /// The shell as a process of its own, as a command of sh.
   static String command() {
     return Host.quoted(Path.of(System.getProperty("java.home"), "bin", "java").toString())
         + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "

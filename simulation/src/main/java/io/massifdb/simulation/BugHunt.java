@@ -12,33 +12,29 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs seeds until each planted bug was found a few times, and tells how many seeds that took. A
- * bug that is not found within the budget shows what the simulation cannot see: it needs a test.
- *
- * <p>Bugs that have had few seeds are next: a hunt that is stopped early has seen all.
- */
+/// Runs seeds until each planted bug was found a few times, and tells how many seeds that took. A
+/// bug that is not found within the budget shows what the simulation cannot see: it needs a test.
+///
+/// Bugs that have had few seeds are next: a hunt that is stopped early has seen all.
 public final class BugHunt {
   private static final int FINDS = 3;
 
-  /** Seeds with one bug in a row: whenever a class changes, code has to be compiled anew. */
+  /// Seeds with one bug in a row: whenever a class changes, code has to be compiled anew.
   private static final int SEEDS_AT_ONCE = 5;
 
   private final PrintWriter output;
   private final int seedsMax;
   private final HuntTable table;
 
-  /**
-   * @param seedsMax for each bug
-   * @param file goes on with this table; null for one in memory alone
-   */
+  /// @param seedsMax for each bug
+  /// @param file goes on with this table; null for one in memory alone
   public BugHunt(PrintWriter output, int seedsMax, @Nullable Path file) throws IOException {
     this.output = output;
     this.seedsMax = seedsMax;
     table = HuntTable.open(file);
   }
 
-  /** Hunts these bugs. Returns how many were not found although no test stands in for the seeds. */
+  /// Hunts these bugs. Returns how many were not found although no test stands in for the seeds.
   public int run(List<PlantedBug> bugs) throws IOException, InterruptedException {
     Planting planting = new Planting(Redefinition.instrumentation());
     Optional<PlantedBug> next = next(bugs);
@@ -74,7 +70,7 @@ public final class BugHunt {
     }
   }
 
-  /** False when the bug had to be taken out. */
+  /// False when the bug had to be taken out.
   private boolean runSeed(Planting planting, PlantedBug bug) throws IOException {
     int seed = table.seeds(bug);
     try (SeedWatch watch = new SeedWatch(() -> planting.remove(bug))) {
@@ -84,7 +80,7 @@ public final class BugHunt {
     }
   }
 
-  /** Why a seed fails, also when the product breaks down altogether; null when it passes. */
+  /// Why a seed fails, also when the product breaks down altogether; null when it passes.
   private static @Nullable String failure(PlantedBug bug, int seed) {
     SimulationSettings settings =
         new SimulationSettings(

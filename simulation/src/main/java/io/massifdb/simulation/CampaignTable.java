@@ -15,10 +15,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a campaign found, a line per seed, written as it goes: a campaign that was stopped goes on
- * after the last seed in its file.
- */
+/// What a campaign found, a line per seed, written as it goes: a campaign that was stopped goes on
+/// after the last seed in its file.
 final class CampaignTable {
   private static final String HEADER =
       Arrays.stream(Probe.values())
@@ -34,7 +32,7 @@ final class CampaignTable {
   private final @Nullable Path file;
   private final List<Row> rows = new ArrayList<>();
 
-  /** A seed that was run. */
+  /// A seed that was run.
   private record Row(
       long seed,
       WorkloadKind workload,
@@ -65,7 +63,7 @@ final class CampaignTable {
     this.file = file;
   }
 
-  /** Goes on with a file, or begins it; null for a table in memory alone. */
+  /// Goes on with a file, or begins it; null for a table in memory alone.
   static CampaignTable open(@Nullable Path file) throws IOException {
     CampaignTable table = new CampaignTable(file);
     if (file != null && Files.exists(file)) {
@@ -80,7 +78,7 @@ final class CampaignTable {
     return table;
   }
 
-  /** The last seed in the table. */
+  /// The last seed in the table.
   OptionalLong lastSeed() {
     return rows.stream().mapToLong(Row::seed).max();
   }
@@ -118,7 +116,7 @@ final class CampaignTable {
     return rows.size();
   }
 
-  /** Sums over everything, in Markdown. */
+  /// Sums over everything, in Markdown.
   String summary() {
     StringBuilder text = new StringBuilder();
     text.append("| workload | seeds | failed | faults | transactions committed | CPU per seed |\n");

@@ -18,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The clients of a run: brings a workload's actors into the simulated world. */
+/// The clients of a run: brings a workload's actors into the simulated world.
 final class Crew implements World {
   private static final Duration RETRY = Duration.ofMillis(300);
   private static final int FIRST_SPLITS_MAX = 3;
 
-  /** A slow client thinks for at most 16 milliseconds, or 32, and so on up to a second. */
+  /// A slow client thinks for at most 16 milliseconds, or 32, and so on up to a second.
   private static final int THINK_STEPS = 7;
 
   private final SimulatedCluster cluster;
@@ -66,14 +66,14 @@ final class Crew implements World {
     return new Actor(this, number, random.split("client " + number), ticks, thinkMillisMax);
   }
 
-  /** One who does not think. */
+  /// One who does not think.
   private Actor actor(int number) {
     return actor(number, 0);
   }
 
   // ---- phases
 
-  /** Creates the tables, and now and then cuts them; {@link #isReady} when done. */
+  /// Creates the tables, and now and then cuts them; [#isReady] when done.
   void prepare() {
     scheduler.spawn(
         "setup",
@@ -114,7 +114,7 @@ final class Crew implements World {
     clients.forEach(Actor::stopThinking);
   }
 
-  /** Clients end after what they are doing. */
+  /// Clients end after what they are doing.
   void stop() {
     over = true;
   }
@@ -123,18 +123,18 @@ final class Crew implements World {
     return running == 0;
   }
 
-  /** Transactions acknowledged to each client so far, in the clients' order. */
+  /// Transactions acknowledged to each client so far, in the clients' order.
   List<Integer> progress() {
     return clients.stream().map(Actor::committed).toList();
   }
 
-  /** Cuts a range somewhere, beside what the clients do. */
+  /// Cuts a range somewhere, beside what the clients do.
   void split() {
     Actor helper = actor(1_000 + helpers++);
     scheduler.spawn("split", () -> helper.attempt(workload.split(random)));
   }
 
-  /** Reads everything once more, with patience, and judges the run. */
+  /// Reads everything once more, with patience, and judges the run.
   void finish(Runnable whenDone) {
     scheduler.spawn(
         "final check",

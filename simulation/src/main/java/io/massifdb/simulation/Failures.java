@@ -3,7 +3,7 @@ package io.massifdb.simulation;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 
-/** Failures as text, with their stack: they are bugs. */
+/// Failures as text, with their stack: they are bugs.
 final class Failures {
   private Failures() {}
 

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** What a hunt has seen, a line per seed, written as it goes: a hunt that was stopped goes on. */
+/// What a hunt has seen, a line per seed, written as it goes: a hunt that was stopped goes on.
 final class HuntTable {
   private final @Nullable Path file;
   private final List<Row> rows = new ArrayList<>();
 
-  /** {@code anomaly} is empty when the seed passed in spite of the bug. */
+  /// `anomaly` is empty when the seed passed in spite of the bug.
   private record Row(PlantedBug bug, long seed, String anomaly) {
     static Row parse(String line) {
       String[] cells = line.split("\t", -1);
@@ -39,7 +39,7 @@ final class HuntTable {
     return table;
   }
 
-  /** Null: the seed passed. */
+  /// Null: the seed passed.
   void add(PlantedBug bug, long seed, @Nullable String failure) throws IOException {
     Row row = new Row(bug, seed, failure == null ? "" : shortened(failure));
     rows.add(row);
@@ -56,7 +56,7 @@ final class HuntTable {
     return of(bug).size();
   }
 
-  /** How many seeds each detection took. */
+  /// How many seeds each detection took.
   List<Integer> detections(PlantedBug bug) {
     List<Integer> detections = new ArrayList<>();
     int since = 0;
@@ -74,7 +74,7 @@ final class HuntTable {
     return rows.stream().filter(row -> row.bug == bug).toList();
   }
 
-  /** In Markdown, the bugs that seeds find soonest first. */
+  /// In Markdown, the bugs that seeds find soonest first.
   String summary(List<PlantedBug> bugs) {
     StringBuilder text =
         new StringBuilder(
@@ -104,7 +104,7 @@ final class HuntTable {
             test == null ? "" : "`" + test.substring(test.lastIndexOf('.') + 1) + "`");
   }
 
-  /** Of the seeds that each detection took; a bug that was not found comes last. */
+  /// Of the seeds that each detection took; a bug that was not found comes last.
   private int median(PlantedBug bug) {
     List<Integer> detections = detections(bug).stream().sorted().toList();
     return detections.isEmpty() ? Integer.MAX_VALUE : detections.get(detections.size() / 2);

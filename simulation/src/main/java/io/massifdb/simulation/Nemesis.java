@@ -17,10 +17,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * Breaks the cluster as the plan says, each thing repaired after a while, sometimes before the next
- * one and sometimes not. Runs on a virtual thread.
- */
+/// Breaks the cluster as the plan says, each thing repaired after a while, sometimes before the
+/// next one and sometimes not. Runs on a virtual thread.
 final class Nemesis {
   private static final Link SLOW = new Link(Duration.ofMillis(50), Duration.ofMillis(400), 0, 0);
   private static final int JUMP_MILLIS_MAX = 600_000;
@@ -37,10 +35,8 @@ final class Nemesis {
   private final Ambush ambush = new Ambush();
   private boolean over;
 
-  /**
-   * @param skipped numbers of faults that are left out; {@link SimulationSettings#BACKGROUND} is
-   *     the one of lossy links, slow disks and drifting clocks
-   */
+  /// @param skipped numbers of faults that are left out; [SimulationSettings#BACKGROUND] is the one
+  ///   of lossy links, slow disks and drifting clocks
   Nemesis(
       SimulatedCluster cluster,
       Crew crew,
@@ -58,23 +54,23 @@ final class Nemesis {
     this.timeline = timeline;
   }
 
-  /** What was done, in words. */
+  /// What was done, in words.
   List<String> inflicted() {
     return inflicted;
   }
 
-  /** The numbers of the faults that were done. */
+  /// The numbers of the faults that were done.
   List<Integer> numbers() {
     return numbers;
   }
 
-  /** No more faults; what is broken stays so until the cluster is healed. */
+  /// No more faults; what is broken stays so until the cluster is healed.
   void stop() {
     over = true;
     ambush.lift();
   }
 
-  /** A message arrived. */
+  /// A message arrived.
   void received(NodeId from, Channel channel, byte[] payload) {
     ambush.received(from, channel, payload);
   }
@@ -177,7 +173,7 @@ final class Nemesis {
     }
   }
 
-  /** Runs when the commit arrives; the gateway is struck right after. */
+  /// Runs when the commit arrives; the gateway is struck right after.
   private void strike(PlannedFault next, NodeId gateway, Consumer<SimulatedMachine> blow) {
     SimulatedMachine victim =
         cluster.machines().stream().filter(it -> it.id().equals(gateway)).findFirst().orElseThrow();

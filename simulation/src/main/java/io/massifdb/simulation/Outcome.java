@@ -4,14 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * How a run ended.
- *
- * @param failure why it failed, empty when all is well
- * @param traceHash sums up every event; equal for equal seeds
- * @param faults what was broken, in words
- * @param faultNumbers the same by number
- */
+/// How a run ended.
+///
+/// @param failure why it failed, empty when all is well
+/// @param traceHash sums up every event; equal for equal seeds
+/// @param faults what was broken, in words
+/// @param faultNumbers the same by number
 public record Outcome(
     SimulationSettings settings,
     Optional<String> failure,
@@ -21,11 +19,9 @@ public record Outcome(
     List<String> faults,
     List<Integer> faultNumbers) {
 
-  /**
-   * @param steps pieces of work that were run
-   * @param aborted transactions that were definitely refused
-   * @param unknown transactions whose outcome the client never learned
-   */
+  /// @param steps pieces of work that were run
+  /// @param aborted transactions that were definitely refused
+  /// @param unknown transactions whose outcome the client never learned
   public record Statistics(
       long steps, long virtualMillis, int committed, int aborted, int unknown) {}
 
@@ -33,7 +29,7 @@ public record Outcome(
     return failure.isEmpty();
   }
 
-  /** One line, more for a failure: what broke, and what to type to see it again. */
+  /// One line, more for a failure: what broke, and what to type to see it again.
   public String report() {
     String line =
         "seed %d %s: %s  trace %016x  %d s virtual, %d steps, %d faults, transactions %d ok %d refused %d unknown"

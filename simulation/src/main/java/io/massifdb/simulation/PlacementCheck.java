@@ -20,12 +20,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Whether the ranges of a healed cluster lie as their zone configurations say, and stay there. It
- * judges by rules of its own, not by those of the allocator.
- */
+/// Whether the ranges of a healed cluster lie as their zone configurations say, and stay there. It
+/// judges by rules of its own, not by those of the allocator.
 final class PlacementCheck {
-  /** Longer than the pauses of the allocator and of the merges. */
+  /// Longer than the pauses of the allocator and of the merges.
   private static final Duration REST = Duration.ofSeconds(20);
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -37,9 +35,7 @@ final class PlacementCheck {
     this.cluster = cluster;
   }
 
-  /**
-   * @param judge throws if something else has broken
-   */
+  /// @param judge throws if something else has broken
   void awaitRest(Timeline timeline, Runnable judge) {
     cluster.machines().forEach(machine -> cluster.setStanding(machine.id(), NodeStanding.ACTIVE));
     long end = timeline.nowNanos() + LIMIT.toNanos();
@@ -63,7 +59,7 @@ final class PlacementCheck {
     }
   }
 
-  /** In the order of their keys. */
+  /// In the order of their keys.
   List<ReplicaStatus> leases() {
     return cluster.machines().stream()
         .flatMap(machine -> machine.replicas().stream())
@@ -72,7 +68,7 @@ final class PlacementCheck {
         .toList();
   }
 
-  /** With the epochs, which also tell of what was done and undone between two looks. */
+  /// With the epochs, which also tell of what was done and undone between two looks.
   String layout() {
     return leases().stream()
         .map(lease ->
@@ -80,7 +76,7 @@ final class PlacementCheck {
         .collect(Collectors.joining("; "));
   }
 
-  /** Null if there is none. */
+  /// Null if there is none.
   @Nullable String violation() {
     SimulatedSqlPort port = cluster.oracle().sql();
     Node node = port == null ? null : port.node();
@@ -91,7 +87,8 @@ final class PlacementCheck {
     Key covered = Key.MIN;
     for (ReplicaStatus lease : leases()) {
       RangeDescriptor range = lease.descriptor();
-      if (!range.span().start().equals(covered) || !placements.boundariesIn(range.span()).isEmpty()) {
+      if (!range.span().start().equals(covered)
+          || !placements.boundariesIn(range.span()).isEmpty()) {
         return range.id() + " has the wrong borders, or the range before it no lease";
       }
       Placement placement = placements.at(covered);

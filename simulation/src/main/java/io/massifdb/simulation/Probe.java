@@ -1,9 +1,7 @@
 package io.massifdb.simulation;
 
-/**
- * Situations that a campaign must have met: one in which a probe never fired has not tested what it
- * claims.
- */
+/// Situations that a campaign must have met: one in which a probe never fired has not tested what
+/// it claims.
 public enum Probe {
   RESTART("a node came back after a crash"),
   LEADER_CHANGE("a range got another leader or term"),

@@ -15,19 +15,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * Counts rare situations from outside: by what goes over the network, and by looking at the
- * replicas now and then. Calls within a node are not seen; over a campaign that does not matter.
- */
+/// Counts rare situations from outside: by what goes over the network, and by looking at the
+/// replicas now and then. Calls within a node are not seen; over a campaign that does not matter.
 final class Probes {
   private final Map<Probe, Integer> counts = new EnumMap<>(Probe.class);
   private final Map<RangeId, Long> terms = new TreeMap<>();
   private final Map<RangeId, Key> ends = new TreeMap<>();
   private final Map<RangeId, Long> configurations = new TreeMap<>();
 
-  /**
-   * A gateway commits its own record with the same request as a recovery, but asks nobody before.
-   */
+  /// A gateway commits its own record with the same request as a recovery, but asks nobody before.
   private final Set<TransactionId> queried = new HashSet<>();
 
   private final Set<RangeId> first = new HashSet<>();
@@ -42,7 +38,7 @@ final class Probes {
     }
   }
 
-  /** A message arrived. */
+  /// A message arrived.
   void received(Channel channel, byte[] payload) {
     if (channel == Channel.KV) {
       CallCodec.batch(payload).requests().forEach(this::received);
@@ -85,7 +81,7 @@ final class Probes {
     }
   }
 
-  /** Looks at terms and ranges. */
+  /// Looks at terms and ranges.
   void look(SimulatedCluster cluster) {
     boolean begun = !first.isEmpty();
     for (SimulatedMachine machine : cluster.machines()) {

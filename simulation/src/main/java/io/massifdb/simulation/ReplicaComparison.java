@@ -17,16 +17,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replicas of a range that applied the same commands hold the same bytes. Compares all that stand
- * at one applied index.
- */
+/// Replicas of a range that applied the same commands hold the same bytes. Compares all that stand
+/// at one applied index.
 final class ReplicaComparison {
   private record Found(int machine, ReplicaStatus status, MemoryEngine engine) {}
 
   private ReplicaComparison() {}
 
-  /** Null when all replicas that can be compared agree. */
+  /// Null when all replicas that can be compared agree.
   static @Nullable String difference(SimulatedCluster cluster) {
     Map<RangeId, Map<Long, Found>> first = new TreeMap<>();
     for (SimulatedMachine machine : cluster.machines()) {
@@ -45,7 +43,7 @@ final class ReplicaComparison {
     return null;
   }
 
-  /** Whether all replicas of each range stand at one applied index. */
+  /// Whether all replicas of each range stand at one applied index.
   static boolean isSettled(SimulatedCluster cluster) {
     Map<RangeId, Long> applied = new TreeMap<>();
     for (SimulatedMachine machine : cluster.machines()) {
@@ -59,7 +57,7 @@ final class ReplicaComparison {
     return true;
   }
 
-  /** Of ranges whose replicas do not stand at one index: where they stand. */
+  /// Of ranges whose replicas do not stand at one index: where they stand.
   static String positions(SimulatedCluster cluster) {
     Map<RangeId, Map<String, Long>> all = new TreeMap<>();
     for (SimulatedMachine machine : cluster.machines()) {
@@ -72,7 +70,7 @@ final class ReplicaComparison {
     return all.toString();
   }
 
-  /** Statistics that are not an estimate must equal a recount, and keys must be well formed. */
+  /// Statistics that are not an estimate must equal a recount, and keys must be well formed.
   private static @Nullable String flaw(Found found) {
     String wrong = RangeSize.miscount(found.engine, found.status.descriptor().id());
     if (wrong == null) {
@@ -81,7 +79,7 @@ final class ReplicaComparison {
     return wrong == null ? null : wrong + " on node " + found.machine;
   }
 
-  /** A lookup can miss the versions of a key that is a prefix of another. */
+  /// A lookup can miss the versions of a key that is a prefix of another.
   private static @Nullable String prefixOfAnother(Found found) {
     NavigableSet<Key> keys = new TreeSet<>();
     try (StatisticsScan scan = new StatisticsScan(found.engine, found.status.descriptor().span())) {

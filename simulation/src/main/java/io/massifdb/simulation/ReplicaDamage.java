@@ -12,13 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Makes one replica differ from the others behind Raft's back. The damage is a list of left locks
- * that no lease will ever take over: part of the replicated state, but of no client's answer, so
- * every workload can still be judged.
- */
+/// Makes one replica differ from the others behind Raft's back. The damage is a list of left locks
+/// that no lease will ever take over: part of the replicated state, but of no client's answer, so
+/// every workload can still be judged.
 final class ReplicaDamage {
-  /** Format 1, a term of -2, no locks. */
+  /// Format 1, a term of -2, no locks.
   private static final byte[] NO_LOCKS = ByteBuffer.allocate(9).put((byte) 1).putLong(-2).array();
 
   private ReplicaDamage() {}
@@ -33,7 +31,7 @@ final class ReplicaDamage {
     }
   }
 
-  /** Whether the replicas of each range agree again. Damage that a majority has is the truth. */
+  /// Whether the replicas of each range agree again. Damage that a majority has is the truth.
   static boolean isRepaired(SimulatedCluster cluster) {
     Map<RangeId, Boolean> damaged = new TreeMap<>();
     for (SimulatedMachine machine : cluster.machines()) {

@@ -5,10 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Ends a seed that a bug has sent round in circles. All of a simulation happens on one thread,
- * which nobody can stop from outside; but when the bug is taken out the circle ends by itself.
- */
+/// Ends a seed that a bug has sent round in circles. All of a simulation happens on one thread,
+/// which nobody can stop from outside; but when the bug is taken out the circle ends by itself.
 final class SeedWatch implements AutoCloseable {
   private static final Duration PROCESSOR_TIME_MAX = Duration.ofSeconds(30);
 

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The server's end of a client connection: the production protocol and session, no socket. */
+/// The server's end of a client connection: the production protocol and session, no socket.
 final class ServerConnection implements ConnectionHost {
   private final SimulatedSocket socket;
   private final SeededRandom random;
@@ -34,7 +34,7 @@ final class ServerConnection implements ConnectionHost {
     this.protocol = new PgConnection(this, decoder, new MessageWriter(socket::reply));
   }
 
-  /** The connection's thread. */
+  /// The connection's thread.
   void run() {
     try {
       byte[] bytes = socket.take();

@@ -5,16 +5,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Leaves out faults of a failing seed one after the other, as long as it still fails somehow. What
- * remains is not always the cause, but mostly close to it.
- */
+/// Leaves out faults of a failing seed one after the other, as long as it still fails somehow. What
+/// remains is not always the cause, but mostly close to it.
 final class Shrinking {
   private static final int RUNS_MAX = 40;
 
   private Shrinking() {}
 
-  /** The failing run with the fewest faults that was found. */
+  /// The failing run with the fewest faults that was found.
   static Outcome shrink(Outcome failed) {
     Outcome best = failed;
     int runs = 0;

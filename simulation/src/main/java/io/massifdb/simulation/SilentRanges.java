@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which ranges nobody serves, for the reader of a run that did not go on. */
+/// Which ranges nobody serves, for the reader of a run that did not go on.
 final class SilentRanges {
   private SilentRanges() {}
 
-  /** A line for each range without a leaseholder, with what its replicas say; empty if none. */
+  /// A line for each range without a leaseholder, with what its replicas say; empty if none.
   static String describe(SimulatedCluster cluster) {
     Map<RangeId, List<String>> replicas = new TreeMap<>();
     List<RangeId> served = new ArrayList<>();

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code massif simulate}: exit code 0 when all seeds pass, 1 when one fails, 2 for bad usage. */
+/// `massif simulate`: exit code 0 when all seeds pass, 1 when one fails, 2 for bad usage.
 @Command(
     name = "massif simulate",
     mixinStandardHelpOptions = true,
@@ -106,7 +106,7 @@ public final class Simulate implements Callable<Integer> {
 
   private Simulate() {}
 
-  /** Ends the process with the command's exit code. */
+  /// Ends the process with the command's exit code.
   public static void main(String[] arguments) {
     // Threads of crashed nodes stay where they stand: nothing but this list would hold them.
     System.setProperty("jdk.trackAllThreads", "false");
@@ -185,7 +185,7 @@ public final class Simulate implements Callable<Integer> {
     }
   }
 
-  /** All work is done by this thread: virtual threads run on it as well. */
+  /// All work is done by this thread: virtual threads run on it as well.
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

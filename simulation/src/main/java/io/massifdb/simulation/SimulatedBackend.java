@@ -6,7 +6,7 @@ import io.massifdb.sqlengine.state.activity.SessionReport;
 import io.massifdb.systemcatalog.state.Activity;
 import io.massifdb.systemcatalog.state.SystemState.SessionActivity;
 
-/** A simulated client's session as others see it. */
+/// A simulated client's session as others see it.
 record SimulatedBackend(Session session, SimulatedSocket socket) implements Backend {
   @Override
   public int processId() {

@@ -17,16 +17,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A PostgreSQL client over a {@link SimulatedSocket}: one statement or pipeline at a time, answers
- * as text. A broken connection and an answer that takes too long are {@code 08006}, after which the
- * client has to connect again. Confined to one virtual thread.
- */
+/// A PostgreSQL client over a [SimulatedSocket]: one statement or pipeline at a time, answers as
+/// text. A broken connection and an answer that takes too long are `08006`, after which the client
+/// has to connect again. Confined to one virtual thread.
 final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final int HEADER_BYTES = 5;
 
-  /** No types, no formats: everything is text. */
+  /// No types, no formats: everything is text.
   private static final byte[] NO_FORMATS = {0, 0};
 
   private final Timeline timeline;
@@ -46,7 +44,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
     this.socket = port.accept(this);
   }
 
-  /** Connects and logs in. */
+  /// Connects and logs in.
   static SimulatedClient connect(
       Timeline timeline, Clock clock, String name, SimulatedSqlPort port) {
     return connect(timeline, clock, name, port, "massif");
@@ -197,7 +195,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
     }
   }
 
-  /** Of the last statement or pipeline. */
+  /// Of the last statement or pipeline.
   List<String> warnings() {
     return List.copyOf(warnings);
   }

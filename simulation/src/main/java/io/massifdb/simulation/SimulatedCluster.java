@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Some machines and the network between them. */
+/// Some machines and the network between them.
 final class SimulatedCluster {
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
 
@@ -61,12 +61,12 @@ final class SimulatedCluster {
     machines.forEach(machine -> machine.setDestinations(destinations));
   }
 
-  /** So many founders with these settings, and clocks that agree. */
+  /// So many founders with these settings, and clocks that agree.
   SimulatedCluster(Timeline timeline, SeededRandom random, int size, NodeSettings settings) {
     this(timeline, random, Collections.nCopies(size, Locality.NONE), settings, InjectedBug.NONE);
   }
 
-  /** A founder in each of the places. */
+  /// A founder in each of the places.
   SimulatedCluster(
       Timeline timeline,
       SeededRandom random,
@@ -97,7 +97,7 @@ final class SimulatedCluster {
     return new NodeDescriptor(new NodeId(i), "n" + i + ":1", "n" + i + ":2", "n" + i + ":3", "0");
   }
 
-  /** Nodes that joined later and have no replicas in the beginning. */
+  /// Nodes that joined later and have no replicas in the beginning.
   private static List<NodeDescriptor> latecomers(int founders, SeededRandom random) {
     int count = random.chance(0.4) ? 1 + random.nextInt(2) : 0;
     return IntStream.rangeClosed(founders + 1, founders + count)
@@ -119,7 +119,7 @@ final class SimulatedCluster {
     return network;
   }
 
-  /** The storage of backups, which all machines share. */
+  /// The storage of backups, which all machines share.
   SimulatedDestinations destinations() {
     return destinations;
   }
@@ -132,7 +132,7 @@ final class SimulatedCluster {
         });
   }
 
-  /** The machine that leads the system range, or else the first one. */
+  /// The machine that leads the system range, or else the first one.
   SimulatedMachine oracle() {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
@@ -144,7 +144,7 @@ final class SimulatedCluster {
     return machines.getFirst();
   }
 
-  /** A machine that holds the lease of some table's range, or else the first one. */
+  /// A machine that holds the lease of some table's range, or else the first one.
   SimulatedMachine leader(SeededRandom choice) {
     List<SimulatedMachine> leaders =
         machines.stream()
@@ -159,7 +159,7 @@ final class SimulatedCluster {
     return status.descriptor().span().start().compareTo(Keys.TABLES_START) >= 0;
   }
 
-  /** Half of the ranges get another leader. */
+  /// Half of the ranges get another leader.
   void transferSome(SeededRandom choice) {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
@@ -173,7 +173,7 @@ final class SimulatedCluster {
     }
   }
 
-  /** Half of the tables' ranges are to become one with their right neighbours. */
+  /// Half of the tables' ranges are to become one with their right neighbours.
   void mergeSome(SeededRandom choice) {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
@@ -184,7 +184,7 @@ final class SimulatedCluster {
     }
   }
 
-  /** Some ranges are to have other voters: one replaced, one fewer, or more. */
+  /// Some ranges are to have other voters: one replaced, one fewer, or more.
   void moveSome(SeededRandom choice) {
     for (SimulatedMachine machine : machines) {
       for (ReplicaStatus status : machine.replicas()) {
@@ -214,7 +214,7 @@ final class SimulatedCluster {
     return wanted;
   }
 
-  /** By whichever node runs. */
+  /// By whichever node runs.
   void setStanding(NodeId node, NodeStanding standing) {
     machines.stream()
         .filter(SimulatedMachine::isRunning)
@@ -222,12 +222,12 @@ final class SimulatedCluster {
         .ifPresent(machine -> machine.setStanding(node, standing));
   }
 
-  /** How often a leader was asked to hand over. */
+  /// How often a leader was asked to hand over.
   int transfers() {
     return transfers;
   }
 
-  /** The first reason why a node cannot go on; null while all is well. */
+  /// The first reason why a node cannot go on; null while all is well.
   @Nullable String trouble() {
     for (SimulatedMachine machine : machines) {
       String trouble = machine.trouble();
@@ -238,7 +238,7 @@ final class SimulatedCluster {
     return null;
   }
 
-  /** From now on the world is as bad as the plan says. */
+  /// From now on the world is as bad as the plan says.
   void worsen(FaultPlan plan) {
     network.setUsual(plan.link());
     destinations.setLatency(Duration.ofMillis(40));
@@ -246,7 +246,7 @@ final class SimulatedCluster {
     machines.forEach(machine -> machine.setDisk(plan.syncMax(), plan.stall()));
   }
 
-  /** Everything works again. */
+  /// Everything works again.
   void heal() {
     network.heal();
     destinations.setFailureRate(0);

@@ -32,11 +32,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A machine with a disk and an engine that outlive the node running on it. Each {@link #start}
- * begins a new life over what the last {@link #crash} left: threads, timers, messages and
- * connections of the old life are void, unsynced bytes and unflushed batches may be lost.
- */
+/// A machine with a disk and an engine that outlive the node running on it. Each [#start] begins a
+/// new life over what the last [#crash] left: threads, timers, messages and connections of the old
+/// life are void, unsynced bytes and unflushed batches may be lost.
 final class SimulatedMachine {
   private static final long TRANSFER_MILLIS = 2_000;
   private static final long MERGE_MILLIS = 5_000;
@@ -63,10 +61,10 @@ final class SimulatedMachine {
   private @Nullable Life life;
   private @Nullable String brokenBecause;
 
-  /** For each call of {@link #setStanding} that has not returned, the life that made it. */
+  /// For each call of [#setStanding] that has not returned, the life that made it.
   private final List<Life> settingStandings = new ArrayList<>();
 
-  /** From one start to the crash that ends it. */
+  /// From one start to the crash that ends it.
   private record Life(SimulatedScheduler scheduler, VirtualClock clock, SimulatedSqlPort sql) {}
 
   SimulatedMachine(
@@ -104,23 +102,23 @@ final class SimulatedMachine {
     return life != null;
   }
 
-  /** How long syncs take from now on. */
+  /// How long syncs take from now on.
   void setDisk(Duration newSyncMax, double newStall) {
     syncMax = newSyncMax;
     stall = newStall;
   }
 
-  /** Where the machine finds backups, from its next start on. */
+  /// Where the machine finds backups, from its next start on.
   void setDestinations(SimulatedDestinations storage) {
     destinations = storage;
   }
 
-  /** The SQL port of the present life, if the machine runs. */
+  /// The SQL port of the present life, if the machine runs.
   @Nullable SimulatedSqlPort sql() {
     return life == null ? null : life.sql;
   }
 
-  /** The clock on the wall jumps, and stays wrong. */
+  /// The clock on the wall jumps, and stays wrong.
   void setWallOffset(Duration offset) {
     wallOffset = offset;
     if (life != null) {
@@ -128,7 +126,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** Writes and syncs fail from now on: the node has to stop by itself. */
+  /// Writes and syncs fail from now on: the node has to stop by itself.
   void failDisk() {
     if (life != null) {
       diskFails = true;
@@ -136,7 +134,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** The same for want of room: what fits into what was given to a file before goes on. */
+  /// The same for want of room: what fits into what was given to a file before goes on.
   void fillDisk() {
     if (life != null) {
       diskFails = true;
@@ -144,19 +142,19 @@ final class SimulatedMachine {
     }
   }
 
-  /** A node whose disk failed is of no use any more. */
+  /// A node whose disk failed is of no use any more.
   void recoverFromDiskFailure() {
     if (diskFails) {
       crash();
     }
   }
 
-  /** How often this machine came up. */
+  /// How often this machine came up.
   int lives() {
     return lives;
   }
 
-  /** Asks for another leader of a range, if this node leads it. */
+  /// Asks for another leader of a range, if this node leads it.
   void transfer(RangeDescriptor range, NodeId target) {
     Life running = life;
     Node node = running == null ? null : running.sql.node();
@@ -172,7 +170,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** Asks for the merge of a range with its right neighbour, if this node leads it. */
+  /// Asks for the merge of a range with its right neighbour, if this node leads it.
   void merge(RangeDescriptor range) {
     Life running = life;
     Node node = running == null ? null : running.sql.node();
@@ -188,7 +186,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** Asks for other voters of a range, if this node leads it. */
+  /// Asks for other voters of a range, if this node leads it.
   void changeVoters(RangeDescriptor range, List<NodeId> present, List<NodeId> wanted) {
     Life running = life;
     Node node = running == null ? null : running.sql.node();
@@ -204,7 +202,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** Tells the cluster what to make of a node; whether it hears that or not. */
+  /// Tells the cluster what to make of a node; whether it hears that or not.
   void setStanding(NodeId concerned, NodeStanding standing) {
     Life running = life;
     Node node = running == null ? null : running.sql.node();
@@ -227,18 +225,18 @@ final class SimulatedMachine {
     return settingStandings.contains(life);
   }
 
-  /** What the running node says of its replicas. */
+  /// What the running node says of its replicas.
   List<ReplicaStatus> replicas() {
     Node node = life == null ? null : life.sql.node();
     return node == null ? List.of() : node.store().replicas();
   }
 
-  /** Of all lives. */
+  /// Of all lives.
   RecordingTracer tracer() {
     return tracer;
   }
 
-  /** Of all lives that compared replicas. */
+  /// Of all lives that compared replicas.
   List<Repairs> repairs() {
     return repairs;
   }
@@ -255,7 +253,7 @@ final class SimulatedMachine {
     return engine;
   }
 
-  /** Why a node cannot go on, or which of its threads failed; null while all is well. */
+  /// Why a node cannot go on, or which of its threads failed; null while all is well.
   @Nullable String trouble() {
     if (life != null && brokenBecause == null) {
       Throwable failure = life.scheduler.failure();
@@ -266,7 +264,7 @@ final class SimulatedMachine {
     return diskFails ? null : brokenBecause;
   }
 
-  /** Boots; with {@code initialise} the node also writes the cluster's first catalog. */
+  /// Boots; with `initialise` the node also writes the cluster's first catalog.
   void start(boolean initialise) {
     lives++;
     String name = "n" + descriptor.id().value();
@@ -332,7 +330,7 @@ final class SimulatedMachine {
                 "the store of " + descriptor.id() + " stops: " + message + Failures.text(cause));
   }
 
-  /** Power is gone. */
+  /// Power is gone.
   void crash() {
     Life ended = life;
     if (ended == null) {
@@ -350,7 +348,7 @@ final class SimulatedMachine {
     engine.crash(lost);
   }
 
-  /** The process gets no processor until {@link #resume}. */
+  /// The process gets no processor until [#resume].
   void pause() {
     if (life != null) {
       life.scheduler.pause();
@@ -363,7 +361,7 @@ final class SimulatedMachine {
     }
   }
 
-  /** How long a sync takes: a crash may come in between. */
+  /// How long a sync takes: a crash may come in between.
   private final class SyncTime implements Runnable {
     private final VirtualClock clock;
     private final SeededRandom draws;

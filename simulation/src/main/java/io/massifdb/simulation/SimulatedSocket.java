@@ -6,10 +6,8 @@ import io.massifdb.testkit.Timeline;
 import java.util.Arrays;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/**
- * A connection between a client and a node: two streams of bytes with delays, and an end that each
- * side learns by itself. Confined to the simulation's thread.
- */
+/// A connection between a client and a node: two streams of bytes with delays, and an end that each
+/// side learns by itself. Confined to the simulation's thread.
 final class SimulatedSocket {
   private static final int DELAY_NANOS_MAX = 500_000;
   private static final byte[] END = {};
@@ -23,7 +21,7 @@ final class SimulatedSocket {
   private long lastToClient;
   private boolean ended;
 
-  /** The client's end. */
+  /// The client's end.
   interface Receiver {
     void received(byte[] bytes);
 
@@ -46,7 +44,7 @@ final class SimulatedSocket {
     }
   }
 
-  /** The client goes away. */
+  /// The client goes away.
   void close() {
     if (!ended) {
       ended = true;
@@ -63,7 +61,7 @@ final class SimulatedSocket {
 
   // ---- the server's side
 
-  /** Blocks for bytes; empty when the connection has ended. */
+  /// Blocks for bytes; empty when the connection has ended.
   byte[] take() throws InterruptedException {
     return serverInbox.take();
   }
@@ -86,13 +84,13 @@ final class SimulatedSocket {
             });
   }
 
-  /** The server ends the connection after what it sent. */
+  /// The server ends the connection after what it sent.
   void endFromServer() {
     lastToClient = Math.max(lastToClient, timeline.nowNanos()) + delay();
     var _ = timeline.schedule(lastToClient, "client link", this::closeAtClient);
   }
 
-  /** The connection breaks: bytes on their way are lost. */
+  /// The connection breaks: bytes on their way are lost.
   void reset() {
     if (!ended) {
       toServer(END);

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Where clients reach a node in one of its lives. Turns them away until the node serves. */
+/// Where clients reach a node in one of its lives. Turns them away until the node serves.
 final class SimulatedSqlPort {
   private final Timeline timeline;
   private final SimulatedScheduler scheduler;
@@ -29,7 +29,7 @@ final class SimulatedSqlPort {
     node = running;
   }
 
-  /** The node behind it once it serves. */
+  /// The node behind it once it serves.
   @Nullable Node node() {
     return node;
   }
@@ -38,7 +38,7 @@ final class SimulatedSqlPort {
     return node != null && !scheduler.isKilled();
   }
 
-  /** A new connection: what the server sends goes to the receiver. */
+  /// A new connection: what the server sends goes to the receiver.
   SimulatedSocket accept(SimulatedSocket.Receiver receiver) {
     connections++;
     SimulatedSocket socket =
@@ -50,7 +50,7 @@ final class SimulatedSqlPort {
     return socket;
   }
 
-  /** Runs work beside the node's sessions, if it serves. */
+  /// Runs work beside the node's sessions, if it serves.
   void spawn(Consumer<StreamServices> work) {
     Node serving = node;
     if (serving != null) {
@@ -58,13 +58,13 @@ final class SimulatedSqlPort {
     }
   }
 
-  /** All connections break; clients notice a little later. */
+  /// All connections break; clients notice a little later.
   void crash() {
     List.copyOf(open).forEach(SimulatedSocket::reset);
     open.clear();
   }
 
-  /** Some connections break, whatever runs on them. */
+  /// Some connections break, whatever runs on them.
   void disconnectSome(SeededRandom choice) {
     for (SimulatedSocket socket : List.copyOf(open)) {
       if (choice.chance(0.5)) {

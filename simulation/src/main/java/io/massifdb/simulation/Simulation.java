@@ -19,22 +19,20 @@ import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run:
- *
- * <pre>
- * boot, first catalog, tables      without faults
- * faults                           clients work, the nemesis breaks things: safety is judged
- * everything heals                 every client must get something done: liveness is judged
- * final check                      everything is read, histories are judged, replicas compared
- * </pre>
- *
- * All on the calling thread; needs {@link SimulatedScheduler#isAvailable}.
- */
+/// One run:
+///
+/// ```
+/// boot, first catalog, tables      without faults
+/// faults                           clients work, the nemesis breaks things: safety is judged
+/// everything heals                 every client must get something done: liveness is judged
+/// final check                      everything is read, histories are judged, replicas compared
+/// ```
+///
+/// All on the calling thread; needs [SimulatedScheduler#isAvailable].
 public final class Simulation {
   private static final Duration BOOT_LIMIT = Duration.ofMinutes(1);
 
-  /** A slow client that pages through a long list can think for minutes in one transaction. */
+  /// A slow client that pages through a long list can think for minutes in one transaction.
   private static final Duration THINKING_LIMIT = Duration.ofSeconds(30);
 
   private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(30);
@@ -102,7 +100,7 @@ public final class Simulation {
         });
   }
 
-  /** Runs a seed to its end. */
+  /// Runs a seed to its end.
   public static Outcome run(SimulationSettings settings) {
     Simulation simulation = new Simulation(settings);
     String failure = null;

@@ -9,14 +9,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one run is.
- *
- * @param faults how long things may break, in virtual time
- * @param skipped numbers of faults that are left out, see {@link Nemesis}
- * @param focus {@link Focus#NONE} but for the hunt after a bug that needs something rare
- * @param witness is told each event of the trace, to find where two runs part; null for nobody
- */
+/// What one run is.
+///
+/// @param faults how long things may break, in virtual time
+/// @param skipped numbers of faults that are left out, see [Nemesis]
+/// @param focus [Focus#NONE] but for the hunt after a bug that needs something rare
+/// @param witness is told each event of the trace, to find where two runs part; null for nobody
 public record SimulationSettings(
     long seed,
     WorkloadKind workload,
@@ -27,14 +25,14 @@ public record SimulationSettings(
     @Nullable Consumer<String> witness) {
   public static final Duration FAULTS = Duration.ofSeconds(8);
 
-  /** The number under which lossy links, slow disks and drifting clocks can be left out. */
+  /// The number under which lossy links, slow disks and drifting clocks can be left out.
   static final int BACKGROUND = 0;
 
   SimulationSettings without(Set<Integer> numbers) {
     return new SimulationSettings(seed, workload, faults, bug, numbers, focus, null);
   }
 
-  /** The command line that runs this again. */
+  /// The command line that runs this again.
   public String replayCommand() {
     StringBuilder command = new StringBuilder("./massif simulate --seed ").append(seed);
     if (workload != WorkloadKind.of(seed)) {

@@ -21,18 +21,14 @@ import io.massifdb.txnlayer.changes.ChangeReader;
 import java.time.Duration;
 import java.util.Set;
 
-/**
- * The settings of a run's nodes: the usual ones, with some limits so small that a run of seconds
- * meets them. A coordinator that is gone must be found out while there are still faults, so the
- * silence after which it counts as gone is short in most runs.
- */
+/// The settings of a run's nodes: the usual ones, with some limits so small that a run of seconds
+/// meets them. A coordinator that is gone must be found out while there are still faults, so the
+/// silence after which it counts as gone is short in most runs.
 final class TinyLimits {
   private static final Duration SPLIT_CHECK = Duration.ofSeconds(2);
 
-  /**
-   * Where versions go after seconds, so does what is known of a commit: whoever seeks it for long
-   * holds its locks in vain.
-   */
+  /// Where versions go after seconds, so does what is known of a commit: whoever seeks it for long
+  /// holds its locks in vain.
   private static final Duration FATE_SOUGHT = Duration.ofSeconds(2);
 
   private TinyLimits() {}
@@ -105,10 +101,8 @@ final class TinyLimits {
         : settings;
   }
 
-  /**
-   * Never taken from the machine, whose processors must not change a run. In some runs each step of
-   * an operator takes time, so that statements give way, queue and are refused.
-   */
+  /// Never taken from the machine, whose processors must not change a run. In some runs each step
+  /// of an operator takes time, so that statements give way, queue and are refused.
   private static AdmissionSettings admission(SeededRandom random, boolean wanted) {
     if (!random.chance(0.4) && !wanted) {
       return AdmissionSettings.forProcessors(2);
@@ -132,9 +126,7 @@ final class TinyLimits {
     return random.chance(0.5) ? tiny.withReadSpans(1 + random.nextInt(4)) : tiny;
   }
 
-  /**
-   * A transaction of a few rows is treated as large: coarse indexes, pages, workers, lost locks.
-   */
+  /// A transaction of a few rows is treated as large: coarse indexes, pages, workers, lost locks.
   private static IntentLimits intents(SeededRandom random) {
     return new IntentLimits(
         1 + random.nextInt(8),
@@ -144,7 +136,7 @@ final class TinyLimits {
         8 << random.nextInt(6));
   }
 
-  /** Dead versions move while transactions that need them still run, a few per command. */
+  /// Dead versions move while transactions that need them still run, a few per command.
   private static HistorySettings history(SeededRandom random) {
     return new HistorySettings(
         Duration.ofMillis(100L + random.nextInt(900)),
@@ -152,7 +144,7 @@ final class TinyLimits {
         1 << random.nextInt(7));
   }
 
-  /** Readers of changes follow closely, in pages and windows of a few rows, with short logs. */
+  /// Readers of changes follow closely, in pages and windows of a few rows, with short logs.
   private static NodeSettings changes(SeededRandom random, NodeSettings settings) {
     return settings
         .withDefault(FeedServices.LAG, Duration.ofMillis(10L << random.nextInt(6)))
@@ -175,7 +167,7 @@ final class TinyLimits {
         HistorySettings.DEFAULT);
   }
 
-  /** Blocks of one row to a few, so that tiny tables have many, and sometimes no room for them. */
+  /// Blocks of one row to a few, so that tiny tables have many, and sometimes no room for them.
   private static RowCacheSettings rows(SeededRandom random) {
     long bytes = random.chance(0.3) ? 200L << random.nextInt(6) : 1 << 20;
     return new RowCacheSettings(bytes, 1 + random.nextInt(8), Duration.ofMillis(500));
@@ -190,7 +182,7 @@ final class TinyLimits {
         random.nextInt(3));
   }
 
-  /** Who was away for long is brought back by a snapshot. */
+  /// Who was away for long is brought back by a snapshot.
   private static LoopSettings loop(SeededRandom random, LoopSettings usual) {
     return usual.withLimits(
         2_000L << random.nextInt(6),
@@ -199,14 +191,14 @@ final class TinyLimits {
         200 << random.nextInt(8));
   }
 
-  /** Nodes count as dead soon, so that replicas move while there are faults. */
+  /// Nodes count as dead soon, so that replicas move while there are faults.
   private static AllocatorSettings allocator(SeededRandom random) {
     return AllocatorSettings.DEFAULT
         .withInterval(Duration.ofMillis(300L + random.nextInt(1_500)))
         .withDeadAfter(Duration.ofMillis(1_000L + random.nextInt(5_000)));
   }
 
-  /** Ranges are split by size and merged again by themselves. */
+  /// Ranges are split by size and merged again by themselves.
   private static NodeSettings ranges(SeededRandom random, NodeSettings settings) {
     long split = 2_000L << random.nextInt(5);
     return settings.withSplitCheckInterval(SPLIT_CHECK).withRangeSplitBytes(split);

@@ -10,7 +10,7 @@ import io.massifdb.testkit.Timeline;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A node's engine for one life: tells the trace what is applied, and may forget it on demand. */
+/// A node's engine for one life: tells the trace what is applied, and may forget it on demand.
 final class TracedEngine implements Engine {
   private static final double LOSS = 0.03;
 
@@ -116,7 +116,7 @@ final class TracedEngine implements Engine {
     }
   }
 
-  /** Copies a batch without its changes of data. */
+  /// Copies a batch without its changes of data.
   private record WithoutData(WriteBatch target) implements WriteBatch.Visitor {
     @Override
     public void put(Family family, byte[] key, byte[] value) {

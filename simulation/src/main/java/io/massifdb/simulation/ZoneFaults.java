@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Beside the nemesis: whole zones lose their power or are cut off, one at a time. */
+/// Beside the nemesis: whole zones lose their power or are cut off, one at a time.
 final class ZoneFaults {
   private static final int CALM_MILLIS_MAX = 3_000;
   private static final int OUTAGE_MILLIS_MAX = 4_000;
@@ -26,7 +26,7 @@ final class ZoneFaults {
     this.random = random;
   }
 
-  /** Six nodes, two in each zone; so the first replicas of a range are not spread yet. */
+  /// Six nodes, two in each zone; so the first replicas of a range are not spread yet.
   static List<Locality> localities() {
     return Stream.of(
             new Locality("east", "a"), new Locality("east", "b"), new Locality("west", "c"))
@@ -34,14 +34,14 @@ final class ZoneFaults {
         .toList();
   }
 
-  /** So low that the few requests of a run move leases and replicas. */
+  /// So low that the few requests of a run move leases and replicas.
   static NodeSettings sensitiveToLoad(NodeSettings settings) {
     return settings
         .withDefault(LoadSettings.SPLIT_LOAD, 20L)
         .withDefault(Thresholds.LOAD_PATIENCE, Duration.ofSeconds(1));
   }
 
-  /** What is broken stays so until the cluster is healed. */
+  /// What is broken stays so until the cluster is healed.
   void stop() {
     over = true;
   }
@@ -82,7 +82,7 @@ final class ZoneFaults {
         .toList();
   }
 
-  /** Its nodes still reach each other. */
+  /// Its nodes still reach each other.
   static void cutOff(SimulatedCluster cluster, List<SimulatedMachine> zone) {
     for (SimulatedMachine inside : zone) {
       for (SimulatedMachine outside : cluster.machines()) {

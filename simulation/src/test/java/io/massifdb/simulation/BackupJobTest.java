@@ -20,7 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Backups whose nodes die, stand still or do not share their storage, and backups far apart. */
+/// Backups whose nodes die, stand still or do not share their storage, and backups far apart.
 class BackupJobTest {
   private static final String BACKUP = "BACKUP TABLE t INTO 'sim://b'";
   private static final String MORE = "BACKUP TABLE t INTO LATEST IN 'sim://b'";
@@ -30,7 +30,7 @@ class BackupJobTest {
       new ScriptedCluster(Focus.NONE.with(Focus.TinyLimit.VERSIONS));
   private final SimulatedDestinations storage = world.cluster().destinations();
 
-  /** The node that has stored each file. */
+  /// The node that has stored each file.
   private final Map<String, String> writers = new TreeMap<>();
 
   @Test
@@ -146,7 +146,7 @@ class BackupJobTest {
         .orElseThrow();
   }
 
-  /** Creates a table of ten rows in each range. */
+  /// Creates a table of ten rows in each range.
   private SimulatedClient table(SimulatedMachine gateway) {
     storage.beforeEach((operation, name) -> {
       if (operation == Operation.PUT) {

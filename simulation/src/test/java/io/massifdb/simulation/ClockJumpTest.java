@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ClockJumpTest {
   private final ThreeSessions sessions = new ThreeSessions();
 
-  /** The jump ends the catalog leases of all nodes, and only the one that runs the DDL notices. */
+  /// The jump ends the catalog leases of all nodes, and only the one that runs the DDL notices.
   @Test
   void allNodesKnowATableThatWasCreatedJustAfterTheClocksJumpedAhead() {
     sessions.play(() -> {

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Cluster settings and a drain change what running nodes do. */
+/// Cluster settings and a drain change what running nodes do.
 class ClusterSettingsEffectTest {
   private final ScriptedCluster world = new ScriptedCluster(4, NodeSettings.DEFAULT);
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Errors and the view of recent contention name the key and the other statement, of any node. */
+/// Errors and the view of recent contention name the key and the other statement, of any node.
 class ContentionTest {
   private static final String CONFLICT =
       "40001 could not serialize access due to concurrent update";
@@ -180,7 +180,7 @@ class ContentionTest {
         .containsExactly("t|t|t");
   }
 
-  /** On two nodes, of which one at least does not hold the lease. */
+  /// On two nodes, of which one at least does not hold the lease.
   private void aWaitThatTimesOut() {
     s.a.run("BEGIN", ONE);
     s.b.run("SET statement_timeout = 500");
@@ -199,7 +199,7 @@ class ContentionTest {
     s.c.run("RESET ALL");
   }
 
-  /** Each try of a request queues anew, so the waiters change places all the time. */
+  /// Each try of a request queues anew, so the waiters change places all the time.
   private void aLongQueueIsNoDeadlock() {
     String locking = "UPDATE child SET n = 1 WHERE id = 1";
     s.a.run(

@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A border that a load has left among tables moves away when they are written together. */
+/// A border that a load has left among tables moves away when they are written together.
 @Tag("slow")
 class CrossedBorderTest {
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
   private SimulatedClient client;
 
-  /** The arguments are kilobytes. A load begins a new range after 768 of them. */
+  /// The arguments are kilobytes. A load begins a new range after 768 of them.
   private void load(int before, int debit, int credit, int after) {
     client = world.connect(world.cluster().oracle(), "client");
     client.query("SET CLUSTER SETTING range.split_size = '1MiB'");

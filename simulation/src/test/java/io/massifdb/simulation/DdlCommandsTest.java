@@ -9,14 +9,12 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How many Raft commands a DDL statement costs. */
+/// How many Raft commands a DDL statement costs.
 class DdlCommandsTest {
   private final ThreeSessions sessions = new ThreeSessions();
 
-  /**
-   * Locks take one command to be entered and one to be released, and a strong one on a table a
-   * third.
-   */
+  /// Locks take one command to be entered and one to be released, and a strong one on a table a
+  /// third.
   @ParameterizedTest
   @ValueSource(strings = {"READ COMMITTED", "SERIALIZABLE"})
   void aStatementCommitsInOneCommandBesideThoseOfItsLocks(String level) {
@@ -32,7 +30,7 @@ class DdlCommandsTest {
     });
   }
 
-  /** The least of several runs, since leases are renewed meanwhile. */
+  /// The least of several runs, since leases are renewed meanwhile.
   private long commands(String pattern) {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 6; i++) {

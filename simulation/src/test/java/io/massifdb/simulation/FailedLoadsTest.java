@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The entries of a load that does not commit leave every store, and no others do. */
+/// The entries of a load that does not commit leave every store, and no others do.
 class FailedLoadsTest {
   private static final int ROWS = 20;
 
-  /** Longer than the history, a catalog lease and some rounds of the sweep together. */
+  /// Longer than the history, a catalog lease and some rounds of the sweep together.
   private static final Duration SWEPT = Duration.ofSeconds(25);
 
   private final ScriptedCluster world =
@@ -88,7 +88,7 @@ class FailedLoadsTest {
         .orElseThrow();
   }
 
-  /** Leaves the transaction open. */
+  /// Leaves the transaction open.
   private static void load(SimulatedClient client, String table) {
     client.query("BEGIN");
     client.query("CREATE TABLE %s (id int PRIMARY KEY, v text UNIQUE)".formatted(table));
@@ -103,7 +103,7 @@ class FailedLoadsTest {
         .isEqualTo(List.of(List.of("7")));
   }
 
-  /** Counts the load's entries in the engines of all running nodes. */
+  /// Counts the load's entries in the engines of all running nodes.
   private int stored(String load) {
     int count = 0;
     for (SimulatedMachine machine : world.cluster().machines()) {

@@ -12,10 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * A sort or a shuffled join of many frames gives each row once, whatever happens between two of
- * them.
- */
+/// A sort or a shuffled join of many frames gives each row once, whatever happens between two of
+/// them.
 class FlowsUnderFireTest {
   private static final int ROWS = 3000;
   private static final String QUERY = "SELECT id, repeat('x', 900 + id % 2) FROM t ORDER BY -id";
@@ -39,7 +37,7 @@ class FlowsUnderFireTest {
     world.play(() -> script(trouble, QUERY, 4));
   }
 
-  /** The gateway's first three messages open flows; then come its pulls. */
+  /// The gateway's first three messages open flows; then come its pulls.
   @ParameterizedTest
   @CsvSource({"CRASH,2", "CRASH,8", "SILENCE,11", "LEASES_MOVE,3"})
   void norAreTheyInAShuffle(Trouble trouble, int message) {

@@ -23,10 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Messages between nodes as the cluster grows; a call and its answer count as one. Prints the
- * figures of the page on large clusters. Other sizes: {@code -Dmassif.growth.nodes=3,9,27}.
- */
+/// Messages between nodes as the cluster grows; a call and its answer count as one. Prints the
+/// figures of the page on large clusters. Other sizes: `-Dmassif.growth.nodes=3,9,27`.
 @Tag("slow")
 class GrowthTest {
   private static final Duration LIMIT = Duration.ofMinutes(5);

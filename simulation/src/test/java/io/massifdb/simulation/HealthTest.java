@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.Test;
 
-/** A node that loses both peers says so once, and says once that it has recovered. */
+/// A node that loses both peers says so once, and says once that it has recovered.
 class HealthTest {
   private final ScriptedCluster world = new ScriptedCluster();
   private final List<String> log = new ArrayList<>();

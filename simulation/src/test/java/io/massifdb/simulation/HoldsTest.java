@@ -23,9 +23,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Holds and retentions against real garbage collection, in a cluster that keeps seconds. */
+/// Holds and retentions against real garbage collection, in a cluster that keeps seconds.
 class HoldsTest {
-  /** Longer than the history, a catalog lease and some rounds of collection together. */
+  /// Longer than the history, a catalog lease and some rounds of collection together.
   private static final Duration SWEPT = Duration.ofSeconds(14);
 
   private static final HoldBound HOUR = HoldBound.ofAge(Duration.ofHours(1));
@@ -47,7 +47,7 @@ class HoldsTest {
     return world.connect(world.cluster().machines().getFirst(), "client");
   }
 
-  /** A table with one row in a range of its own, and its span. */
+  /// A table with one row in a range of its own, and its span.
   private KeySpan create(SimulatedClient client, String name) {
     client.query("CREATE TABLE %s (id INT PRIMARY KEY, v TEXT)".formatted(name));
     client.query("ALTER TABLE %s SPLIT AT VALUES (0), (9)".formatted(name));
@@ -66,7 +66,7 @@ class HoldsTest {
     return Timestamp.endOfMillis(node(0).transactions().now().millis() - 1);
   }
 
-  /** The row's value then, or the SQLSTATE. */
+  /// The row's value then, or the SQLSTATE.
   private static @Nullable String past(SimulatedClient client, String table, Timestamp at) {
     try {
       String sql =

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The leases of a database gather on one node, and part again when that is not enough. */
+/// The leases of a database gather on one node, and part again when that is not enough.
 @Tag("slow")
 class HomeNodeTest {
   private static final int RANGES = 9;
@@ -50,7 +50,7 @@ class HomeNodeTest {
     world.sleep(Duration.ofSeconds(seconds));
   }
 
-  /** Replaces the clients. Each reads about 40 rows a second, so no range gets many requests. */
+  /// Replaces the clients. Each reads about 40 rows a second, so no range gets many requests.
   private void clientsAt(int... nodes) {
     int own = ++generation;
     for (int node : nodes) {
@@ -67,7 +67,7 @@ class HomeNodeTest {
     }
   }
 
-  /** Returns the nodes that hold the leases of the table's ranges and of the oracle's range. */
+  /// Returns the nodes that hold the leases of the table's ranges and of the oracle's range.
   private Set<NodeId> leaseholders() {
     return new PlacementCheck(world.cluster())
         .leases().stream()
@@ -78,7 +78,7 @@ class HomeNodeTest {
             .collect(Collectors.toSet());
   }
 
-  /** As each node tells its clients. */
+  /// As each node tells its clients.
   private List<NodeId> homes() {
     return world.cluster().machines().stream()
         .map(it -> it.sql().node().directory().home("massif"))

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Which holds on history give way to a full disk. */
+/// Which holds on history give way to a full disk.
 class IdleHoldsTest {
   private final ScriptedCluster world = new ScriptedCluster();
 

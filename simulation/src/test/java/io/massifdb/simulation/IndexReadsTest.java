@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Reads by a secondary index: how many calls they take, and that they see what they must. */
+/// Reads by a secondary index: how many calls they take, and that they see what they must.
 class IndexReadsTest {
-  /** The allocator would take leases away from where the test puts them. */
+  /// The allocator would take leases away from where the test puts them.
   private final ScriptedCluster world =
       new ScriptedCluster(
           3,
@@ -91,7 +91,7 @@ class IndexReadsTest {
     client.query("ROLLBACK");
   }
 
-  /** Write skew over a column that no index has. */
+  /// Write skew over a column that no index has.
   private void theRowIsValidatedAtTheCommit() {
     client.query("BEGIN");
     assertThat(read("SELECT v FROM t WHERE name = 'n8'")).isEqualTo("8");
@@ -140,7 +140,7 @@ class IndexReadsTest {
         .collect(Collectors.joining(" "));
   }
 
-  /** Of the gateway, to ranges and to the oracle. The least of some runs has no upkeep in it. */
+  /// Of the gateway, to ranges and to the oracle. The least of some runs has no upkeep in it.
   private long callsOf(String query, String expected) {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 5; i++) {

@@ -8,7 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The test of the test: bugs that were put in are found, and can be seen again. */
+/// The test of the test: bugs that were put in are found, and can be seen again.
 @Tag("slow")
 @Tag("redefines-classes")
 class InjectedBugTest {

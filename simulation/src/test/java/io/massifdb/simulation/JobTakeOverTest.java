@@ -9,7 +9,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** An index whose builder dies for good is built to its end by another node. */
+/// An index whose builder dies for good is built to its end by another node.
 class JobTakeOverTest {
   private static final int ROWS = 300;
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Who waits for whom, from any node. */
+/// Who waits for whom, from any node.
 class LockViewsTest {
-  /** The query of the PostgreSQL wiki's page "Lock Monitoring". */
+  /// The query of the PostgreSQL wiki's page "Lock Monitoring".
   private static final String WIKI =
       """
       SELECT blocked_locks.pid, blocking_locks.pid, blocked_activity.query, blocking_activity.query

@@ -13,14 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a session has locked stays locked while leases go round and ranges are cut and joined. */
+/// What a session has locked stays locked while leases go round and ranges are cut and joined.
 class LocksMoveWithTheLeaseTest {
   private static final Duration A_MOMENT = Duration.ofSeconds(2);
 
-  /**
-   * A move of the oracle skips some seconds, which would end a tiny catalog lease and the holder's
-   * session.
-   */
+  /// A move of the oracle skips some seconds, which would end a tiny catalog lease and the holder's
+  /// session.
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
 
   private final SimulatedCluster cluster = world.cluster();

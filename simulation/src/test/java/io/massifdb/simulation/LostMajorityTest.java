@@ -43,10 +43,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * All nodes lose their power amid writes, splits, merges and moves, and some never come back. The
- * rest is recovered. {@code -Dmassif.recovery.seeds=N} runs more seeds.
- */
+/// All nodes lose their power amid writes, splits, merges and moves, and some never come back. The
+/// rest is recovered. `-Dmassif.recovery.seeds=N` runs more seeds.
 @Tag("slow")
 class LostMajorityTest {
   private static final int ROWS = 60;

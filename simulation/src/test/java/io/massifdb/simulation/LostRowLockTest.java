@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Row locks outlast the crash of their leaseholder. A transaction that loses one does no harm. */
+/// Row locks outlast the crash of their leaseholder. A transaction that loses one does no harm.
 class LostRowLockTest {
   private final ScriptedCluster world =
       new ScriptedCluster(3, NodeSettings.DEFAULT.withCatalogLease(Duration.ofMinutes(2)));
@@ -147,7 +147,7 @@ class LostRowLockTest {
             SqlException.class, it -> assertThat(it.state().code()).isEqualTo(state));
   }
 
-  /** The tables are led by the first machine, and the clients use the other two. */
+  /// The tables are led by the first machine, and the clients use the other two.
   private void play(BiConsumer<SimulatedClient, SimulatedClient> script) {
     world.play(() -> {
       try (SimulatedClient holder = world.connect(machine(1), "holder");

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The metrics move by what happened, and tell the truth while nodes are away. */
+/// The metrics move by what happened, and tell the truth while nodes are away.
 class MetricsTest {
   private final ScriptedCluster world = new ScriptedCluster();
   private final SimulatedCluster cluster = world.cluster();
@@ -119,7 +119,7 @@ class MetricsTest {
         .isEqualTo(Optional.empty());
   }
 
-  /** The dead node misses more writes than the log keeps. */
+  /// The dead node misses more writes than the log keeps.
   private void aSnapshotBringsItBack() {
     client.query("CREATE TABLE wide (id int PRIMARY KEY, v text)");
     for (int i = 0; i < 100; i++) {

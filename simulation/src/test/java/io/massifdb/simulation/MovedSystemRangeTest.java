@@ -16,7 +16,7 @@ class MovedSystemRangeTest {
       new ScriptedCluster(
           6, usual.withAllocator(usual.allocator().withInterval(Duration.ofHours(1))));
 
-  /** The leases stay, so no redirect tells the gateways of the new voters. */
+  /// The leases stay, so no redirect tells the gateways of the new voters.
   @Test
   void gatewaysServeAfterAllFormerVotersHaveDied() {
     world.play(() -> {

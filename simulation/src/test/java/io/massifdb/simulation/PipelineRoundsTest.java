@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a batch costs in requests to ranges, and which locks it holds while it waits. */
+/// What a batch costs in requests to ranges, and which locks it holds while it waits.
 class PipelineRoundsTest {
   private static final int SIZE = 128;
   private static final String CHILD = "INSERT INTO child VALUES ($1, $1, $1 % 100 + 1, 1)";
@@ -146,7 +146,7 @@ class PipelineRoundsTest {
     });
   }
 
-  /** Lets the pipeline run until it waits. Its error will be added to the result. */
+  /// Lets the pipeline run until it waits. Its error will be added to the result.
   private List<String> spawn(SimulatedClient client, List<Call> calls) {
     List<String> errors = new ArrayList<>();
     world.spawn(
@@ -182,7 +182,7 @@ class PipelineRoundsTest {
     return IntStream.range(firstId, firstId + size).mapToObj(id -> Call.of(sql, id)).toList();
   }
 
-  /** The least of three tries, since the node's own upkeep sends requests too. */
+  /// The least of three tries, since the node's own upkeep sends requests too.
   private long requests(SimulatedClient client, String begin, List<Call> calls) {
     long least = Long.MAX_VALUE;
     for (int i = 0; i < 3; i++) {

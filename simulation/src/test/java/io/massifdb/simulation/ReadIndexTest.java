@@ -16,10 +16,8 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A leaseholder that was cut off a moment ago answers by its lease, unless it is told to trust no
- * clock.
- */
+/// A leaseholder that was cut off a moment ago answers by its lease, unless it is told to trust no
+/// clock.
 class ReadIndexTest {
   private static final Key KEY = new Key(KeyCodec.indexPrefix(200, 1));
 

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One seed is one run: processes that know nothing of each other agree on every event. */
+/// One seed is one run: processes that know nothing of each other agree on every event.
 @Tag("slow")
 class ReplayTest {
   @Test

@@ -21,7 +21,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The comparison of replicas: it raises no false alarm, and replaces exactly the minority. */
+/// The comparison of replicas: it raises no false alarm, and replaces exactly the minority.
 class ReplicaCheckTest {
   private static final String SUM = "SELECT sum(v) FROM t";
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What a client sees when a node runs short of processors or of memory. */
+/// What a client sees when a node runs short of processors or of memory.
 class ResourceLimitsTest {
   private static final int CLIENTS = 10;
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A cluster in virtual time that only breaks when a script says so. */
+/// A cluster in virtual time that only breaks when a script says so.
 final class ScriptedCluster {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -40,7 +40,7 @@ final class ScriptedCluster {
         new SimulatedCluster(timeline, random.split("cluster"), plan, InjectedBug.NONE, focus);
   }
 
-  /** So many founders, all with these settings. */
+  /// So many founders, all with these settings.
   ScriptedCluster(int size, NodeSettings settings) {
     SeededRandom random = new SeededRandom(5);
     timeline = new Timeline(random.split("timeline"));
@@ -49,7 +49,7 @@ final class ScriptedCluster {
     cluster = new SimulatedCluster(timeline, random.split("cluster"), size, settings);
   }
 
-  /** Six nodes in three zones. */
+  /// Six nodes in three zones.
   ScriptedCluster(NodeSettings settings, long seed) {
     SeededRandom random = new SeededRandom(seed);
     timeline = new Timeline(random.split("timeline"));
@@ -64,7 +64,7 @@ final class ScriptedCluster {
     return cluster;
   }
 
-  /** Runs the script on a thread of the simulation, to its end. */
+  /// Runs the script on a thread of the simulation, to its end.
   void play(Runnable script) {
     cluster.boot();
     assertThat(timeline.runUntil(cluster::isServing, LIMIT)).isTrue();

@@ -6,7 +6,7 @@ import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** Tables share a range until a load gets in the way of a neighbour. */
+/// Tables share a range until a load gets in the way of a neighbour.
 class SharedRangeTest {
   private static final String LOAD =
       "INSERT INTO loaded SELECT g, repeat('x', 1000) FROM generate_series(%d, %d) g";

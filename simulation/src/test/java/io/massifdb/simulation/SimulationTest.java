@@ -10,12 +10,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two seeds of each workload under faults; thousands are a matter of {@code massif simulate}. */
+/// Two seeds of each workload under faults; thousands are a matter of `massif simulate`.
 @Tag("slow")
 class SimulationTest {
   private static final Duration FAULTS = Duration.ofSeconds(5);
 
-  /** Continuous integration takes {@code massif.seed} from the id of the commit. */
+  /// Continuous integration takes `massif.seed` from the id of the commit.
   @ParameterizedTest
   @EnumSource(WorkloadKind.class)
   void theSeedOfThisCommitPasses(WorkloadKind workload) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Transactions that read a row and then write it queue, and all others go on as they would. */
+/// Transactions that read a row and then write it queue, and all others go on as they would.
 @Tag("slow")
 class SpeculativeLocksTest {
   private static final int CLIENTS = 8;
@@ -23,7 +23,7 @@ class SpeculativeLocksTest {
   private static final int FAILURES_MAX = 3;
   private static final Duration THINKING = Duration.ofMillis(3);
 
-  /** Below the time for which a range waits for one holder. */
+  /// Below the time for which a range waits for one holder.
   private static final Duration AT_ONCE = Duration.ofMillis(200);
 
   private static final Duration SOON = Duration.ofMillis(600);
@@ -31,7 +31,7 @@ class SpeculativeLocksTest {
   private ScriptedCluster world = new ScriptedCluster();
   private int tables;
 
-  /** The statements between BEGIN and COMMIT; they add one to the table's sum. */
+  /// The statements between BEGIN and COMMIT; they add one to the table's sum.
   private interface Body {
     void run(SimulatedClient client, String table, int number);
   }
@@ -248,7 +248,7 @@ class SpeculativeLocksTest {
     client.query("UPDATE " + table + " SET v = $1 WHERE id = $2", here + 2, to);
   }
 
-  /** On a new table, with clients spread over the nodes that do not try again. */
+  /// On a new table, with clients spread over the nodes that do not try again.
   private int failures(String setting, int each, Body body) {
     AtomicInteger failed = new AtomicInteger();
     AtomicInteger running = new AtomicInteger(CLIENTS);

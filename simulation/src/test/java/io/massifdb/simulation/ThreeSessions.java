@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** A session on each of three nodes of a simulated cluster, and one more that watches them. */
+/// A session on each of three nodes of a simulated cluster, and one more that watches them.
 final class ThreeSessions {
   final ScriptedCluster world;
   Client a;
@@ -25,7 +25,7 @@ final class ThreeSessions {
     this.world = world;
   }
 
-  /** A session whose process id reads as its name in all that is returned. */
+  /// A session whose process id reads as its name in all that is returned.
   final class Client {
     final SimulatedClient wire;
     final String pid;
@@ -41,14 +41,14 @@ final class ThreeSessions {
       }
     }
 
-    /** The columns of each row are joined by bars. */
+    /// The columns of each row are joined by bars.
     List<String> rows(String sql) {
       return wire.query(sql).rows().stream()
           .map(row -> named(row.stream().map(String::valueOf).collect(Collectors.joining("|"))))
           .toList();
     }
 
-    /** "ok", or the state and the message with its detail. */
+    /// "ok", or the state and the message with its detail.
     String outcome(String sql) {
       try {
         wire.query(sql);
@@ -58,7 +58,7 @@ final class ThreeSessions {
       }
     }
 
-    /** Sends a statement that has to wait, and returns while it does. */
+    /// Sends a statement that has to wait, and returns while it does.
     Supplier<String> start(String sql) {
       CompletableFuture<String> outcome = new CompletableFuture<>();
       world.spawn("waiter", () -> outcome.complete(outcome(sql)));
@@ -73,7 +73,7 @@ final class ThreeSessions {
     }
   }
 
-  /** One more session, whose process id stays a number. */
+  /// One more session, whose process id stays a number.
   Client another(int node) {
     return new Client(node, "another");
   }
@@ -82,7 +82,7 @@ final class ThreeSessions {
     return text.replace(a.pid, "A").replace(b.pid, "B").replace(c.pid, "C");
   }
 
-  /** Runs the script beside a table {@code t} with the rows 1 to 3. */
+  /// Runs the script beside a table `t` with the rows 1 to 3.
   void play(Runnable script) {
     world.play(() -> {
       a = new Client(0, "a");

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A statement's spans form one tree below the client's, across the nodes. */
+/// A statement's spans form one tree below the client's, across the nodes.
 class TracesTest {
   private static final long CLIENT_SPAN = 0xabc;
 
@@ -38,7 +38,7 @@ class TracesTest {
         .toList();
   }
 
-  /** Each span as its ancestors' names and its own, with their nodes. */
+  /// Each span as its ancestors' names and its own, with their nodes.
   private List<String> paths(int trace) {
     List<Ended> spans = trace(trace);
     return spans.stream().map(span -> path(span, spans)).toList();

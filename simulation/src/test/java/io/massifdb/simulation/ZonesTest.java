@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Six nodes in three zones with 10 ms between them, in virtual time. */
+/// Six nodes in three zones with 10 ms between them, in virtual time.
 class ZonesTest {
   private static final Link BETWEEN_ZONES =
       new Link(Duration.ofMillis(4), Duration.ofMillis(6), 0, 0);
@@ -79,7 +79,7 @@ class ZonesTest {
     return machine.sql().node();
   }
 
-  /** The zone has the oracle, leases, and clients that hold locks which the others want. */
+  /// The zone has the oracle, leases, and clients that hold locks which the others want.
   @Test
   void theLossOfAZoneHoldsTheOthersUpForLessThanThreeSeconds() {
     loseAZone(1, true);

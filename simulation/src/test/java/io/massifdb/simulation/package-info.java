@@ -1,4 +1,4 @@
-/** Seeds that must pass, that must fail, and that must give the same trace everywhere. */
+/// Seeds that must pass, that must fail, and that must give the same trace everywhere.
 @NullMarked
 package io.massifdb.simulation;
 

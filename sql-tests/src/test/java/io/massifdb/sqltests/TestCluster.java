@@ -86,7 +86,7 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     return connect(node, "massif", database);
   }
 
-  /** {@code database} with the URL's parameters, if there are any. */
+  /// `database` with the URL's parameters, if there are any.
   public Connection connect(int node, String user, String database) throws SQLException {
     return DriverManager.getConnection(
         "jdbc:postgresql://127.0.0.1:" + running().sqlPort(node) + "/" + database, user, "");
@@ -100,7 +100,7 @@ public final class TestCluster implements BeforeAllCallback, AfterAllCallback {
     }
   }
 
-  /** The columns of each row are joined by bars. */
+  /// The columns of each row are joined by bars.
   public static List<String> rows(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(sql)) {

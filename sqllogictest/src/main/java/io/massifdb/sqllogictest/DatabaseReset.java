@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Empties the schema {@code public} between scripts. */
+/// Empties the schema `public` between scripts.
 final class DatabaseReset {
   private static final String TABLES =
       "SELECT table_name, table_type FROM information_schema.tables WHERE table_schema = 'public'";

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what stands behind {@code statement} and {@code query}. */
+/// Reads what stands behind `statement` and `query`.
 final class ExpectationParser {
   private static final Pattern CODE_IN_PARENTHESES = Pattern.compile("\\(([0-9A-Z]{5})\\)");
   private static final Pattern PGCODE = Pattern.compile("pgcode\\s+([0-9A-Z]{5})\\s*(.*)");

@@ -13,18 +13,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The records that PostgreSQL fails, with the SQLSTATE that it fails with: {@code file:line
- * SQLSTATE} a line, {@code #} starts a comment. Recorded by running PostgreSQL, never by hand.
- */
+/// The records that PostgreSQL fails, with the SQLSTATE that it fails with: `file:line SQLSTATE` a
+/// line, `#` starts a comment. Recorded by running PostgreSQL, never by hand.
 final class ExpectedFailures {
-  /** The list that belongs to {@link Sample}. */
+  /// The list that belongs to [Sample].
   static final String SAMPLE_RESOURCE = "sample-postgresql-15-failures.txt";
 
-  /**
-   * Records of the sample that both refuse with different codes: ours, and why. Kept by hand, so
-   * that each is looked at; the explanation stands in docs/sql/differences.md.
-   */
+  /// Records of the sample that both refuse with different codes: ours, and why. Kept by hand, so
+  /// that each is looked at; the explanation stands in docs/sql/differences.md.
   private static final String DIFFERENCES_RESOURCE = "sample-differences.txt";
 
   private final Map<String, String> codes;
@@ -78,12 +74,12 @@ final class ExpectedFailures {
     return codes.size();
   }
 
-  /** The code that the record at a position is expected to fail with, null when it should pass. */
+  /// The code that the record at a position is expected to fail with, null when it should pass.
   @Nullable String codeAt(SourceLine at) {
     return codes.get(at.position());
   }
 
-  /** Collects failures and writes them in the form that {@link #read} reads. */
+  /// Collects failures and writes them in the form that [#read] reads.
   static final class Recorder {
     private final Map<String, String> codes = new LinkedHashMap<>();
 

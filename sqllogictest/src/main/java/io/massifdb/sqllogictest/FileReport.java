@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What came of one script. Filled by one thread. */
+/// What came of one script. Filled by one thread.
 final class FileReport {
   final String file;
   int passed;
@@ -16,14 +16,14 @@ final class FileReport {
   Duration elapsed = Duration.ZERO;
   final List<Failure> failures = new ArrayList<>();
 
-  /** Why the script was not run to its end, if so. */
+  /// Why the script was not run to its end, if so.
   @Nullable String aborted;
 
   FileReport(String file) {
     this.file = file;
   }
 
-  /** A record that failed although it should not have. */
+  /// A record that failed although it should not have.
   record Failure(SourceLine at, String sql, String code, String message) {
     String text() {
       return "  "

@@ -2,7 +2,7 @@ package io.massifdb.sqllogictest;
 
 import java.util.regex.Pattern;
 
-/** File name patterns: {@code *} within a folder, {@code **} across folders, {@code ?}. */
+/// File name patterns: `*` within a folder, `**` across folders, `?`.
 final class Glob {
   private final Pattern pattern;
 

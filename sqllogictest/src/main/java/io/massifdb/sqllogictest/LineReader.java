@@ -8,10 +8,8 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lines of a script, with includes and loops rolled out: an included file, or the body of a
- * loop once more, is read before the reader goes on where it was.
- */
+/// The lines of a script, with includes and loops rolled out: an included file, or the body of a
+/// loop once more, is read before the reader goes on where it was.
 final class LineReader implements AutoCloseable {
   private static final int NESTING_MAX = 64;
 
@@ -22,7 +20,7 @@ final class LineReader implements AutoCloseable {
     include(source);
   }
 
-  /** Where lines come from at the moment. */
+  /// Where lines come from at the moment.
   private sealed interface Input {
     @Nullable SourceLine next() throws IOException;
   }
@@ -44,7 +42,7 @@ final class LineReader implements AutoCloseable {
     }
   }
 
-  /** The body of a loop, the loop variable replaced by one value after the other. */
+  /// The body of a loop, the loop variable replaced by one value after the other.
   private static final class LoopInput implements Input {
     final String variable;
     final List<String> values;
@@ -90,12 +88,12 @@ final class LineReader implements AutoCloseable {
     return peeked;
   }
 
-  /** Reads another script next. */
+  /// Reads another script next.
   void include(ScriptSource source) throws IOException {
     push(new FileInput(source));
   }
 
-  /** Includes what the innermost script calls {@code pattern}, in name order. */
+  /// Includes what the innermost script calls `pattern`, in name order.
   void include(String pattern) throws IOException {
     List<ScriptSource> found = new ArrayList<>();
     for (Input input : inputs) {
@@ -112,7 +110,7 @@ final class LineReader implements AutoCloseable {
     }
   }
 
-  /** Reads the lines up to the matching {@code endloop} and repeats them. */
+  /// Reads the lines up to the matching `endloop` and repeats them.
   void loop(String variable, List<String> values) throws IOException {
     List<SourceLine> body = new ArrayList<>();
     int depth = 1;

@@ -12,24 +12,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares an answer with what a script expects.
- *
- * <p>A script writes one value a line (classic), one row a line (sqllogictest-rs, CockroachDB,
- * DuckDB), or the number of values and their MD5. Which of them is told by the number of lines; a
- * row a line is compared both with plain texts and with classic ones, blanks counted once.
- */
+/// Compares an answer with what a script expects.
+///
+/// A script writes one value a line (classic), one row a line (sqllogictest-rs, CockroachDB,
+/// DuckDB), or the number of values and their MD5. Which of them is told by the number of lines; a
+/// row a line is compared both with plain texts and with classic ones, blanks counted once.
 final class RowsCheck {
   private static final Pattern HASHED = Pattern.compile("(\\d+) values hashing to ([0-9a-f]{32})");
   private static final Comparator<List<String>> BY_COLUMNS = RowsCheck::compareRows;
 
   private RowsCheck() {}
 
-  /**
-   * Null when the answer is right, else what is wrong.
-   *
-   * @param labels the answers with a label seen so far in this script, filled here
-   */
+  /// Null when the answer is right, else what is wrong.
+  ///
+  /// @param labels the answers with a label seen so far in this script, filled here
   static @Nullable String mismatch(
       Expectation.Rows expected, Answer answer, Map<String, String> labels) {
     String types = expected.types();
@@ -115,9 +111,7 @@ final class RowsCheck {
     return difference(expected.lines(), expected.columnNames() ? values : join(plain), null);
   }
 
-  /**
-   * The letter B is CockroachDB's, which writes booleans out; the short form is in classic texts.
-   */
+  /// The letter B is CockroachDB's, which writes booleans out; the short form is in classic texts.
   private static String longBoolean(@Nullable String value) {
     if (value == null) {
       return "NULL";
@@ -145,7 +139,7 @@ final class RowsCheck {
         rows.stream().map(row -> String.join(" ", row).strip().replaceAll("\\s+", " ")).toList());
   }
 
-  /** The rows as lines, in the order in which they are to be compared. */
+  /// The rows as lines, in the order in which they are to be compared.
   private static List<String> ordered(List<List<String>> rows, Expectation.Rows expected) {
     int header = expected.columnNames() ? 1 : 0;
     if (!expected.partialSort().isEmpty()) {
@@ -160,7 +154,7 @@ final class RowsCheck {
     return lines;
   }
 
-  /** Rows that agree in the columns whose order counts are sorted among themselves. */
+  /// Rows that agree in the columns whose order counts are sorted among themselves.
   private static List<String> partiallySorted(
       List<List<String>> rows, List<Integer> columns, int header) {
     List<String> lines = join(rows);

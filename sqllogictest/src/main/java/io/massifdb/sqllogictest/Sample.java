@@ -9,20 +9,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * A part of the corpus that touches every family of scripts: select1 to select5 whole, and of each
- * other folder the first files in name order that have together at most {@link #RECORDS_PER_FOLDER}
- * records. Where the first file alone has more, its first so many records.
- */
+/// A part of the corpus that touches every family of scripts: select1 to select5 whole, and of each
+/// other folder the first files in name order that have together at most [#RECORDS_PER_FOLDER]
+/// records. Where the first file alone has more, its first so many records.
 final class Sample {
   static final int RECORDS_PER_FOLDER = 2_000;
 
-  /** The folder of select1 to select5. */
+  /// The folder of select1 to select5.
   private static final String ROOT = "test";
 
   private Sample() {}
 
-  /** A script and how many of its records to run. */
+  /// A script and how many of its records to run.
   record Part(ScriptSource source, int records) {}
 
   static List<Part> of(Corpus corpus) throws IOException {
@@ -37,7 +35,7 @@ final class Sample {
     return parts;
   }
 
-  /** Whole scripts: so many percent of each folder, at least one, from all over it. */
+  /// Whole scripts: so many percent of each folder, at least one, from all over it.
   static List<Part> share(Corpus corpus, int percent) {
     List<Part> parts = new ArrayList<>();
     for (List<ScriptSource> scripts : folders(corpus).values()) {
@@ -75,7 +73,7 @@ final class Sample {
     return parts;
   }
 
-  /** Counts, but not further than one more than {@code enough}. */
+  /// Counts, but not further than one more than `enough`.
   private static int countRecords(ScriptSource script, int enough) throws IOException {
     int records = 0;
     try (BufferedReader reader = script.open()) {

@@ -1,6 +1,6 @@
 package io.massifdb.sqllogictest;
 
-/** A script is malformed; the message says what and the position says where. */
+/// A script is malformed; the message says what and the position says where.
 final class ScriptException extends Exception {
   private static final long serialVersionUID = 1;
 

@@ -11,11 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the records of a script, one at a time. Conditions ({@code skipif}, {@code onlyif}, {@code
- * mode skip}), {@code connection}, {@code user} and the controls that only change how later records
- * are read are kept here and do not appear as records.
- */
+/// Reads the records of a script, one at a time. Conditions (`skipif`, `onlyif`, `mode skip`),
+/// `connection`, `user` and the controls that only change how later records are read are kept here
+/// and do not appear as records.
 final class ScriptParser {
   private static final Pattern DURATION =
       Pattern.compile(
@@ -32,7 +30,7 @@ final class ScriptParser {
   private String session = "";
   private String user = "";
 
-  /** {@code engines} are the names that {@code onlyif}, {@code skipif} and {@code require} know. */
+  /// `engines` are the names that `onlyif`, `skipif` and `require` know.
   ScriptParser(LineReader lines, Set<String> engines) {
     this.lines = lines;
     this.engines = engines;
@@ -174,7 +172,7 @@ final class ScriptParser {
     return new ScriptRecord.Let(line, own, variables, sqlUntilBlank());
   }
 
-  /** Commands of the operating system are never run: the record is passed over. */
+  /// Commands of the operating system are never run: the record is passed over.
   private @Nullable ScriptRecord system(SourceLine line) throws IOException {
     String sql = sqlUntilBlank();
     if (sql.isEmpty() && line.isBlank()) {
@@ -242,7 +240,7 @@ final class ScriptParser {
     }
   }
 
-  /** Up to a blank line; an error message of several lines ends with two blank lines. */
+  /// Up to a blank line; an error message of several lines ends with two blank lines.
   private List<String> resultLines(boolean untilTwoBlank) throws IOException {
     List<String> results = new ArrayList<>();
     for (SourceLine line = lines.next(); line != null; line = lines.next()) {
@@ -273,7 +271,7 @@ final class ScriptParser {
     return words[index];
   }
 
-  /** Durations as scripts write them: {@code 500ms}, {@code 5s}, {@code 1m}. */
+  /// Durations as scripts write them: `500ms`, `5s`, `1m`.
   private static Duration duration(String text) throws ScriptException {
     Matcher matcher = DURATION.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (!matcher.matches()) {

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one script on its sessions and reports. */
+/// Runs one script on its sessions and reports.
 final class ScriptRunner {
   private final Sessions sessions;
   private final ExpectedFailures expectedFailures;
@@ -47,7 +47,7 @@ final class ScriptRunner {
     report.elapsed = Duration.ofNanos(System.nanoTime() - start);
   }
 
-  /** False when the script ends here. */
+  /// False when the script ends here.
   private boolean step(ScriptRecord next) throws SQLException, ScriptException {
     return switch (next) {
       case ScriptRecord.Halt _ -> false;

@@ -12,16 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A script: a file on disk or a resource of the corpus. */
+/// A script: a file on disk or a resource of the corpus.
 sealed interface ScriptSource {
   String name();
 
   BufferedReader open() throws IOException;
 
-  /** The scripts that an {@code include} in this script names. */
+  /// The scripts that an `include` in this script names.
   List<ScriptSource> resolve(String pattern) throws IOException;
 
-  /** A file on disk. */
+  /// A file on disk.
   record OnDisk(Path path) implements ScriptSource {
     @Override
     public String name() {
@@ -55,7 +55,7 @@ sealed interface ScriptSource {
     }
   }
 
-  /** A script of the corpus. */
+  /// A script of the corpus.
   record InCorpus(Corpus corpus, String name) implements ScriptSource {
     @Override
     public BufferedReader open() throws IOException {

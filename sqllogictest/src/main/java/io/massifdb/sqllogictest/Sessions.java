@@ -8,21 +8,21 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 
-/** The connections of one script: the first, and those it names. Confined to one thread. */
+/// The connections of one script: the first, and those it names. Confined to one thread.
 final class Sessions implements AutoCloseable {
   private final String url;
   private final Properties properties;
   private final String initialSql;
   private final Map<String, Session> open = new LinkedHashMap<>();
 
-  /** {@code initialSql} is run first on every connection, when not empty. */
+  /// `initialSql` is run first on every connection, when not empty.
   Sessions(String url, Properties properties, String initialSql) {
     this.url = url;
     this.properties = properties;
     this.initialSql = initialSql;
   }
 
-  /** A connection and the one statement that all its records share. */
+  /// A connection and the one statement that all its records share.
   record Session(Connection connection, Statement statement) {}
 
   Session get(String name, String user) throws SQLException {
@@ -54,7 +54,7 @@ final class Sessions implements AutoCloseable {
     }
   }
 
-  /** Simple statements, and an end to waiting for a server that does not answer. */
+  /// Simple statements, and an end to waiting for a server that does not answer.
   static Properties defaults(String url) {
     Properties properties = new Properties();
     if (url.startsWith("jdbc:massif:") || url.startsWith("jdbc:postgresql:")) {

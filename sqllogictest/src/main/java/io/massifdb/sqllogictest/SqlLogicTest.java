@@ -21,10 +21,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * The command {@code sqllogictest}. Exit code 0: every record passed or failed as expected; 1: not
- * so, or the server cannot be reached; 2: bad usage.
- */
+/// The command `sqllogictest`. Exit code 0: every record passed or failed as expected; 1: not so,
+/// or the server cannot be reached; 2: bad usage.
 @Command(
     name = "sqllogictest",
     mixinStandardHelpOptions = true,
@@ -96,13 +94,13 @@ public final class SqlLogicTest implements Callable<Integer> {
     this.out = out;
   }
 
-  /** Runs the command and ends the process with its exit code. */
+  /// Runs the command and ends the process with its exit code.
   public static void main(String... arguments) {
     PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
     System.exit(run(out, arguments));
   }
 
-  /** Runs the command and returns its exit code. */
+  /// Runs the command and returns its exit code.
   public static int run(PrintStream out, String... arguments) {
     CommandLine line = new CommandLine(new SqlLogicTest(out));
     line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
@@ -125,7 +123,7 @@ public final class SqlLogicTest implements Callable<Integer> {
     }
   }
 
-  /** Scripts on disk run without the corpus, which the launcher fetches on demand. */
+  /// Scripts on disk run without the corpus, which the launcher fetches on demand.
   private boolean needsCorpus() {
     return sample || share > 0 || files.stream().anyMatch(file -> file.startsWith(Corpus.SCHEME));
   }

@@ -4,11 +4,9 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The classic way to print a value by the letter of its column: {@code I} an integer, cut off
- * towards zero; {@code R} three decimals as C's {@code %.3f}; else the text with control and
- * non-ASCII characters as {@code @}. NULL is {@code NULL}, the empty text {@code (empty)}.
- */
+/// The classic way to print a value by the letter of its column: `I` an integer, cut off towards
+/// zero; `R` three decimals as C's `%.3f`; else the text with control and non-ASCII characters as
+/// `@`. NULL is `NULL`, the empty text `(empty)`.
 final class ValueText {
   private ValueText() {}
 
@@ -47,7 +45,7 @@ final class ValueText {
     return text.length() > start;
   }
 
-  /** Rounds the exact value of the double, half to even, as C does. */
+  /// Rounds the exact value of the double, half to even, as C does.
   private static String real(String text) {
     double value;
     try {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The variables that a script sets by {@code let}: {@code $name}, {@code ${name:default}}. */
+/// The variables that a script sets by `let`: `$name`, `${name:default}`.
 final class Variables {
   private static final Pattern REFERENCE =
       Pattern.compile("\\$(?:\\{(\\w+)(?::([^}]*))?\\}|([A-Za-z_]\\w*))");

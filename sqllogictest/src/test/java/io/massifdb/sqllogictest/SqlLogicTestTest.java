@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The whole command, against PostgreSQL. */
+/// The whole command, against PostgreSQL.
 @Tag("slow")
 class SqlLogicTestTest {
   private static Optional<ThrowawayPostgres> postgres = Optional.empty();

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The unversioned entries of a system range, without a cluster. */
+/// The unversioned entries of a system range, without a cluster.
 public final class InMemoryEntries implements KvSender {
   private final TreeMap<Key, byte[]> entries = new TreeMap<>();
 

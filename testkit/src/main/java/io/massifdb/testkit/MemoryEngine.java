@@ -12,13 +12,11 @@ import java.util.Iterator;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The engine of tests and the simulation: a persistent tree per family and an explicit durable
- * image. {@link #crash} keeps what the last flush covered and any number of the batches after it,
- * never a batch without its predecessors, as RocksDB without write-ahead log does.
- */
+/// The engine of tests and the simulation: a persistent tree per family and an explicit durable
+/// image. [#crash] keeps what the last flush covered and any number of the batches after it, never
+/// a batch without its predecessors, as RocksDB without write-ahead log does.
 public final class MemoryEngine implements Engine {
-  /** More unflushed batches than this become durable by themselves, as a full write buffer does. */
+  /// More unflushed batches than this become durable by themselves, as a full write buffer does.
   private static final int UNFLUSHED_MAX = 4096;
 
   private final ReentrantLock writing = new ReentrantLock();
@@ -37,7 +35,7 @@ public final class MemoryEngine implements Engine {
     return present.iterator(family, lower, upper);
   }
 
-  /** Runs before each write and flush: for a crash at each of them. */
+  /// Runs before each write and flush: for a crash at each of them.
   public void beforeCall(Runnable action) {
     beforeCall = action;
   }
@@ -64,7 +62,7 @@ public final class MemoryEngine implements Engine {
     return file.encode();
   }
 
-  /** As in RocksDB, the file survives a crash that loses earlier batches. */
+  /// As in RocksDB, the file survives a crash that loses earlier batches.
   @Override
   public void ingest(byte[] file) {
     beforeCall.run();
@@ -103,7 +101,7 @@ public final class MemoryEngine implements Engine {
     return present.dataBytes(lower, upper);
   }
 
-  /** Batches written since the last flush. */
+  /// Batches written since the last flush.
   public int unflushedBatches() {
     writing.lock();
     try {
@@ -113,17 +111,17 @@ public final class MemoryEngine implements Engine {
     }
   }
 
-  /** Loses everything that was not flushed. */
+  /// Loses everything that was not flushed.
   public void crash() {
     crash(0);
   }
 
-  /** Loses a random suffix of what was not flushed. */
+  /// Loses a random suffix of what was not flushed.
   public void crash(RandomSource random) {
     crash(random.nextInt(unflushedBatches() + 1));
   }
 
-  /** Keeps the first {@code kept} of the unflushed batches. */
+  /// Keeps the first `kept` of the unflushed batches.
   public void crash(int kept) {
     writing.lock();
     try {

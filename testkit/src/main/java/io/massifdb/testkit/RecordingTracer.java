@@ -10,20 +10,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The tracer of a simulated node. It traces every fourth statement and all that ask for it, draws
- * no randomness, and keeps the last spans. A span that ends twice fails its thread.
- */
+/// The tracer of a simulated node. It traces every fourth statement and all that ask for it, draws
+/// no randomness, and keeps the last spans. A span that ends twice fails its thread.
 public final class RecordingTracer implements Tracer {
   private static final int ONE_IN = 4;
   private static final int KEPT_MAX = 2000;
 
-  /**
-   * A span that has ended.
-   *
-   * @param parent 0 for none
-   * @param failure null for none
-   */
+  /// A span that has ended.
+  ///
+  /// @param parent 0 for none
+  /// @param failure null for none
   public record Ended(
       NodeId node,
       TraceParent context,

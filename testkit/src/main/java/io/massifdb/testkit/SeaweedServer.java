@@ -12,16 +12,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A real S3 server on loopback: SeaweedFS's {@code weed}, from MASSIF_WEED or the PATH. Version
- * 4.18 holds up writes until it has run for 15 seconds.
- */
+/// A real S3 server on loopback: SeaweedFS's `weed`, from MASSIF_WEED or the PATH. Version 4.18
+/// holds up writes until it has run for 15 seconds.
 public final class SeaweedServer implements AutoCloseable {
   public static final String SECRET = "hush/hush+hush";
 
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
-  /** The server makes a bucket at an administrator's first write, but not at anybody else's. */
+  /// The server makes a bucket at an administrator's first write, but not at anybody else's.
   private static final String IDENTITIES =
       """
       {"identities": [
@@ -101,7 +99,7 @@ public final class SeaweedServer implements AutoCloseable {
         .findFirst();
   }
 
-  /** Returns when it stores objects; after {@link #kill}, with those that it had. */
+  /// Returns when it stores objects; after [#kill], with those that it had.
   public void restart() throws IOException, InterruptedException {
     Path log = directory.resolve("weed.log");
     ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
@@ -126,7 +124,7 @@ public final class SeaweedServer implements AutoCloseable {
     return endpoint;
   }
 
-  /** With keys that may read and write. */
+  /// With keys that may read and write.
   public String uri(String prefix) {
     return uri("backups/" + prefix, "writer", SECRET);
   }

@@ -3,7 +3,7 @@ package io.massifdb.testkit;
 import io.massifdb.kvapi.seam.RandomSource;
 import java.nio.charset.StandardCharsets;
 
-/** SplitMix64: small, fast, and the same on every machine for ever. */
+/// SplitMix64: small, fast, and the same on every machine for ever.
 public final class SeededRandom implements RandomSource {
   private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
@@ -50,7 +50,7 @@ public final class SeededRandom implements RandomSource {
     return new SeededRandom(hash);
   }
 
-  /** True with the given probability. */
+  /// True with the given probability.
   public boolean chance(double probability) {
     return nextDouble() < probability;
   }

@@ -19,12 +19,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Storage for backups in memory, with faults. It takes any URI and outlives the clusters that share
- * it. Thread-safe.
- */
+/// Storage for backups in memory, with faults. It takes any URI and outlives the clusters that
+/// share it. Thread-safe.
 public final class SimulatedDestinations implements Destinations {
-  /** What a call does. */
+  /// What a call does.
   public enum Operation {
     PUT,
     GET,
@@ -38,18 +36,18 @@ public final class SimulatedDestinations implements Destinations {
   private volatile double failureRate;
   private volatile boolean down;
 
-  /** Without latency and random failures. */
+  /// Without latency and random failures.
   @Override
   public Destination open(String uri) {
     return new View(uri, null);
   }
 
-  /** For one node, whose calls take time on its clock and fail at the set rate. */
+  /// For one node, whose calls take time on its clock and fail at the set rate.
   public Destinations through(Clock clock, RandomSource random) {
     return uri -> new View(uri, new Caller(clock, random));
   }
 
-  /** So many of the calls fail: half before they take effect, and half after. */
+  /// So many of the calls fail: half before they take effect, and half after.
   public void setFailureRate(double rate) {
     failureRate = rate;
   }
@@ -58,12 +56,12 @@ public final class SimulatedDestinations implements Destinations {
     latencyMax = max;
   }
 
-  /** While it is down, every call fails without effect. */
+  /// While it is down, every call fails without effect.
   public void setDown(boolean isDown) {
     down = isDown;
   }
 
-  /** Runs before each call with the name of its file or folder, and may block or throw. */
+  /// Runs before each call with the name of its file or folder, and may block or throw.
   public void beforeEach(BiConsumer<Operation, String> action) {
     observer = action;
   }
@@ -175,7 +173,7 @@ public final class SimulatedDestinations implements Destinations {
       return result;
     }
 
-    /** One way of a call. */
+    /// One way of a call.
     private void travel() {
       if (caller == null) {
         return;

@@ -11,13 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Files with a volatile and a durable image. {@link #crash} keeps of every file what was synced and
- * a random subset of the sectors written since, and of the directory what was synced and a random
- * prefix of the creations, renames and deletions since (a journal keeps their order).
- */
+/// Files with a volatile and a durable image. [#crash] keeps of every file what was synced and a
+/// random subset of the sectors written since, and of the directory what was synced and a random
+/// prefix of the creations, renames and deletions since (a journal keeps their order).
 public final class SimulatedDisk implements Disk {
-  /** What reaches the medium as a whole or not at all. */
+  /// What reaches the medium as a whole or not at all.
   static final int SECTOR_BYTES = 512;
 
   private final List<Runnable> directoryChanges = new ArrayList<>();
@@ -30,37 +28,33 @@ public final class SimulatedDisk implements Disk {
   private Runnable beforeSync = new Nothing();
   private Runnable beforeCall = new Nothing();
 
-  /** From now on every write and sync fails, as on a dying device. */
+  /// From now on every write and sync fails, as on a dying device.
   public void failFromNow() {
     failing = true;
   }
 
-  /** From now on nothing can be created and no file grows. */
+  /// From now on nothing can be created and no file grows.
   public void fillFromNow() {
     full = true;
   }
 
-  /** From now on syncs of files are reported and not done, as by a disk with a volatile cache. */
+  /// From now on syncs of files are reported and not done, as by a disk with a volatile cache.
   public void lieFromNow() {
     lying = true;
   }
 
-  /** Runs before each sync: latency, or a crash in the middle. */
+  /// Runs before each sync: latency, or a crash in the middle.
   public void beforeSync(Runnable action) {
     beforeSync = action;
   }
 
-  /**
-   * Runs before each call that changes a file or the directory, syncs included: for a crash at each
-   * of them.
-   */
+  /// Runs before each call that changes a file or the directory, syncs included: for a crash at
+  /// each of them.
   public void beforeCall(Runnable action) {
     beforeCall = action;
   }
 
-  /**
-   * The machine lost power. Open files are void; {@link #failFromNow} and {@link #fillFromNow} end.
-   */
+  /// The machine lost power. Open files are void; [#failFromNow] and [#fillFromNow] end.
   public void crash(RandomSource random) {
     int kept = random.nextInt(directoryChanges.size() + 1);
     directoryChanges.subList(0, kept).forEach(Runnable::run);
@@ -72,7 +66,7 @@ public final class SimulatedDisk implements Disk {
     full = false;
   }
 
-  /** Damages a file in place, also durably. */
+  /// Damages a file in place, also durably.
   public void flipBit(String name, long offset) throws IOException {
     file(name).flipBit(offset);
   }
@@ -149,7 +143,7 @@ public final class SimulatedDisk implements Disk {
     });
   }
 
-  /** One journal for all directories: a sync of one makes them all durable. */
+  /// One journal for all directories: a sync of one makes them all durable.
   @Override
   public void syncDirectory(String directory) throws IOException {
     beforeCall.run();
@@ -230,10 +224,8 @@ public final class SimulatedDisk implements Disk {
     public void run() {}
   }
 
-  /**
-   * One file: present content, and which sectors differ from the durable one. What was never
-   * written of it is zero and takes no memory.
-   */
+  /// One file: present content, and which sectors differ from the durable one. What was never
+  /// written of it is zero and takes no memory.
   private static final class SimulatedFile {
     private byte[] present = {};
     private byte[] durable = {};

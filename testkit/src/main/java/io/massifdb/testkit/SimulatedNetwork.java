@@ -14,18 +14,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/**
- * The network between simulated nodes. Each directed link has its delay, loss and duplication, and
- * may be cut in one direction alone. Within a link and lane messages keep their order, as on one
- * connection; a lost one is just missing.
- */
+/// The network between simulated nodes. Each directed link has its delay, loss and duplication, and
+/// may be cut in one direction alone. Within a link and lane messages keep their order, as on one
+/// connection; a lost one is just missing.
 public final class SimulatedNetwork {
-  /**
-   * How a link behaves.
-   *
-   * @param loss probability that a message is lost
-   * @param duplication probability that a send arrives twice
-   */
+  /// How a link behaves.
+  ///
+  /// @param loss probability that a message is lost
+  /// @param duplication probability that a send arrives twice
   public record Link(Duration delayMin, Duration delayMax, double loss, double duplication) {
     public static final Link LAN =
         new Link(Duration.ofNanos(100_000), Duration.ofNanos(500_000), 0, 0);
@@ -52,19 +48,19 @@ public final class SimulatedNetwork {
     this.random = random;
   }
 
-  /** The transport of a node; takes the place of the one of its earlier life. */
+  /// The transport of a node; takes the place of the one of its earlier life.
   public SimulatedTransport join(NodeId node, SimulatedScheduler scheduler, VirtualClock clock) {
     SimulatedTransport transport = new SimulatedTransport(node, this, scheduler, clock);
     nodes.put(node, transport);
     return transport;
   }
 
-  /** Is told of each message that a node receives. */
+  /// Is told of each message that a node receives.
   public void setListener(Listener receiver) {
     listener = receiver;
   }
 
-  /** How links behave that have no setting of their own. */
+  /// How links behave that have no setting of their own.
   public void setUsual(Link link) {
     usual = link;
   }
@@ -73,12 +69,12 @@ public final class SimulatedNetwork {
     links.put(new Direction(from, to), link);
   }
 
-  /** Loses everything from one node to another. */
+  /// Loses everything from one node to another.
   public void cut(NodeId from, NodeId to) {
     cut.add(new Direction(from, to));
   }
 
-  /** Cuts a node off in both directions. */
+  /// Cuts a node off in both directions.
   public void isolate(NodeId node) {
     for (NodeId other : nodes.keySet()) {
       if (!other.equals(node)) {
@@ -88,17 +84,17 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** Loses what a node sends and gets on one channel; all else goes through. */
+  /// Loses what a node sends and gets on one channel; all else goes through.
   public void silence(NodeId node, Channel channel) {
     silenced.put(node, channel);
   }
 
-  /** What a node has sent and sends does not arrive before {@link #heal}. */
+  /// What a node has sent and sends does not arrive before [#heal].
   public void hold(NodeId node) {
     held.add(node);
   }
 
-  /** Ends all cuts and all links' own settings; what was held arrives now. */
+  /// Ends all cuts and all links' own settings; what was held arrives now.
   public void heal() {
     cut.clear();
     links.clear();
@@ -109,7 +105,7 @@ public final class SimulatedNetwork {
     arriving.forEach(Runnable::run);
   }
 
-  /** Delivers (or loses) a message: {@code arrival} runs at the receiver. */
+  /// Delivers (or loses) a message: `arrival` runs at the receiver.
   void carry(NodeId from, NodeId to, Channel channel, boolean mayDuplicate, Arrival arrival) {
     Direction direction = new Direction(from, to);
     Link link = links.getOrDefault(direction, usual);
@@ -149,7 +145,7 @@ public final class SimulatedNetwork {
     }
   }
 
-  /** A message is being received. */
+  /// A message is being received.
   void note(NodeId from, NodeId to, Channel channel, byte[] payload) {
     timeline.note(
         "network",
@@ -158,12 +154,12 @@ public final class SimulatedNetwork {
     listener.received(from, channel, payload);
   }
 
-  /** Is told what nodes receive. */
+  /// Is told what nodes receive.
   public interface Listener {
     void received(NodeId from, Channel channel, byte[] payload);
   }
 
-  /** What happens at the receiver. */
+  /// What happens at the receiver.
   interface Arrival {
     void at(SimulatedTransport receiver);
   }

@@ -10,19 +10,17 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The threads of one simulated node: virtual threads whose continuations the {@link Timeline} runs
- * one at a time. They block as usual (locks, conditions, futures; never {@code synchronized} under
- * contention, never timed waits of the JDK), and the order in which they go on is drawn from the
- * seed.
- *
- * <p>The JDK has no public way to give virtual threads a scheduler: it is set by reflection, which
- * needs {@code --add-opens java.base/java.lang=ALL-UNNAMED}; {@link #isAvailable} says whether this
- * JDK lets us.
- *
- * <p>{@link #kill} is a crash: no thread of the node runs one more instruction. {@link #pause} is a
- * process that gets no processor for a while.
- */
+/// The threads of one simulated node: virtual threads whose continuations the [Timeline] runs one
+/// at a time. They block as usual (locks, conditions, futures; never `synchronized` under
+/// contention, never timed waits of the JDK), and the order in which they go on is drawn from the
+/// seed.
+///
+/// The JDK has no public way to give virtual threads a scheduler: it is set by reflection, which
+/// needs `--add-opens java.base/java.lang=ALL-UNNAMED`; [#isAvailable] says whether this JDK lets
+/// us.
+///
+/// [#kill] is a crash: no thread of the node runs one more instruction. [#pause] is a process that
+/// gets no processor for a while.
 public final class SimulatedScheduler implements Scheduler {
   private final Timeline timeline;
   private final String node;
@@ -39,7 +37,7 @@ public final class SimulatedScheduler implements Scheduler {
     SimulatedLogs.silence();
   }
 
-  /** Whether virtual threads can be simulated on this JDK with its flags. */
+  /// Whether virtual threads can be simulated on this JDK with its flags.
   public static boolean isAvailable() {
     try {
       builder(Runnable::run);
@@ -62,11 +60,9 @@ public final class SimulatedScheduler implements Scheduler {
     }
   }
 
-  /**
-   * A continuation is handed in by whoever woke the thread: the driver, or one of its virtual
-   * threads. The JDK's own threads do so after a contended monitor and after a timed wait: then the
-   * order of things is no longer drawn from the seed.
-   */
+  /// A continuation is handed in by whoever woke the thread: the driver, or one of its virtual
+  /// threads. The JDK's own threads do so after a contended monitor and after a timed wait: then
+  /// the order of things is no longer drawn from the seed.
   private void goOn(Runnable continuation) {
     Thread waker = Thread.currentThread();
     if (!waker.isVirtual() && !timeline.isDriver(waker)) {
@@ -77,7 +73,7 @@ public final class SimulatedScheduler implements Scheduler {
     run(continuation);
   }
 
-  /** Runs a piece of work of this node on the driver's thread: it must not block. */
+  /// Runs a piece of work of this node on the driver's thread: it must not block.
   public void run(Runnable work) {
     if (killed) {
       return;
@@ -132,7 +128,7 @@ public final class SimulatedScheduler implements Scheduler {
     return spawn(name, body);
   }
 
-  /** Ends the node's threads where they stand. */
+  /// Ends the node's threads where they stand.
   public void kill() {
     killed = true;
     paused.clear();
@@ -142,12 +138,12 @@ public final class SimulatedScheduler implements Scheduler {
     return killed;
   }
 
-  /** Lets the node stand still. */
+  /// Lets the node stand still.
   public void pause() {
     pausing = true;
   }
 
-  /** Lets it go on with what piled up. */
+  /// Lets it go on with what piled up.
   public void resume() {
     pausing = false;
     List<Runnable> waiting = List.copyOf(paused);
@@ -155,12 +151,12 @@ public final class SimulatedScheduler implements Scheduler {
     waiting.forEach(this::run);
   }
 
-  /** What a thread of this node threw first; null while none did. */
+  /// What a thread of this node threw first; null while none did.
   public @Nullable Throwable failure() {
     return failure;
   }
 
-  /** Throws what a thread of this node threw, if any did. */
+  /// Throws what a thread of this node threw, if any did.
   public void rethrowFailure() {
     Throwable found = failure;
     if (found != null) {

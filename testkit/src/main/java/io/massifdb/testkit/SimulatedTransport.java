@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** One node's end of the {@link SimulatedNetwork}. */
+/// One node's end of the [SimulatedNetwork].
 public final class SimulatedTransport implements Transport {
   private final NodeId self;
   private final SimulatedNetwork network;

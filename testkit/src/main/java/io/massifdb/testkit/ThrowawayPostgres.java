@@ -13,13 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * A PostgreSQL 15 of its own for one test class: a fresh cluster in a temporary folder, gone when
- * closed. The oracle of comparisons and the stand-in for a server in tests of client programs.
- *
- * <p>{@link #start} is empty, with one loud line, where PostgreSQL is not installed. User and
- * database are {@code massif}; no password.
- */
+/// A PostgreSQL 15 of its own for one test class: a fresh cluster in a temporary folder, gone when
+/// closed. The oracle of comparisons and the stand-in for a server in tests of client programs.
+///
+/// [#start] is empty, with one loud line, where PostgreSQL is not installed. User and database are
+/// `massif`; no password.
 public final class ThrowawayPostgres implements AutoCloseable {
   private static final Path PROGRAMS = Path.of("/usr/lib/postgresql/15/bin");
   private static final String USER = "massif";
@@ -32,7 +30,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
     this.port = port;
   }
 
-  /** Starts a cluster, or says loudly that there is none to start. */
+  /// Starts a cluster, or says loudly that there is none to start.
   public static Optional<ThrowawayPostgres> start() {
     if (!Files.isExecutable(PROGRAMS.resolve("initdb"))) {
       System.err.println("SKIPPED: tests against PostgreSQL 15, which is not in " + PROGRAMS);
@@ -48,7 +46,7 @@ public final class ThrowawayPostgres implements AutoCloseable {
     }
   }
 
-  /** One of PostgreSQL's client programs, or a loud line that it is not there. */
+  /// One of PostgreSQL's client programs, or a loud line that it is not there.
   public static Optional<Path> program(String name) {
     Path program = PROGRAMS.resolve(name);
     if (!Files.isExecutable(program)) {
@@ -58,17 +56,17 @@ public final class ThrowawayPostgres implements AutoCloseable {
     return Optional.of(program);
   }
 
-  /** The port on the loopback address. */
+  /// The port on the loopback address.
   public int port() {
     return port;
   }
 
-  /** Stops it as a power cut would, without goodbye to its clients. */
+  /// Stops it as a power cut would, without goodbye to its clients.
   public void kill() {
     command("pg_ctl", "-D", data(), "-m", "immediate", "stop");
   }
 
-  /** Starts it again, on the same port, when it does not run. */
+  /// Starts it again, on the same port, when it does not run.
   public void restart() {
     command("pg_ctl", "-D", data(), "-w", "-l", folder.resolve("log").toString(), "start");
   }

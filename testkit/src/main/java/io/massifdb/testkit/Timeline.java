@@ -9,19 +9,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The one thread of control of a simulated world: a queue of runnable pieces of work (continuations
- * of virtual threads, deliveries of messages) and the timers of virtual time. Whoever calls {@link
- * #runUntil} is the driver: it takes pieces in an order drawn from the seed, and when none is left
- * moves time to the next timer. Nothing here is safe for use by several threads, because there is
- * only one: continuations run on the driver's thread as well.
- *
- * <p>{@link #traceHash} sums up what ran when: two runs from one seed must agree in it.
- */
+/// The one thread of control of a simulated world: a queue of runnable pieces of work
+/// (continuations of virtual threads, deliveries of messages) and the timers of virtual time.
+/// Whoever calls [#runUntil] is the driver: it takes pieces in an order drawn from the seed, and
+/// when none is left moves time to the next timer. Nothing here is safe for use by several threads,
+/// because there is only one: continuations run on the driver's thread as well.
+///
+/// [#traceHash] sums up what ran when: two runs from one seed must agree in it.
 public final class Timeline {
   private static final int HASH_FACTOR = 31;
 
-  /** A piece of work and whose it is. */
+  /// A piece of work and whose it is.
   private record Piece(String owner, Runnable work) {}
 
   private record Timer(long atNanos, long sequence, String owner, Runnable action) {}
@@ -46,7 +44,7 @@ public final class Timeline {
     return nowNanos;
   }
 
-  /** Pieces of work done so far. */
+  /// Pieces of work done so far.
   public long steps() {
     return steps;
   }
@@ -55,12 +53,12 @@ public final class Timeline {
     return traceHash;
   }
 
-  /** Is told each event of the trace as text: where two runs of one seed part, a bug hides. */
+  /// Is told each event of the trace as text: where two runs of one seed part, a bug hides.
   public void setWitness(@Nullable Consumer<String> listener) {
     witness = listener;
   }
 
-  /** Adds an event to the trace: a message that arrived, a batch that was applied, an answer. */
+  /// Adds an event to the trace: a message that arrived, a batch that was applied, an answer.
   public void note(String owner, String event, long value) {
     traceHash =
         SeededRandom.mix(
@@ -70,17 +68,17 @@ public final class Timeline {
     }
   }
 
-  /** Whether the thread made this world or drives it. */
+  /// Whether the thread made this world or drives it.
   boolean isDriver(Thread thread) {
     return thread.equals(driver);
   }
 
-  /** Queues a piece of work for now. */
+  /// Queues a piece of work for now.
   public void execute(String owner, Runnable work) {
     ready.add(new Piece(owner, work));
   }
 
-  /** Queues a piece of work for later; the answer is for {@link #cancel}. */
+  /// Queues a piece of work for later; the answer is for [#cancel].
   public Object schedule(long atNanos, String owner, Runnable action) {
     Timer timer = new Timer(Math.max(atNanos, nowNanos), sequence++, owner, action);
     timers.add(timer);
@@ -91,7 +89,7 @@ public final class Timeline {
     timers.remove(timer);
   }
 
-  /** Does one piece of work, moving time if need be; false when there is nothing left at all. */
+  /// Does one piece of work, moving time if need be; false when there is nothing left at all.
   public boolean step() {
     if (ready.isEmpty()) {
       Timer timer = timers.poll();
@@ -117,7 +115,7 @@ public final class Timeline {
     work.run();
   }
 
-  /** Runs until the condition holds; false when the time passed or nothing is left to happen. */
+  /// Runs until the condition holds; false when the time passed or nothing is left to happen.
   public boolean runUntil(BooleanSupplier condition, Duration limit) {
     driver = Thread.currentThread();
     long endNanos = nowNanos + limit.toNanos();
@@ -132,7 +130,7 @@ public final class Timeline {
     return true;
   }
 
-  /** Runs for a while. */
+  /// Runs for a while.
   public void runFor(Duration time) {
     runUntil(() -> false, time);
   }

@@ -5,11 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
-/**
- * The clock of one simulated node: a view of the {@link Timeline} that may run faster or slower and
- * whose wall clock may be wrong by any amount. Timers fire through the node's scheduler, so that
- * they end with a crash and wait with a pause.
- */
+/// The clock of one simulated node: a view of the [Timeline] that may run faster or slower and
+/// whose wall clock may be wrong by any amount. Timers fire through the node's scheduler, so that
+/// they end with a crash and wait with a pause.
 public final class VirtualClock implements Clock {
   private static final long EPOCH_MILLIS = 1_800_000_000_000L;
   private static final long NANOS_PER_MILLI = 1_000_000;
@@ -23,16 +21,14 @@ public final class VirtualClock implements Clock {
     this(timeline, scheduler, 1);
   }
 
-  /**
-   * @param rate how fast this node's clock runs: 1.05 is 5 % fast
-   */
+  /// @param rate how fast this node's clock runs: 1.05 is 5 % fast
   public VirtualClock(Timeline timeline, SimulatedScheduler scheduler, double rate) {
     this.timeline = timeline;
     this.scheduler = scheduler;
     this.rate = rate;
   }
 
-  /** Steps the wall clock. */
+  /// Steps the wall clock.
   public void setWallOffset(Duration offset) {
     wallOffsetMillis = offset.toMillis();
   }

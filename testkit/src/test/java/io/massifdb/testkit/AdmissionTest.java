@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Admission control in virtual time: a step takes 1 ms, a slice 5 ms. */
+/// Admission control in virtual time: a step takes 1 ms, a slice 5 ms.
 class AdmissionTest {
   private static final Priority LONG = new Priority(false, Duration.ofMinutes(1).toNanos());
   private static final int FOR_EVER = Integer.MAX_VALUE;

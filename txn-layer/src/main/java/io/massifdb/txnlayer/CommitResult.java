@@ -7,6 +7,6 @@ public sealed interface CommitResult {
   /// The transaction wrote nothing.
   record ReadOnly() implements CommitResult {}
 
-  /** Everything written is visible at and above {@code at}. */
+  /// Everything written is visible at and above `at`.
   record Committed(Timestamp at) implements CommitResult {}
 }

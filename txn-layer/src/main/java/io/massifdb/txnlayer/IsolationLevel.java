@@ -6,6 +6,6 @@ public enum IsolationLevel {
   SERIALIZABLE,
   /// Snapshot isolation. The commit validates only guards and rows that were read and then written.
   REPEATABLE_READ,
-  /** A fresh snapshot for each statement. */
+  /// A fresh snapshot for each statement.
   READ_COMMITTED
 }

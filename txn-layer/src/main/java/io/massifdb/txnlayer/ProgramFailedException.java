@@ -1,6 +1,6 @@
 package io.massifdb.txnlayer;
 
-/** A scan program raised an SQL error on a row; {@code error} is decoded by the execution layer. */
+/// A scan program raised an SQL error on a row; `error` is decoded by the execution layer.
 public final class ProgramFailedException extends TransactionException {
   private final byte[] error;
 

@@ -3,7 +3,7 @@ package io.massifdb.txnlayer;
 import io.massifdb.kvapi.KeyValue;
 import java.util.List;
 
-/** A piece of a scan's result, in scan order; never spans two ranges. */
+/// A piece of a scan's result, in scan order; never spans two ranges.
 public sealed interface ScanChunk {
   /// The raw pairs of a scan without a program.
   record Pairs(List<KeyValue> pairs) implements ScanChunk {}

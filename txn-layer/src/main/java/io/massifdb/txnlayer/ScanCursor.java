@@ -2,9 +2,9 @@ package io.massifdb.txnlayer;
 
 import org.jspecify.annotations.Nullable;
 
-/** The chunks of a scan, fetched on demand. Confined to the transaction's thread. */
+/// The chunks of a scan, fetched on demand. Confined to the transaction's thread.
 public interface ScanCursor extends AutoCloseable {
-  /** The next chunk (perhaps without rows), or null at the end. Blocks. */
+  /// The next chunk (perhaps without rows), or null at the end. Blocks.
   default @Nullable ScanChunk next() {
     return next(0);
   }

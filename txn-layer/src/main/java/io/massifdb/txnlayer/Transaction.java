@@ -56,15 +56,12 @@ public interface Transaction {
   /// level allows it.
   void moveSnapshot();
 
-  /**
-   * Runs plain reads that the commit does not validate, because no writer can change their outcome.
-   */
+  /// Runs plain reads that the commit does not validate, because no writer can change their
+  /// outcome.
   <T> T withoutValidation(Supplier<T> reads);
 
-  /**
-   * What reads see now, without the own writes, for {@code TransactionCoordinator.beginImported}.
-   * Except at READ COMMITTED, S then stays: what would have moved it is a conflict.
-   */
+  /// What reads see now, without the own writes, for `TransactionCoordinator.beginImported`. Except
+  /// at READ COMMITTED, S then stays: what would have moved it is a conflict.
   ExportedSnapshot exportSnapshot();
 
   /// Reports the cost of each further request to the observer, on any thread. Null stops the
@@ -73,10 +70,8 @@ public interface Transaction {
 
   // ---- statements
 
-  /**
-   * Starts a statement: its own writes stay invisible to its reads; at READ COMMITTED it gets a
-   * fresh snapshot.
-   */
+  /// Starts a statement: its own writes stay invisible to its reads; at READ COMMITTED it gets a
+  /// fresh snapshot.
   void beginStatement();
 
   /// Declares that the running statement takes its locks explicitly, and not in order to write the
@@ -100,7 +95,7 @@ public interface Transaction {
   /// @param locks whether the statement takes locks, for which it needs the newest snapshot
   StatementView suspendStatement(boolean locks);
 
-  /** Lets other statements run in the middle of the running one, until the result is closed. */
+  /// Lets other statements run in the middle of the running one, until the result is closed.
   EnclosingStatement enclose();
 
   /// Lets the running statement's plain reads take speculative locks; null stops that. They may
@@ -249,7 +244,7 @@ public interface Transaction {
   /// @return false if one of the rows has changed meanwhile
   boolean upgradeLocks(List<Key> rows, Set<Key> leaving, long step);
 
-  /** True when something was written and not rolled back. */
+  /// True when something was written and not rolled back.
   boolean hasWrites();
 
   // ---- savepoints

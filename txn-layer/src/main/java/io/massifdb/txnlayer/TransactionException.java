@@ -24,7 +24,7 @@ public abstract sealed class TransactionException extends RuntimeException
 
   /// The cause of the failure, so that the error can name the other transaction.
   public enum Origin {
-    /** Another transaction changed a row. */
+    /// Another transaction changed a row.
     CHANGE,
     /// A wait for a lock failed.
     LOCK,

@@ -1,8 +1,6 @@
 package io.massifdb.txnlayer;
 
-/**
- * The attempt is over without effect; the transaction may be run again with a new begin timestamp.
- */
+/// The attempt is over without effect; the transaction may be run again with a new begin timestamp.
 public final class TransactionRetryException extends TransactionException {
   public TransactionRetryException(String message) {
     this(message, Origin.OTHER);

@@ -12,11 +12,9 @@ public record TransactionToken(TransactionId id, Key anchor) {
     return Long.toHexString(id.begin().value()) + "-" + HexFormat.of().formatHex(anchor.bytes());
   }
 
-  /**
-   * Reads what {@link #encode} wrote.
-   *
-   * @throws IllegalArgumentException when it is not a token
-   */
+  /// Reads what [#encode] wrote.
+  ///
+  /// @throws IllegalArgumentException when it is not a token
   public static TransactionToken decode(String text) {
     int dash = text.indexOf('-');
     if (dash <= 0) {

@@ -14,7 +14,7 @@ public interface TransactionWatcher {
   /// The transaction is about to lock rows in the span.
   default void locks(KeySpan span) {}
 
-  /** A plain read is about to lock rows in the span speculatively. */
+  /// A plain read is about to lock rows in the span speculatively.
   default void speculates(KeySpan span) {}
 
   default void writes(Key key) {}

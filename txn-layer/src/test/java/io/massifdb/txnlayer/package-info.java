@@ -1,4 +1,4 @@
-/** Coordinator against a naive model of ranges that can lose, delay and duplicate. */
+/// Coordinator against a naive model of ranges that can lose, delay and duplicate.
 @NullMarked
 package io.massifdb.txnlayer;
 

@@ -8,11 +8,9 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * AES-256-GCM over the blocks of one file, in their order; without encryption it passes them
- * through. The nonce is the block's number. It never repeats under a key, because the key derives
- * from the header, which has new random bytes each time that a file is written.
- */
+/// AES-256-GCM over the blocks of one file, in their order; without encryption it passes them
+/// through. The nonce is the block's number. It never repeats under a key, because the key derives
+/// from the header, which has new random bytes each time that a file is written.
 final class BlockCipher {
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;
@@ -33,7 +31,7 @@ final class BlockCipher {
     }
   }
 
-  /** Null if the block is not the next one that was written under this key and header. */
+  /// Null if the block is not the next one that was written under this key and header.
   byte @Nullable [] decrypt(byte[] block, int plainLength) {
     if (key != null && block.length < TAG_BITS / Byte.SIZE) {
       return null;

@@ -14,7 +14,7 @@ final class BlockInput {
   private final ByteBuffer blocks;
   private final BlockCipher cipher;
 
-  /** One byte longer than a block may be, which shows a block that inflates beyond its length. */
+  /// One byte longer than a block may be, which shows a block that inflates beyond its length.
   private final byte[] plain = new byte[Envelope.BLOCK_BYTES + 1];
 
   private int position;
@@ -34,7 +34,7 @@ final class BlockInput {
     return position < limit;
   }
 
-  /** See {@link BlockOutput#writeNumber}. */
+  /// See [BlockOutput#writeNumber].
   long readNumber() {
     long number = 0;
     for (int shift = 0; shift < Long.SIZE; shift += 7) {
@@ -56,7 +56,7 @@ final class BlockInput {
     return (int) length;
   }
 
-  /** The first {@code kept} bytes of {@code prefix}, and then the next {@code length} bytes. */
+  /// The first `kept` bytes of `prefix`, and then the next `length` bytes.
   byte[] read(byte[] prefix, int kept, int length) {
     int total = kept + length;
     byte[] bytes = Arrays.copyOf(prefix, Math.min(total, kept + Envelope.BLOCK_BYTES));

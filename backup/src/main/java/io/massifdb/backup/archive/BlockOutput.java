@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.zip.Deflater;
 
-/** Makes an {@link Envelope} of a stream of bytes. It holds only one block of them uncompressed. */
+/// Makes an [Envelope] of a stream of bytes. It holds only one block of them uncompressed.
 final class BlockOutput {
-  /** Deflate adds some bytes to what it cannot compress, and GCM its tag. */
+  /// Deflate adds some bytes to what it cannot compress, and GCM its tag.
   static final int STORED_BYTES_MAX = Envelope.BLOCK_BYTES + 1024;
 
   private final String name;
@@ -58,7 +58,7 @@ final class BlockOutput {
     }
   }
 
-  /** Seven bits a byte, the lowest first. */
+  /// Seven bits a byte, the lowest first.
   void writeNumber(long number) {
     long rest = number;
     do {
@@ -71,7 +71,7 @@ final class BlockOutput {
     } while (rest != 0);
   }
 
-  /** The whole file. Call it once. */
+  /// The whole file. Call it once.
   byte[] finish() {
     if (filled > 0) {
       endBlock();
@@ -92,7 +92,7 @@ final class BlockOutput {
     filled = 0;
   }
 
-  /** A deflater for each block, so that an abandoned file holds no native memory. */
+  /// A deflater for each block, so that an abandoned file holds no native memory.
   private byte[] deflate() {
     try (Deflater deflater = new Deflater(Deflater.BEST_SPEED, true)) {
       deflater.setInput(plain, 0, filled);

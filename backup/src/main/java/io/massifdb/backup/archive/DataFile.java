@@ -47,9 +47,7 @@ public record DataFile(
     return encoded.array();
   }
 
-  /**
-   * @throws ArchiveException if the bytes are malformed, or name a file outside of the collection
-   */
+  /// @throws ArchiveException if the bytes are malformed, or name a file outside of the collection
   public static DataFile decode(byte[] encoded) {
     ByteBuffer buffer = ByteBuffer.wrap(encoded);
     try {

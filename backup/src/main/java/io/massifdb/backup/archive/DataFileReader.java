@@ -6,10 +6,8 @@ import io.massifdb.kvapi.archive.ArchiveException;
 import io.massifdb.kvapi.archive.Destination;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of a data file, in the order in which they were written. It holds the compressed file
- * and one block. Confined to one thread at a time.
- */
+/// The entries of a data file, in the order in which they were written. It holds the compressed
+/// file and one block. Confined to one thread at a time.
 public final class DataFileReader {
   private static final byte[] NOTHING = new byte[0];
 
@@ -24,7 +22,7 @@ public final class DataFileReader {
     this.input = input;
   }
 
-  /** Fetches the file, and checks that all of it is what the manifest describes. */
+  /// Fetches the file, and checks that all of it is what the manifest describes.
   public static DataFileReader open(Destination destination, DataFile file, Seal seal) {
     String name = file.name();
     byte[] bytes =
@@ -38,7 +36,7 @@ public final class DataFileReader {
     return new DataFileReader(file, envelope.open(Envelope.Content.ENTRIES, seal));
   }
 
-  /** Null at the end. Every key lies in the file's {@link DataFile#span}. */
+  /// Null at the end. Every key lies in the file's [DataFile#span].
   public @Nullable DataEntry next() {
     if (input.hasMore() != (entries < file.entries())) {
       throw input.damaged("it does not have " + file.entries() + " entries");

@@ -7,14 +7,12 @@ import io.massifdb.kvapi.seam.RandomSource;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds one data file in memory, compressed. Confined to one thread at a time.
- *
- * <pre>
- * entry: bytes shared with the previous key, length of the rest, the rest,
- *        difference to the previous timestamp (zigzag), length of the value + 1 or 0, value
- * </pre>
- */
+/// Builds one data file in memory, compressed. Confined to one thread at a time.
+///
+/// ```
+/// entry: bytes shared with the previous key, length of the rest, the rest,
+///        difference to the previous timestamp (zigzag), length of the value + 1 or 0, value
+/// ```
 public final class DataFileWriter {
   private static final long FULL_BYTES = 16 << 20;
 
@@ -32,11 +30,9 @@ public final class DataFileWriter {
     this.output = new BlockOutput(name, Envelope.Content.ENTRIES, seal, random);
   }
 
-  /**
-   * Keys must not descend. The versions of one key keep the order in which they are added.
-   *
-   * @param value null for a deletion
-   */
+  /// Keys must not descend. The versions of one key keep the order in which they are added.
+  ///
+  /// @param value null for a deletion
   public void add(Key key, Timestamp timestamp, byte @Nullable [] value) {
     if (finished != null) {
       throw new IllegalStateException(name + " is finished");
@@ -69,7 +65,7 @@ public final class DataFileWriter {
     return entries == 0;
   }
 
-  /** Whether to begin another file. Some more entries still fit, such as the rest of a key's. */
+  /// Whether to begin another file. Some more entries still fit, such as the rest of a key's.
   public boolean isFull() {
     return plainBytes >= FULL_BYTES;
   }
@@ -78,7 +74,7 @@ public final class DataFileWriter {
     return plainBytes;
   }
 
-  /** Stores the file, which must not be empty. After a failure of the storage, call it again. */
+  /// Stores the file, which must not be empty. After a failure of the storage, call it again.
   public DataFile finish(Destination destination) {
     if (isEmpty()) {
       throw new IllegalStateException(name + " has no entries");

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.archive.Destination;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Checks of the data files that a manifest names. Each throws an {@link ArchiveException}. */
+/// Checks of the data files that a manifest names. Each throws an [ArchiveException].
 public final class DataFiles {
   private DataFiles() {}
 

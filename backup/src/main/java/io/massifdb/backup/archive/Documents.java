@@ -6,10 +6,8 @@ import io.massifdb.kvapi.seam.RandomSource;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Files that are read whole, such as manifests. A file's name is sealed into it, so one that was
- * moved within its collection is refused.
- */
+/// Files that are read whole, such as manifests. A file's name is sealed into it, so one that was
+/// moved within its collection is refused.
 public final class Documents {
   private static final int CONTENT_BYTES_MAX = Destination.FILE_BYTES_MAX;
 
@@ -20,7 +18,7 @@ public final class Documents {
     destination.put(name, wrap(name, seal, content, random));
   }
 
-  /** Returns whether the file now holds this content, whichever attempt wrote it. */
+  /// Returns whether the file now holds this content, whichever attempt wrote it.
   public static boolean writeIfAbsent(
       Destination destination, String name, Seal seal, byte[] content, RandomSource random) {
     if (destination.putIfAbsent(name, wrap(name, seal, content, random))) {
@@ -32,7 +30,7 @@ public final class Documents {
         && Arrays.equals(unwrap(found, seal), content);
   }
 
-  /** Empty if there is no such file. */
+  /// Empty if there is no such file.
   public static Optional<byte[]> read(Destination destination, String name, Seal seal) {
     return destination
         .get(name, Destination.FILE_BYTES_MAX)

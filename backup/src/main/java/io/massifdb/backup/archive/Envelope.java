@@ -13,20 +13,18 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/**
- * A file of a backup whose length and checksum are right. Immutable.
- *
- * <pre>
- * frame:  "MASSIFBK", length of the file (4), header, blocks, SHA-256 of all before (32)
- * header: version (1), content (1), encrypted (1), length of the name (2), name,
- *         and if encrypted: the seal's label (36), random bytes (32)
- * block:  plain length (4), stored length (4), the plain bytes deflated and then encrypted
- * </pre>
- *
- * <p>A block of plain length 0 is the last. The frame is the same in all versions, so a reader can
- * tell a newer file from a damaged one. It checks the frame first, and so tells a wrong passphrase
- * from damage too.
- */
+/// A file of a backup whose length and checksum are right. Immutable.
+///
+/// ```
+/// frame:  "MASSIFBK", length of the file (4), header, blocks, SHA-256 of all before (32)
+/// header: version (1), content (1), encrypted (1), length of the name (2), name,
+///         and if encrypted: the seal's label (36), random bytes (32)
+/// block:  plain length (4), stored length (4), the plain bytes deflated and then encrypted
+/// ```
+///
+/// A block of plain length 0 is the last. The frame is the same in all versions, so a reader can
+/// tell a newer file from a damaged one. It checks the frame first, and so tells a wrong passphrase
+/// from damage too.
 final class Envelope {
   static final String MAGIC = "MASSIFBK";
   static final int VERSION = 1;
@@ -52,7 +50,7 @@ final class Envelope {
   private final byte[] label;
   private final int blocksOffset;
 
-  /** Checks the frame and the header of the file that was found under this name. */
+  /// Checks the frame and the header of the file that was found under this name.
   Envelope(String name, byte[] file) {
     this.name = name;
     this.file = file;
@@ -92,7 +90,7 @@ final class Envelope {
     return new BlockInput(name, upToChecksum(blocksOffset), new BlockCipher(seal, header));
   }
 
-  /** The checksum at the end of a file, in hexadecimal. */
+  /// The checksum at the end of a file, in hexadecimal.
   static String statedChecksum(byte[] file) {
     return HexFormat.of().formatHex(file, file.length - CHECKSUM_BYTES, file.length);
   }

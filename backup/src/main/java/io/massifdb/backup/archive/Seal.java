@@ -32,7 +32,7 @@ public final class Seal {
 
   private static final int ITERATIONS = 250_000;
 
-  /** Bounds the time that a file can make its reader spend. */
+  /// Bounds the time that a file can make its reader spend.
   private static final int ITERATIONS_MAX = 4_000_000;
 
   private final byte[] label;
@@ -57,7 +57,7 @@ public final class Seal {
     return derive(passphrase, salt, iterations);
   }
 
-  /** The seal under which an existing file was written. */
+  /// The seal under which an existing file was written.
   public static Seal of(Destination destination, String name, @Nullable String passphrase) {
     Envelope file = Envelope.fetch(destination, name);
     byte[] label = file.label();
@@ -82,7 +82,7 @@ public final class Seal {
     return key.length > 0;
   }
 
-  /** Holds the key: as secret as the passphrase, but for this chain only. Empty for none. */
+  /// Holds the key: as secret as the passphrase, but for this chain only. Empty for none.
   public byte[] encode() {
     return ByteBuffer.allocate(label.length + key.length).put(label).put(key).array();
   }
@@ -99,7 +99,7 @@ public final class Seal {
         Arrays.copyOfRange(encoded, LABEL_BYTES, encoded.length));
   }
 
-  /** Iterations (4), salt, check value; empty without encryption. */
+  /// Iterations (4), salt, check value; empty without encryption.
   byte[] label() {
     return label;
   }
@@ -119,7 +119,7 @@ public final class Seal {
             : "backup file \"%s\" is encrypted: give its encryption_passphrase".formatted(name));
   }
 
-  /** The key of the one file that has this header, whose random part no other file shares. */
+  /// The key of the one file that has this header, whose random part no other file shares.
   SecretKeySpec fileKey(byte[] header) {
     return new SecretKeySpec(hmac(key, header), "AES");
   }

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** BACKUP: plans the backup, starts its job and waits for it, unless it is detached. */
+/// BACKUP: plans the backup, starts its job and waits for it, unless it is detached.
 public final class BackupCommand {
   static final String PASSPHRASE = "encryption_passphrase";
   private static final String DETACHED = "detached";
@@ -89,7 +89,7 @@ public final class BackupCommand {
         null);
   }
 
-  /** The statement with the values of its parameters, and without its secrets. */
+  /// The statement with the values of its parameters, and without its secrets.
   private static String description(
       JobStatement.Backup backup,
       String uri,

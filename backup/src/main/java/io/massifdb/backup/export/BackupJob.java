@@ -33,10 +33,8 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs a backup: holds the history that it needs, reads the catalog's history, has the nodes export
- * what no checkpoint covers, and publishes the manifest.
- */
+/// Runs a backup: holds the history that it needs, reads the catalog's history, has the nodes
+/// export what no checkpoint covers, and publishes the manifest.
 final class BackupJob implements JobRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupJob.class);
 

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import java.time.Duration;
 import java.util.List;
 
-/** The cluster settings of backups. */
+/// The cluster settings of backups.
 public final class BackupSettings {
   public static final ClusterSetting<Duration> HISTORY_RETENTION =
       ClusterSetting.duration(

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** Finds the databases or tables that BACKUP names. Tables may be of any database. */
+/// Finds the databases or tables that BACKUP names. Tables may be of any database.
 public final class BackupTargetNames {
   private final CatalogSnapshot catalog;
   private final long databaseId;

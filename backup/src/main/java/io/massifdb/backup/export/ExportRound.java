@@ -55,7 +55,7 @@ final class ExportRound {
     this.spec = spec;
   }
 
-  /** Returns what this run and the earlier ones have exported, in key order. */
+  /// Returns what this run and the earlier ones have exported, in key order.
   List<Exported> export(List<ExportPart> parts, Destination destination) {
     for (byte[] entry : run.checkpoints()) {
       if (entry.length > 0) {
@@ -78,7 +78,7 @@ final class ExportRound {
     return done;
   }
 
-  /** A piece lies within one range and between two checkpoints, so files never overlap. */
+  /// A piece lies within one range and between two checkpoints, so files never overlap.
   private Map<Long, List<List<ExportPart>>> piecesByRange(List<ExportPart> parts) {
     Map<Long, List<List<ExportPart>>> pieces = new LinkedHashMap<>();
     for (KeySpan gap : BackupContents.gaps(done)) {
@@ -106,7 +106,7 @@ final class ExportRound {
     return pieces;
   }
 
-  /** Returns when all workers have ended, so that none adds a checkpoint during the next run. */
+  /// Returns when all workers have ended, so that none adds a checkpoint during the next run.
   private void work(Map<NodeId, Deque<List<ExportPart>>> queues) {
     long concurrency = services.settings().get(BackupSettings.NODE_CONCURRENCY);
     List<CompletableFuture<Optional<RuntimeException>>> workers = new ArrayList<>();

@@ -31,7 +31,7 @@ final class PartVersions {
         : ChangeQuery.newest(part.span(), part.from(), spec.end());
   }
 
-  /** Null at the end. */
+  /// Null at the end.
   @Nullable Change next() {
     Change newer = changes.peek();
     Change older = base.peek();

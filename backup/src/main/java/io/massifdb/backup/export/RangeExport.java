@@ -21,12 +21,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes one data file of a backup, on the node that has the rows. It holds a page of versions and
- * the compressed file in memory. Confined to one thread.
- */
+/// Writes one data file of a backup, on the node that has the rows. It holds a page of versions and
+/// the compressed file in memory. Confined to one thread.
 final class RangeExport {
-  /** A slow export ends its file after this time, so that its job has a checkpoint. */
+  /// A slow export ends its file after this time, so that its job has a checkpoint.
   private static final Duration FILE_TIME = Duration.ofSeconds(10);
 
   private final BackupServices services;
@@ -74,7 +72,7 @@ final class RangeExport {
     return new Exported(done, files, List.copyOf(sizes.values()));
   }
 
-  /** Returns the key before which it stopped; null if the part is done. */
+  /// Returns the key before which it stopped; null if the part is done.
   private @Nullable Key export(ExportPart part) {
     PartVersions versions = new PartVersions(services.history().changes(), part, spec);
     long rows = 0;

@@ -29,7 +29,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** SHOW BACKUPS and SHOW BACKUP. */
+/// SHOW BACKUPS and SHOW BACKUP.
 public final class ShowBackupCommand {
   private static final String CHECK_FILES = "check_files";
 

@@ -7,11 +7,9 @@ import io.massifdb.kvapi.Timestamp;
 import java.time.Instant;
 import java.util.List;
 
-/**
- * A full backup and incremental ones, each of which begins where the one before it ends.
- *
- * @param manifests the full backup first
- */
+/// A full backup and incremental ones, each of which begins where the one before it ends.
+///
+/// @param manifests the full backup first
 public record BackupChain(List<Manifest> manifests) {
   public BackupChain {
     manifests = List.copyOf(manifests);
@@ -25,12 +23,12 @@ public record BackupChain(List<Manifest> manifests) {
     return manifests.getLast();
   }
 
-  /** The first moment that can be restored. */
+  /// The first moment that can be restored.
   public Timestamp from() {
     return manifests.getFirst().end();
   }
 
-  /** The last moment that can be restored. */
+  /// The last moment that can be restored.
   public Timestamp to() {
     return last().end();
   }

@@ -41,7 +41,7 @@ public final class BackupCollection {
     return indexed(INDEX).map(List::getFirst).distinct().sorted().toList();
   }
 
-  /** The backups of a chain, oldest first. */
+  /// The backups of a chain, oldest first.
   public List<String> backups(String chain) {
     return indexed(INDEX + "/" + chain).map(List::getLast).sorted().toList();
   }
@@ -135,7 +135,7 @@ public final class BackupCollection {
         (file + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Deletes what failed attempts have left in the folder of a published backup. */
+  /// Deletes what failed attempts have left in the folder of a published backup.
   public void removeStrayFiles(Manifest manifest) {
     Set<String> needed = new HashSet<>(List.of(manifestFile(manifest.chain(), manifest.name())));
     manifest.files().forEach(file -> needed.add(file.name()));

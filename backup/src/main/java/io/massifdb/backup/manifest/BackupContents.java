@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Decides from the history of the catalog which descriptors and keys belong in a backup. */
+/// Decides from the history of the catalog which descriptors and keys belong in a backup.
 public final class BackupContents {
   private BackupContents() {}
 

@@ -16,7 +16,7 @@ import java.util.Objects;
 public final class BackupJobCodec {
   private BackupJobCodec() {}
 
-  /** Asks a node to export the parts, which are in key order. */
+  /// Asks a node to export the parts, which are in key order.
   public record Export(BackupSpec spec, List<ExportPart> parts) {}
 
   /// Asks a node whether it can see the file, and for which of the ranges it holds the lease.

@@ -36,7 +36,7 @@ public record BackupScope(Kind kind, List<Long> ids) {
     ids = List.copyOf(new TreeSet<>(ids));
   }
 
-  /** Whether the backup has the object's content, and not just its definition. */
+  /// Whether the backup has the object's content, and not just its definition.
   public boolean holds(Descriptor descriptor) {
     return switch (kind) {
       case CLUSTER -> true;

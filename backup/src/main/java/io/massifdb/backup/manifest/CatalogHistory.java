@@ -11,15 +11,11 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The descriptors at the first moment that a backup covers, and their changes up to its end.
- *
- * @param revisions ordered by time
- */
+/// The descriptors at the first moment that a backup covers, and their changes up to its end.
+///
+/// @param revisions ordered by time
 public record CatalogHistory(List<Revision> revisions) {
-  /**
-   * @param descriptor null if the object was dropped
-   */
+  /// @param descriptor null if the object was dropped
   public record Revision(long id, Timestamp at, @Nullable Descriptor descriptor) {}
 
   public CatalogHistory {
@@ -43,7 +39,7 @@ public record CatalogHistory(List<Revision> revisions) {
     return catalog;
   }
 
-  /** Every version of every object, oldest first. */
+  /// Every version of every object, oldest first.
   public List<Descriptor> descriptors() {
     return revisions.stream().map(Revision::descriptor).filter(Objects::nonNull).toList();
   }

@@ -1,7 +1,6 @@
-/**
- * What a backup is made of: a collection holds chains, a chain is a full backup and its incremental
- * ones, and each has a manifest. Read {@link io.massifdb.backup.manifest.BackupCollection} first.
- */
+/// What a backup is made of: a collection holds chains, a chain is a full backup and its
+/// incremental ones, and each has a manifest. Read [io.massifdb.backup.manifest.BackupCollection]
+/// first.
 @NullMarked
 package io.massifdb.backup.manifest;
 

@@ -51,7 +51,7 @@ final class Publishing {
     this.ids = ids;
   }
 
-  /** Returns the catalog with the restored objects; throws if they do not fit into it now. */
+  /// Returns the catalog with the restored objects; throws if they do not fit into it now.
   Restoration check() {
     Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
     try {

@@ -134,7 +134,7 @@ public final class RestoreRunner implements JobRunner {
     changeSplitPoints(() -> restore.ranges().unsplitAll(new KeySpan(start, end)));
   }
 
-  /** A range refuses only while it is busy or unavailable, so the job tries again. */
+  /// A range refuses only while it is busy or unavailable, so the job tries again.
   private static void changeSplitPoints(Runnable change) {
     try {
       change.run();
@@ -143,7 +143,7 @@ public final class RestoreRunner implements JobRunner {
     }
   }
 
-  /** Stores the statistics late, since those of a table that no catalog has are soon removed. */
+  /// Stores the statistics late, since those of a table that no catalog has are soon removed.
   private List<Long> analyze(JobRun run, Selection selection, IdMap ids, CatalogSnapshot restored) {
     SortedMap<Long, TableStatistics> sampled = new TreeMap<>();
     for (TableDescriptor old : selection.storedTables()) {

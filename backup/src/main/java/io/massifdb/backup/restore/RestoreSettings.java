@@ -3,7 +3,7 @@ package io.massifdb.backup.restore;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import java.util.List;
 
-/** The cluster settings of RESTORE. */
+/// The cluster settings of RESTORE.
 public final class RestoreSettings {
   public static final ClusterSetting<Long> PIECE_SIZE =
       ClusterSetting.bytes(

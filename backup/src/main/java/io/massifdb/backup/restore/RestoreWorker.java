@@ -40,7 +40,7 @@ final class RestoreWorker {
   /// The question is a task. The answer is its [Loaded] counts, or empty if it failed.
   static final String TASK = "restore task";
 
-  /** The answer is one byte if the node wants tasks, else empty. */
+  /// The answer is one byte if the node wants tasks, else empty.
   static final String READY = "restore ready";
 
   private static final Logger LOG = LoggerFactory.getLogger(RestoreWorker.class);

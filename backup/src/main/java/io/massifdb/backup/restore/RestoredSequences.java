@@ -44,9 +44,7 @@ final class RestoredSequences {
   private final CatalogSnapshot restored;
   private final Runnable cancelled;
 
-  /**
-   * @param restored the catalog that will be published; the rows are in place
-   */
+  /// @param restored the catalog that will be published; the rows are in place
   RestoredSequences(
       TransactionCoordinator transactions,
       SequenceStore sequences,

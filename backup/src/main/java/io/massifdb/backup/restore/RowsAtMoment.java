@@ -19,11 +19,9 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Merges the files of a task: for each key the newest version at or before the moment, unless that
- * is a deletion. It holds one file at a time, however long the chain is; files that overlap go
- * through a sorter, which spills to disk.
- */
+/// Merges the files of a task: for each key the newest version at or before the moment, unless that
+/// is a deletion. It holds one file at a time, however long the chain is; files that overlap go
+/// through a sorter, which spills to disk.
 final class RowsAtMoment {
   private final RestoreTask task;
   private final KeySpan span;
@@ -87,7 +85,7 @@ final class RowsAtMoment {
     newest.flush();
   }
 
-  /** The timestamp, then 1 and the value unless it is a deletion. */
+  /// The timestamp, then 1 and the value unless it is a deletion.
   private static byte[] packed(DataEntry entry) {
     byte[] value = entry.value();
     ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES + (value == null ? 0 : 1 + value.length));

@@ -16,12 +16,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.Map;
 
-/** The moments that a cron expression names, in UTC. */
+/// The moments that a cron expression names, in UTC.
 interface Recurrence {
   /// Returns the first moment after `millis`, in milliseconds since 1970.
   long after(long millis);
 
-  /** Takes the five fields of Unix's cron, a word such as {@code @daily}, or {@code @every 90m}. */
+  /// Takes the five fields of Unix's cron, a word such as `@daily`, or `@every 90m`.
   static Recurrence parse(String text) {
     String lower = text.strip().toLowerCase(Locale.ROOT);
     try {

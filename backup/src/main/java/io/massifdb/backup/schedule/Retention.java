@@ -78,7 +78,7 @@ final class Retention {
     }
   }
 
-  /** Whether the chain's full backup has its manifest, and its data files at their sizes. */
+  /// Whether the chain's full backup has its manifest, and its data files at their sizes.
   private boolean isInPlace(String chain) {
     try {
       var _ = collection.resolve(chain);

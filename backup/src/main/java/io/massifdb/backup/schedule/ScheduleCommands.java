@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** Runs one statement about schedules, once it is authorized. */
+/// Runs one statement about schedules, once it is authorized.
 public final class ScheduleCommands {
   private static final int NAME_LENGTH_MAX = 63;
 
@@ -98,7 +98,9 @@ public final class ScheduleCommands {
     if (name.matches("[0-9]*") || name.length() > NAME_LENGTH_MAX) {
       throw new SqlException(
           SqlState.INVALID_NAME,
-          "the name of a schedule has 1 to " + NAME_LENGTH_MAX + " characters, and must not be a number");
+          "the name of a schedule has 1 to "
+              + NAME_LENGTH_MAX
+              + " characters, and must not be a number");
     }
     return name;
   }
@@ -120,7 +122,7 @@ public final class ScheduleCommands {
     }
   }
 
-  /** Returns whether the schedule was still there. */
+  /// Returns whether the schedule was still there.
   private boolean apply(JobStatement.ControlSchedule.Verb action, long id) {
     return switch (action) {
       case PAUSE -> store.update(id, (_, state) -> state.withPaused(true)).isPresent();

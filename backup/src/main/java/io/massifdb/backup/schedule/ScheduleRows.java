@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A schedule as SHOW SCHEDULES and CREATE SCHEDULE show it. */
+/// A schedule as SHOW SCHEDULES and CREATE SCHEDULE show it.
 final class ScheduleRows {
   static final List<Column> COLUMNS =
       List.of(

@@ -172,9 +172,7 @@ final class ScheduleRunner {
     return services.backups().plan(request(schedule, scope, null), services);
   }
 
-  /**
-   * @param chain null for a full backup
-   */
+  /// @param chain null for a full backup
   private static BackupRequest request(
       Schedule schedule, BackupScope scope, @Nullable String chain) {
     Schedule.Task task = schedule.task();

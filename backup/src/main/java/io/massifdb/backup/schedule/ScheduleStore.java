@@ -32,7 +32,7 @@ public final class ScheduleStore {
   public enum Folders {
     /// The complete chains of a schedule with a retention time.
     CHAINS(0x49),
-    /** Backups whose job did not succeed. */
+    /// Backups whose job did not succeed.
     LEFTOVERS(0x4A);
 
     private final int tag;
@@ -86,7 +86,7 @@ public final class ScheduleStore {
     }
   }
 
-  /** Returns false if another schedule has the name. */
+  /// Returns false if another schedule has the name.
   public boolean create(Schedule schedule) {
     return transactions.write(transaction -> {
       for (Schedule other : all(transaction)) {

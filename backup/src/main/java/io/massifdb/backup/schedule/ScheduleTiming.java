@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The times that CREATE SCHEDULE names, checked, and with their defaults. */
+/// The times that CREATE SCHEDULE names, checked, and with their defaults.
 record ScheduleTiming(Schedule.Timing timing, long firstRunMillis) {
   private static final String FIRST_RUN = "first_run";
   private static final String RETENTION = "retention";

@@ -68,7 +68,7 @@ public final class Schedules implements AutoCloseable {
     }
   }
 
-  /** Advances in the background each schedule that is due or has a job. */
+  /// Advances in the background each schedule that is due or has a job.
   public void round() {
     for (Schedule schedule : store.all()) {
       boolean busy =

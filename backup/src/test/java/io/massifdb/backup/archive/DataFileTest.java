@@ -135,7 +135,7 @@ class DataFileTest {
     assertThat(first).doesNotContain(new String(stored(NAME), 500, 16, ISO_8859_1));
   }
 
-  /** Whoever can write to the storage can also make the checksum fit. */
+  /// Whoever can write to the storage can also make the checksum fit.
   @ParameterizedTest
   @MethodSource("seals")
   void changesBehindARightChecksumGiveAnErrorAndNoCrash(Seal seal) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RecurrenceTest {
-  /** A Friday. */
+  /// A Friday.
   private static final long START = Instant.parse("2027-01-01T10:15:00.500Z").toEpochMilli();
 
   @ParameterizedTest

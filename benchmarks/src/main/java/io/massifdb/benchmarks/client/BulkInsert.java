@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Fills a table by INSERTs of many rows, on a connection with autocommit. */
+/// Fills a table by INSERTs of many rows, on a connection with autocommit.
 public final class BulkInsert {
   private static final int ROWS_PER_INSERT = 250;
 
@@ -19,7 +19,7 @@ public final class BulkInsert {
     this.table = table;
   }
 
-  /** A null with its type, one of {@link java.sql.Types}. */
+  /// A null with its type, one of [java.sql.Types].
   public record Null(int type) {}
 
   public void add(Object... row) throws SQLException {
@@ -29,7 +29,7 @@ public final class BulkInsert {
     }
   }
 
-  /** To be called after the last row. */
+  /// To be called after the last row.
   public void flush() throws SQLException {
     if (rows.isEmpty()) {
       return;

@@ -15,9 +15,9 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.ServiceLoader;
 
-/** A server's JDBC URL with the driver that takes it. The password comes from the environment. */
+/// A server's JDBC URL with the driver that takes it. The password comes from the environment.
 public record Endpoint(Driver driver, String url, String user) {
-  /** Looks for the driver in the jars, or among those that come with MassifDB if none is named. */
+  /// Looks for the driver in the jars, or among those that come with MassifDB if none is named.
   public static Endpoint of(String url, String user, List<Path> jars)
       throws SQLException, MalformedURLException {
     if (jars.isEmpty()) {
@@ -69,7 +69,7 @@ public record Endpoint(Driver driver, String url, String user) {
     }
   }
 
-  /** Whether the server is PostgreSQL or MassifDB, which have ANALYZE. */
+  /// Whether the server is PostgreSQL or MassifDB, which have ANALYZE.
   public static boolean speaksPostgres(Connection connection) throws SQLException {
     String product = connection.getMetaData().getDatabaseProductName();
     return product.equals("PostgreSQL") || product.startsWith("Massif");

@@ -3,14 +3,14 @@ package io.massifdb.benchmarks.client;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** Runs a transaction again when the server rolled it back for a conflict. */
+/// Runs a transaction again when the server rolled it back for a conflict.
 public final class Retries {
-  /** A transaction that fails this often in a row shows a livelock. */
+  /// A transaction that fails this often in a row shows a livelock.
   private static final int ATTEMPTS_MAX = 10_000;
 
   private Retries() {}
 
-  /** One attempt, its commit included. */
+  /// One attempt, its commit included.
   public interface Attempt<T> {
     T run() throws SQLException;
   }
@@ -32,7 +32,7 @@ public final class Retries {
     }
   }
 
-  /** Not 40003: that transaction may have committed. */
+  /// Not 40003: that transaction may have committed.
   private static boolean isConflict(SQLException failure) {
     return "40001".equals(failure.getSQLState()) || "40P01".equals(failure.getSQLState());
   }

@@ -14,22 +14,20 @@ import io.massifdb.benchmarks.tpcc.Scale;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * A load of the comparison.
- *
- * @param aim the ratio to PostgreSQL that MassifDB should reach with spread clients, or NaN
- */
+/// A load of the comparison.
+///
+/// @param aim the ratio to PostgreSQL that MassifDB should reach with spread clients, or NaN
 record Case(String name, String label, Stage stage, double aim, Subject subject) {
   private static final double NO_AIM = Double.NaN;
 
-  /** The loads of a stage are all loaded, then all warmed up, then measured. */
+  /// The loads of a stage are all loaded, then all warmed up, then measured.
   enum Stage {
     TRANSACTIONS,
-    /** On one connection. */
+    /// On one connection.
     QUERIES,
-    /** Last, since they leave the servers with work for a long time. */
+    /// Last, since they leave the servers with work for a long time.
     WRITES,
-    /** On one connection. */
+    /// On one connection.
     DEFINITIONS;
 
     boolean hasOneClient() {
@@ -37,7 +35,7 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
     }
   }
 
-  /** Those that run unless others are named, with a {@code shrink}th of their rows. */
+  /// Those that run unless others are named, with a `shrink`th of their rows.
   static List<Case> standard(int warehouses, int shrink) {
     int rows = 100_000 / shrink;
     int grouped = 1_000_000 / shrink;
@@ -113,7 +111,7 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
             new RestoreLoad(RestoreLoad.Step.SCHEMA, 300 / shrink)));
   }
 
-  /** Those that run only when they are named. */
+  /// Those that run only when they are named.
   static List<Case> further() {
     return List.of(
         new Case(

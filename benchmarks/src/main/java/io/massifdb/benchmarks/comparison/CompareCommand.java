@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload compare}: MassifDB and PostgreSQL, both running, in turns. */
+/// `massif workload compare`: MassifDB and PostgreSQL, both running, in turns.
 @Command(
     name = "compare",
     description =
@@ -121,7 +121,7 @@ public final class CompareCommand implements Callable<Integer> {
       description = "file to which the table goes as well")
   private @Nullable Path out;
 
-  /** For the command line. */
+  /// For the command line.
   public CompareCommand() {}
 
   @Override

@@ -9,26 +9,24 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
-/** Takes loads through their steps on both systems. A load that fails is left out from then on. */
+/// Takes loads through their steps on both systems. A load that fails is left out from then on.
 final class Comparison {
-  /** What a window leaves to do in the background is not to run into the other system's. */
+  /// What a window leaves to do in the background is not to run into the other system's.
   private static final Duration REST = Duration.ofMillis(100);
 
-  /** PostgreSQL compiles nothing; it needs only its caches filled. */
+  /// PostgreSQL compiles nothing; it needs only its caches filled.
   private static final Duration CACHE_WARM_UP = Duration.ofMillis(500);
 
-  /** The servers of one system, with the addresses that clients use. */
+  /// The servers of one system, with the addresses that clients use.
   record Servers(String name, List<Endpoint> endpoints, Meter meter) {
     Servers atOneNode() {
       return new Servers(name, List.of(endpoints.getFirst()), meter);
     }
   }
 
-  /**
-   * How long all takes.
-   *
-   * @param settling for the leases to follow the clients to one node
-   */
+  /// How long all takes.
+  ///
+  /// @param settling for the leases to follow the clients to one node
   record Timing(int windows, Duration window, Duration warmUp, Duration settling) {}
 
   private interface Step {
@@ -50,7 +48,7 @@ final class Comparison {
     this.timing = timing;
   }
 
-  /** Spread clients come first: leases that have followed clients to one node stay there. */
+  /// Spread clients come first: leases that have followed clients to one node stay there.
   void run(List<Row> all) throws InterruptedException {
     for (Case.Stage stage : Case.Stage.values()) {
       List<Row> rows = all.stream().filter(row -> row.load.stage() == stage).toList();
@@ -143,7 +141,7 @@ final class Comparison {
     return pass;
   }
 
-  /** Rates of wrong results are worth nothing. */
+  /// Rates of wrong results are worth nothing.
   private void verify(Row row) throws SQLException {
     try {
       row.load.subject().verify(on(theirs).endpoints.getFirst());

@@ -2,7 +2,7 @@ package io.massifdb.benchmarks.comparison;
 
 import org.jspecify.annotations.Nullable;
 
-/** What a server spends, in the order of the table's columns. */
+/// What a server spends, in the order of the table's columns.
 enum Cost {
   PROCESSOR("CPU µs", null, 1),
   ALLOCATED("allocated kB", "massif_allocated_bytes_total", 1000),
@@ -15,10 +15,10 @@ enum Cost {
 
   final String heading;
 
-  /** Null for what the operating system counts. */
+  /// Null for what the operating system counts.
   final @Nullable String metric;
 
-  /** So many of what is counted make one in the table. */
+  /// So many of what is counted make one in the table.
   final int unit;
 
   Cost(String heading, @Nullable String metric, int unit) {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.HdrHistogram.Histogram;
 
-/** The windows of one load on one system. */
+/// The windows of one load on one system.
 final class Figures {
   static final String HEADER = "load\tconnections\tmedian/s\tmin/s\tmax/s\tp50 ms\tp99 ms\tretries";
 
@@ -18,7 +18,7 @@ final class Figures {
     latencyMicros.add(window.latencyMicros());
   }
 
-  /** Units per second of each window, ascending. */
+  /// Units per second of each window, ascending.
   List<Double> rates() {
     return windows.stream().map(Window::perSecond).sorted().toList();
   }
@@ -28,7 +28,7 @@ final class Figures {
     return (sorted.get(sorted.size() / 2) + sorted.get((sorted.size() - 1) / 2)) / 2;
   }
 
-  /** NaN if it is not known, as all that follow. */
+  /// NaN if it is not known, as all that follow.
   double latencyMillis(double percentile) {
     return latencyMicros.getTotalCount() == 0
         ? Double.NaN

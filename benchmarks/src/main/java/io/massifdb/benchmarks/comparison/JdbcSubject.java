@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.HdrHistogram.Histogram;
 
-/** A load run by threads of this process. Any failure but a conflict ends the measurement. */
+/// A load run by threads of this process. Any failure but a conflict ends the measurement.
 record JdbcSubject(Load load) implements Subject {
   @Override
   public String tables() {
@@ -52,12 +52,12 @@ record JdbcSubject(Load load) implements Subject {
     }
   }
 
-  /** They keep their connections and prepared statements from one window to the next. */
+  /// They keep their connections and prepared statements from one window to the next.
   private static final class Threads implements Clients {
     private final List<Connection> connections = new ArrayList<>();
     private final List<Load.Operation> operations = new ArrayList<>();
 
-    /** Each client finishes what it began, and its rate is over its own time. */
+    /// Each client finishes what it began, and its rate is over its own time.
     @Override
     public Window run(Duration length, Meter meter) throws Exception {
       Meter.Reading start = meter.start();

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload measure}: the loads of the comparison against one server. */
+/// `massif workload measure`: the loads of the comparison against one server.
 @Command(
     name = "measure",
     description = "Short measurements of several loads, one line of figures for each.",
@@ -68,7 +68,7 @@ public final class MeasureCommand implements Callable<Integer> {
   @Option(names = "--out", description = "file to which the lines go as well")
   private @Nullable Path out;
 
-  /** For the command line. */
+  /// For the command line.
   public MeasureCommand() {}
 
   private record Planned(Load load, List<Integer> connections) {}
@@ -112,9 +112,7 @@ public final class MeasureCommand implements Callable<Integer> {
     return known;
   }
 
-  /**
-   * Warms both sides up with several clients, so that the figure of one client is not a cold one.
-   */
+  /// Warms both sides up with several clients, so that the figure of one client is not a cold one.
   private void measure(String name, Planned planned) throws Exception {
     List<Endpoint> endpoints = List.of(Endpoint.of(url, user, List.of()));
     Subject subject = new JdbcSubject(planned.load());

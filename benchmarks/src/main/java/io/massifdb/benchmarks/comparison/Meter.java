@@ -14,23 +14,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Reads what the servers of one system spend: from Linux's /proc for the processes and their
- * children, and from the /metrics of MassifDB's nodes.
- */
+/// Reads what the servers of one system spend: from Linux's /proc for the processes and their
+/// children, and from the /metrics of MassifDB's nodes.
 record Meter(List<Long> processes, List<URI> metrics) {
   static final Meter NONE = new Meter(List.of(), List.of());
 
-  /** Linux reports times in hundredths of a second, whatever its own tick is. */
+  /// Linux reports times in hundredths of a second, whatever its own tick is.
   private static final int MICROS_PER_TICK = 10_000;
 
   private static final int PATIENCE_MILLIS = 10_000;
 
-  /** The counters, and when they were read. */
+  /// The counters, and when they were read.
   static final class Reading {
     private final Map<Cost, Double> totals = new EnumMap<>(Cost.class);
 
-    /** By thread, since a thread's count ends with it. */
+    /// By thread, since a thread's count ends with it.
     private final Map<Path, Long> wakeUps = new HashMap<>();
 
     private long metricsNanos;
@@ -52,7 +50,7 @@ record Meter(List<Long> processes, List<URI> metrics) {
       return spent;
     }
 
-    /** For clients that go on while the counters are read: the rates of spending, times seconds. */
+    /// For clients that go on while the counters are read: the rates of spending, times seconds.
     Map<Cost, Double> since(Reading earlier, long seconds) {
       Map<Cost, Double> spent = since(earlier);
       long metrics = metricsNanos - earlier.metricsNanos;
@@ -63,7 +61,7 @@ record Meter(List<Long> processes, List<URI> metrics) {
     }
   }
 
-  /** The processes last, so that answering for /metrics is not charged to the window. */
+  /// The processes last, so that answering for /metrics is not charged to the window.
   Reading start() throws IOException {
     Reading reading = new Reading();
     readMetrics(reading);

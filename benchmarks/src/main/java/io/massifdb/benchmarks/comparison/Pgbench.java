@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The TPC-B-like script that is built into pgbench 15, with prepared statements. */
+/// The TPC-B-like script that is built into pgbench 15, with prepared statements.
 final class Pgbench extends Tool {
   private static final Pattern PROGRESS =
       Pattern.compile("^progress: .* (?<done>[\\d.]+) tps, .* (?<retries>\\d+) retries");
@@ -20,7 +20,7 @@ final class Pgbench extends Tool {
   private final String schema;
   private final boolean split;
 
-  /** With {@code split}, each table of MassifDB gets a range of its own. */
+  /// With `split`, each table of MassifDB gets a range of its own.
   Pgbench(int scale, String schema, boolean split) {
     this.schema = schema;
     this.split = split;

@@ -2,9 +2,9 @@ package io.massifdb.benchmarks.comparison;
 
 import org.jspecify.annotations.Nullable;
 
-/** What came out of one load. The figures of a pass are null until it has ended well. */
+/// What came out of one load. The figures of a pass are null until it has ended well.
 final class Row {
-  /** Windows that alternated. */
+  /// Windows that alternated.
   record Pass(Figures theirs, Figures ours) {
     double ratio() {
       return ours.median() / theirs.median();

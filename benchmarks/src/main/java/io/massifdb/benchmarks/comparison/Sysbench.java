@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 
-/**
- * A script of sysbench 1.0 on one table, with uniform keys: with its default, PostgreSQL stands
- * still for a second at each deadlock, which is half of a window.
- */
+/// A script of sysbench 1.0 on one table, with uniform keys: with its default, PostgreSQL stands
+/// still for a second at each deadlock, which is half of a window.
 final class Sysbench extends Tool {
   private static final Pattern PROGRESS =
       Pattern.compile("^\\[ \\d+s ].* tps: (?<done>[\\d.]+) .* err/s: (?<retries>[\\d.]+)");

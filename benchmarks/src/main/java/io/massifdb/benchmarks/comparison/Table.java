@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The results of a comparison as Markdown. */
+/// The results of a comparison as Markdown.
 final class Table {
   private static final String NONE = "–";
 
@@ -58,7 +58,7 @@ final class Table {
     }
   }
 
-  /** A query's parallel workers end with it, and nobody keeps their wake-ups. */
+  /// A query's parallel workers end with it, and nobody keeps their wake-ups.
   private void line(
       String load, String system, Figures figures, String ratio, String aim, boolean hasWorkers) {
     List<String> cells = new ArrayList<>();
@@ -86,7 +86,7 @@ final class Table {
     return Double.isNaN(aim) ? NONE : BigDecimal.valueOf(aim).stripTrailingZeros().toPlainString();
   }
 
-  /** Only nothing at all is 0. */
+  /// Only nothing at all is 0.
   static String number(double value) {
     if (!Double.isFinite(value)) {
       return NONE;

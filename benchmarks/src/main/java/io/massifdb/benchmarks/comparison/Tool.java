@@ -14,18 +14,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A load made by another program, which prints a line of progress each second. A window begins at
- * its first line, when it has connected and prepared, and lasts whole seconds.
- */
+/// A load made by another program, which prints a line of progress each second. A window begins at
+/// its first line, when it has connected and prepared, and lasts whole seconds.
 abstract class Tool implements Subject {
-  /** The clients are dealt to as many processes for every system, since each knows one host. */
+  /// The clients are dealt to as many processes for every system, since each knows one host.
   private static final int PROCESSES = 3;
 
   private static final Duration LOAD_PATIENCE = Duration.ofMinutes(10);
   private static final Duration RUN_PATIENCE = Duration.ofMinutes(1);
 
-  /** Where to connect, as a JDBC URL with one host says. */
+  /// Where to connect, as a JDBC URL with one host says.
   record Address(String host, int port, String database, String user) {
     static Address of(Endpoint endpoint) {
       URI uri = URI.create(endpoint.url().substring("jdbc:".length()));
@@ -37,12 +35,12 @@ abstract class Tool implements Subject {
     }
   }
 
-  /** The commands that make the tables anew. */
+  /// The commands that make the tables anew.
   abstract List<List<String>> loadCommands(Address address);
 
   abstract List<String> runCommand(Address address, int clients, long seconds);
 
-  /** Finds a line of progress, with the groups {@code done} and {@code retries} of that second. */
+  /// Finds a line of progress, with the groups `done` and `retries` of that second.
   abstract Pattern progress();
 
   @Override
@@ -139,7 +137,7 @@ abstract class Tool implements Subject {
       }
     }
 
-    /** Fails at the first error: pgbench would go on with the clients that are left. */
+    /// Fails at the first error: pgbench would go on with the clients that are left.
     private @Nullable String read() throws IOException {
       String line = output.readLine();
       if (line != null && !line.isBlank()) {

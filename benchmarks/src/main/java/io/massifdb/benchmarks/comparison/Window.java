@@ -3,12 +3,10 @@ package io.massifdb.benchmarks.comparison;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/**
- * What clients did in one stretch of time, and what it cost the servers.
- *
- * @param latencyMicros empty if the client does not tell
- * @param costs without those that cannot be had
- */
+/// What clients did in one stretch of time, and what it cost the servers.
+///
+/// @param latencyMicros empty if the client does not tell
+/// @param costs without those that cannot be had
 record Window(
     double perSecond,
     double units,

@@ -8,12 +8,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.ThreadLocalRandom;
 
-/**
- * Transfers: two locked reads in the order of the keys, two updates, commit; five round trips of
- * the client. With ten accounts nearly every transfer waits for another.
- *
- * @param serializable false: the isolation level that the server has by default
- */
+/// Transfers: two locked reads in the order of the keys, two updates, commit; five round trips of
+/// the client. With ten accounts nearly every transfer waits for another.
+///
+/// @param serializable false: the isolation level that the server has by default
 public record BankLoad(int accounts, boolean serializable) implements Load {
   static final long FIRST_BALANCE = 1000;
 

@@ -8,12 +8,12 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Rows loaded 128 to a transaction, their keys ascending in each client's part. */
+/// Rows loaded 128 to a transaction, their keys ascending in each client's part.
 public final class BatchLoad implements Load {
   private static final int ROWS = 128;
   private static final long KEYS_PER_CLIENT = 1L << 32;
 
-  /** How the rows of one transaction are sent. */
+  /// How the rows of one transaction are sent.
   public enum Form {
     ONE_INSERT,
     JDBC_BATCH

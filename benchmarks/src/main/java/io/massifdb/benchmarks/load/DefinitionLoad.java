@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** CREATE TABLE, two CREATE INDEX, INSERT, DROP TABLE, as a migration or a test suite does. */
+/// CREATE TABLE, two CREATE INDEX, INSERT, DROP TABLE, as a migration or a test suite does.
 public final class DefinitionLoad implements Load {
   private final AtomicLong clients = new AtomicLong();
 

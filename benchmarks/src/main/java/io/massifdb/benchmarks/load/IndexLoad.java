@@ -7,14 +7,14 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Reads of a row by a secondary index that is not declared unique and does not cover the query. */
+/// Reads of a row by a secondary index that is not declared unique and does not cover the query.
 public record IndexLoad(int rows) implements Load {
   @Override
   public String tables() {
     return "measure_indexed";
   }
 
-  /** Different for each key, and in another order. */
+  /// Different for each key, and in another order.
   private static long tag(long key) {
     return (key * 0x9E3779B97F4A7C15L) >>> 1;
   }

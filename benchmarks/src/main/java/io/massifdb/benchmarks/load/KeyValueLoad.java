@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Reads of a row by its key, or updates of one, each its own transaction and prepared. */
+/// Reads of a row by its key, or updates of one, each its own transaction and prepared.
 public record KeyValueLoad(boolean updates, int rows) implements Load {
   @Override
   public String tables() {

@@ -4,26 +4,24 @@ import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** What is measured: tables to begin with, and what one client does over and over. */
+/// What is measured: tables to begin with, and what one client does over and over.
 public interface Load {
-  /** Names its tables. Loads that give the same name share them, and one prepares for all. */
+  /// Names its tables. Loads that give the same name share them, and one prepares for all.
   String tables();
 
-  /** Makes the tables anew. */
+  /// Makes the tables anew.
   void prepare(Endpoint endpoint) throws SQLException, InterruptedException;
 
-  /** The work of one client with a connection of its own. */
+  /// The work of one client with a connection of its own.
   Operation client(Connection connection) throws SQLException;
 
-  /** Whether what must hold afterwards does. */
+  /// Whether what must hold afterwards does.
   default void verify(Connection connection) throws SQLException {}
 
-  /** One unit of work, whole: its transaction included. */
+  /// One unit of work, whole: its transaction included.
   interface Operation extends AutoCloseable {
-    /**
-     * Does it once and tells how many units it counts for. A conflict is rolled back and tried
-     * again by the caller.
-     */
+    /// Does it once and tells how many units it counts for. A conflict is rolled back and tried
+    /// again by the caller.
     int run() throws SQLException;
 
     @Override

@@ -6,20 +6,18 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/**
- * A query over all rows of a table, whose groups each begin with their count.
- *
- * @param tables the large table, which has {@code rows} rows and refers to {@code parents} values
- */
+/// A query over all rows of a table, whose groups each begin with their count.
+///
+/// @param tables the large table, which has `rows` rows and refers to `parents` values
 public record QueryLoad(String tables, int rows, int parents, boolean joins) implements Load {
   private static final int ROWS_PER_INSERT = 50_000;
 
-  /** Into 1,000 groups. */
+  /// Into 1,000 groups.
   public static QueryLoad grouping(int rows) {
     return new QueryLoad("measure_facts", rows, 1000, false);
   }
 
-  /** With a table of a quarter of the rows, into 25 groups. */
+  /// With a table of a quarter of the rows, into 25 groups.
   public static QueryLoad join(int rows) {
     return new QueryLoad("measure_lines", rows, rows / 4, true);
   }

@@ -7,7 +7,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Scans of 100 neighbouring rows of the table of {@link KeyValueLoad}. */
+/// Scans of 100 neighbouring rows of the table of [KeyValueLoad].
 public record RangeLoad(int rows) implements Load {
   private static final int LENGTH = 100;
 

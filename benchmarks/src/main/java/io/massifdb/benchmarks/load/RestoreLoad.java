@@ -11,19 +11,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/** One of the steps by which a dump is loaded. */
+/// One of the steps by which a dump is loaded.
 public final class RestoreLoad implements Load {
   private static final String COLUMNS = "id int, a int, b text";
 
-  /** What is measured. */
+  /// What is measured.
   public enum Step {
-    /**
-     * Tables with an added primary key and an index, each statement in a transaction of its own.
-     */
+    /// Tables with an added primary key and an index, each statement in a transaction of its own.
     SCHEMA,
-    /** Rows into an empty table that exists. */
+    /// Rows into an empty table that exists.
     COPY,
-    /** An index over a filled table. */
+    /// An index over a filled table.
     INDEX
   }
 
@@ -31,7 +29,7 @@ public final class RestoreLoad implements Load {
   private final int units;
   private final AtomicInteger runs = new AtomicInteger();
 
-  /** The units are tables for {@link Step#SCHEMA}, and rows otherwise. */
+  /// The units are tables for [Step#SCHEMA], and rows otherwise.
   public RestoreLoad(Step step, int units) {
     this.step = step;
     this.units = units;

@@ -7,7 +7,7 @@ import java.sql.Statement;
 import java.util.StringJoiner;
 import java.util.function.LongFunction;
 
-/** Makes and fills tables. */
+/// Makes and fills tables.
 final class Tables {
   private static final int ROWS_PER_INSERT = 500;
 

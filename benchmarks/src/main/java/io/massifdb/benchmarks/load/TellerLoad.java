@@ -9,7 +9,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** The transaction of pgbench over JDBC, for where that program is not at hand. */
+/// The transaction of pgbench over JDBC, for where that program is not at hand.
 public final class TellerLoad implements Load {
   private static final int BRANCHES = 10;
   private static final int TELLERS = 100;
@@ -17,7 +17,7 @@ public final class TellerLoad implements Load {
   private final int accounts;
   private final boolean split;
 
-  /** With {@code split}, each table of MassifDB gets a range of its own. */
+  /// With `split`, each table of MassifDB gets a range of its own.
   public TellerLoad(int accounts, boolean split) {
     this.accounts = accounts;
     this.split = split;
@@ -56,7 +56,7 @@ public final class TellerLoad implements Load {
         id -> "(" + id + ", 0, '')");
   }
 
-  /** Puts a border before each table but the history, which was created first. */
+  /// Puts a border before each table but the history, which was created first.
   public static void split(Statement statement, String prefix) throws SQLException {
     try (ResultSet version = statement.executeQuery("SELECT version()")) {
       if (!version.next() || !version.getString(1).contains("MassifDB")) {
@@ -73,7 +73,7 @@ public final class TellerLoad implements Load {
     verify(connection, tables());
   }
 
-  /** Fails unless the four tables with that prefix have the same sum. */
+  /// Fails unless the four tables with that prefix have the same sum.
   public static void verify(Connection connection, String prefix) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet sums =
@@ -125,7 +125,7 @@ SELECT count(DISTINCT total) FROM (
     };
   }
 
-  /** The driver keeps the statement prepared by its text. */
+  /// The driver keeps the statement prepared by its text.
   private void run(Connection connection, String sql, int... parameters) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql.replace("%s", tables()))) {
       for (int i = 0; i < parameters.length; i++) {

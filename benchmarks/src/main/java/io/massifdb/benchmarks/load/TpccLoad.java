@@ -13,7 +13,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The mix of TPC-C without think time. New orders are what counts. */
+/// The mix of TPC-C without think time. New orders are what counts.
 public final class TpccLoad implements Load {
   private static final int LOADERS = 4;
 

@@ -1,4 +1,4 @@
-/** The loads that are measured beside PostgreSQL: their tables, and what one client repeats. */
+/// The loads that are measured beside PostgreSQL: their tables, and what one client repeats.
 @NullMarked
 package io.massifdb.benchmarks.load;
 

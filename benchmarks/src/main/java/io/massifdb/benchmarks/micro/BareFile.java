@@ -14,10 +14,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/**
- * A preallocated file, one thread that writes everything that waits at once and calls fdatasync: no
- * records, no checksums, no index. It begins again at the front when it is full.
- */
+/// A preallocated file, one thread that writes everything that waits at once and calls fdatasync:
+/// no records, no checksums, no index. It begins again at the front when it is full.
 @State(Scope.Benchmark)
 public class BareFile {
   private static final int FILE_BYTES = 16 << 20;
@@ -50,7 +48,7 @@ public class BareFile {
     writer = Thread.ofPlatform().name("bare-file").start(this::run);
   }
 
-  /** Returns when the data is on the disk. */
+  /// Returns when the data is on the disk.
   void append(byte[] data) {
     Semaphore durable = signals.get();
     lock.lock();

@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** Rows and keys to bytes and back: an order line of six columns with a two-column key. */
+/// Rows and keys to bytes and back: an order line of six columns with a two-column key.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -73,7 +73,7 @@ public class CodecBenchmark {
     return RowCodec.decode(layout, row);
   }
 
-  /** What a scan does: two of the columns of each row into vectors. */
+  /// What a scan does: two of the columns of each row into vectors.
   @Benchmark
   @OperationsPerInvocation(ROWS)
   public Vector[] readTwoColumnsPerRow() {

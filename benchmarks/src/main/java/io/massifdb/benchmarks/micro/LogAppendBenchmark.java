@@ -25,12 +25,10 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Durable appends of 200 bytes by 1, 8 and 64 appenders, each of which waits for its own: {@link
- * RaftLogStore} as the nodes use it, RocksDB's {@code put(sync)} into one instance that all share
- * and into one for each appender, and a preallocated file with group commit and nothing else, which
- * is the most that can be had.
- */
+/// Durable appends of 200 bytes by 1, 8 and 64 appenders, each of which waits for its own:
+/// [RaftLogStore] as the nodes use it, RocksDB's `put(sync)` into one instance that all share and
+/// into one for each appender, and a preallocated file with group commit and nothing else, which is
+/// the most that can be had.
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(value = 1, jvmArgsAppend = "-Xmx1g")
@@ -40,7 +38,7 @@ public class LogAppendBenchmark {
   private static final int DATA_BYTES = 200;
   private static final byte[] DATA = new byte[DATA_BYTES];
 
-  /** The log of a store. */
+  /// The log of a store.
   @State(Scope.Benchmark)
   public static class RaftLog {
     private final ScratchDirectory directory = new ScratchDirectory();
@@ -70,7 +68,7 @@ public class LogAppendBenchmark {
     }
   }
 
-  /** One range of the log, with one append at a time, truncated as it goes. */
+  /// One range of the log, with one append at a time, truncated as it goes.
   @State(Scope.Thread)
   public static class RaftAppender {
     private static final long TERM = 1;
@@ -100,7 +98,7 @@ public class LogAppendBenchmark {
     }
   }
 
-  /** What a range has if ranges share no log: nobody's sync serves another. */
+  /// What a range has if ranges share no log: nobody's sync serves another.
   @State(Scope.Thread)
   public static class OwnRocks extends SyncedRocks {}
 

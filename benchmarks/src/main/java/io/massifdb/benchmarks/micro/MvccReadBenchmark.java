@@ -31,10 +31,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/**
- * Reads of 100,000 rows of 100 bytes in RocksDB, flushed to its files and cached, with one version
- * each or ten. {@code engineGet} is the bare lookup of an unversioned key of the same size.
- */
+/// Reads of 100,000 rows of 100 bytes in RocksDB, flushed to its files and cached, with one version
+/// each or ten. `engineGet` is the bare lookup of an unversioned key of the same size.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -98,7 +96,7 @@ public class MvccReadBenchmark {
     return engine.get(Family.META, key(random.nextInt(ROWS)).bytes());
   }
 
-  /** Time per row. */
+  /// Time per row.
   @Benchmark
   @OperationsPerInvocation(ROWS_PER_SCAN)
   public long scanPerRow() {

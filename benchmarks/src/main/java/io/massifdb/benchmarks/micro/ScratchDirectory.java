@@ -8,9 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * A directory for one benchmark, below {@code java.io.tmpdir}: choose the disk to measure by it.
- */
+/// A directory for one benchmark, below `java.io.tmpdir`: choose the disk to measure by it.
 public final class ScratchDirectory {
   private final Path path;
 
@@ -26,7 +24,7 @@ public final class ScratchDirectory {
     return path;
   }
 
-  /** Removes it with all its content. */
+  /// Removes it with all its content.
   public void delete() {
     try (Stream<Path> found = Files.walk(path)) {
       List<Path> deepestFirst = found.sorted(Comparator.reverseOrder()).toList();

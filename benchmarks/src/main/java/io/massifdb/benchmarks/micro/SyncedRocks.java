@@ -10,7 +10,7 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
-/** RocksDB with its own log, synced by every put; RocksDB groups the puts that wait. */
+/// RocksDB with its own log, synced by every put; RocksDB groups the puts that wait.
 @State(Scope.Benchmark)
 public class SyncedRocks {
   private final ScratchDirectory directory = new ScratchDirectory();

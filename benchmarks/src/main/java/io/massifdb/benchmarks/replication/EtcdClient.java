@@ -9,11 +9,9 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
-/**
- * As much of gRPC over HTTP/2 as one {@code KV/Put} after the other on a connection of its own
- * takes, so that no library's overhead is counted against etcd. Header blocks are written without
- * compression state and not read at all: an answer that has a body is a success.
- */
+/// As much of gRPC over HTTP/2 as one `KV/Put` after the other on a connection of its own takes, so
+/// that no library's overhead is counted against etcd. Header blocks are written without
+/// compression state and not read at all: an answer that has a body is a success.
 final class EtcdClient implements LogClient {
   private static final int DATA = 0;
   private static final int HEADERS = 1;
@@ -94,7 +92,7 @@ final class EtcdClient implements LogClient {
     };
   }
 
-  /** Literals that enter no table (RFC 7541, 6.2.2), with names spelled out. */
+  /// Literals that enter no table (RFC 7541, 6.2.2), with names spelled out.
   private static byte[] headers(String authority) {
     ByteArrayOutputStream block = new ByteArrayOutputStream();
     header(block, ":method", "POST");
@@ -114,7 +112,7 @@ final class EtcdClient implements LogClient {
     block.writeBytes(value.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** A PutRequest: fields 1 (key) and 2 (value), behind gRPC's prefix of five bytes. */
+  /// A PutRequest: fields 1 (key) and 2 (value), behind gRPC's prefix of five bytes.
   private static byte[] message(byte[] key, byte[] value) {
     ByteArrayOutputStream request = new ByteArrayOutputStream();
     field(request, 1, key);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload log-load}: proposers against the leader of a replicated log. */
+/// `massif workload log-load`: proposers against the leader of a replicated log.
 @Command(
     name = "log-load",
     description =
@@ -48,7 +48,7 @@ public final class LogLoadCommand implements Callable<Integer> {
   @Option(names = "--warm-up-millis", description = "before the first window, each target")
   private long warmUpMillis = 30_000;
 
-  /** For the command line. */
+  /// For the command line.
   public LogLoadCommand() {}
 
   @Override
@@ -85,7 +85,7 @@ public final class LogLoadCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Proposers; of each target median per second, p50 and p99 in ms; median ratio of a turn. */
+  /// Proposers; of each target median per second, p50 and p99 in ms; median ratio of a turn.
   private static String line(int count, List<Target> targets) {
     StringBuilder line = new StringBuilder(String.valueOf(count));
     for (Target target : targets) {
@@ -118,7 +118,7 @@ public final class LogLoadCommand implements Callable<Integer> {
     return values.stream().sorted().toList().get(values.size() / 2);
   }
 
-  /** One of the logs that are compared. */
+  /// One of the logs that are compared.
   private static final class Target {
     private final Callable<LogClient> connect;
     private final List<Double> rates = new ArrayList<>();
@@ -141,7 +141,7 @@ public final class LogLoadCommand implements Callable<Integer> {
       var _ = load(proposers, time, new ConcurrentHistogram(60_000_000L, 3));
     }
 
-    /** Answers how many were done in a second. */
+    /// Answers how many were done in a second.
     private double load(int proposers, Duration time, ConcurrentHistogram into) throws Exception {
       LongAdder done = new LongAdder();
       AtomicBoolean stop = new AtomicBoolean();

@@ -34,7 +34,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A store with one group of three members, which takes proposals over the network. */
+/// A store with one group of three members, which takes proposals over the network.
 final class LogNode {
   private static final Logger LOG = LoggerFactory.getLogger(LogNode.class);
   private static final RangeId RANGE = new RangeId(7);
@@ -76,7 +76,7 @@ final class LogNode {
     group = loop.group(RANGE).orElseThrow();
   }
 
-  /** Runs until the process ends; says {@code leader} when this node leads. */
+  /// Runs until the process ends; says `leader` when this node leads.
   static void run(int number, List<String> addresses, Path data)
       throws IOException, InterruptedException {
     LogNode node = new LogNode(number, addresses, data);

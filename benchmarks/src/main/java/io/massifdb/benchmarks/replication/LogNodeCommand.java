@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload log-node}: one of three members of a replicated log. */
+/// `massif workload log-node`: one of three members of a replicated log.
 @Command(
     name = "log-node",
     description = "A member of a replicated log without SQL; for replicated-log.sh.",
@@ -21,7 +21,7 @@ public final class LogNodeCommand implements Callable<Integer> {
   @Option(names = "--data", required = true, description = "directory")
   private Path data = Path.of("");
 
-  /** For the command line. */
+  /// For the command line.
   public LogNodeCommand() {}
 
   @Override

@@ -11,10 +11,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/**
- * One call after the other on a connection of its own, as {@link EtcdClient} does it: frames of
- * {@code rpc.proto}, each a length and an Envelope of kind (1), id (2), channel (3), payload (4).
- */
+/// One call after the other on a connection of its own, as [EtcdClient] does it: frames of
+/// `rpc.proto`, each a length and an Envelope of kind (1), id (2), channel (3), payload (4).
 final class NodeClient implements LogClient {
   private static final int HELLO = 1;
   private static final int CALL = 2;

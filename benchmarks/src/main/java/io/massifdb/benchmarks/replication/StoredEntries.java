@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts each command into the engine under its first bytes: a key-value store like etcd's. */
+/// Puts each command into the engine under its first bytes: a key-value store like etcd's.
 record StoredEntries(RangeDescriptor range) implements RangeStateMachine {
   static final int KEY_BYTES = 16;
 

@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 
-/**
- * The twelve conditions of clause 3.3.2. Each is one statement that finds the keys for which it
- * does not hold, so they can be checked while terminals work.
- */
+/// The twelve conditions of clause 3.3.2. Each is one statement that finds the keys for which it
+/// does not hold, so they can be checked while terminals work.
 public final class Consistency {
   private static final String NEW_ORDERS =
       """
@@ -129,7 +127,7 @@ public final class Consistency {
             CUSTOMERS_WITH_DELIVERIES + "WHERE c_balance + c_ytd_payment <> coalesce(billed, 0)"));
   }
 
-  /** A line for each condition that does not hold. */
+  /// A line for each condition that does not hold.
   public static List<String> violations(Connection connection) throws SQLException {
     List<Condition> conditions = conditions(Scale.loaded(connection));
     List<String> violations = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A customer as a user names one: by last name in 60 % of the cases, else by number. */
+/// A customer as a user names one: by last name in 60 % of the cases, else by number.
 record Customer(int warehouse, int district, int number, @Nullable String lastName) {
   static Customer draw(Inputs inputs, int warehouse, int district) {
     return inputs.percent(60)
@@ -14,7 +14,7 @@ record Customer(int warehouse, int district, int number, @Nullable String lastNa
         : new Customer(warehouse, district, inputs.customer(), null);
   }
 
-  /** The number; of several with the name, that of the middle one by first name. */
+  /// The number; of several with the name, that of the middle one by first name.
   int find(Session session) throws SQLException {
     if (lastName == null) {
       return number;

@@ -7,10 +7,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Clause 2.7: the oldest new order of each district, in one transaction. The terminal waits for it,
- * where the specification puts it in a queue.
- */
+/// Clause 2.7: the oldest new order of each district, in one transaction. The terminal waits for
+/// it, where the specification puts it in a queue.
 record Delivery(int warehouse, int carrier) implements Transaction {
   private static final String THE_ORDER = " WHERE o_w_id = ? AND o_d_id = ? AND o_id = ?";
   private static final String ITS_LINES = " WHERE ol_w_id = ? AND ol_d_id = ? AND ol_o_id = ?";

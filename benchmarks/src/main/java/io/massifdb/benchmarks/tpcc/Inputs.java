@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Random values by the rules of clauses 2.1.6 and 4.3.2. For one thread. */
+/// Random values by the rules of clauses 2.1.6 and 4.3.2. For one thread.
 final class Inputs {
   private static final List<String> SYLLABLES =
       List.of("BAR", "OUGHT", "ABLE", "PRI", "PRES", "ESE", "ANTI", "CALLY", "ATION", "EING");
@@ -44,7 +44,7 @@ final class Inputs {
     return between(1, Scale.DISTRICTS);
   }
 
-  /** Another warehouse in so many percent of the cases, if there is one. */
+  /// Another warehouse in so many percent of the cases, if there is one.
   int warehouse(int home, int remotePercent) {
     if (scale.warehouses() == 1 || !percent(remotePercent)) {
       return home;
@@ -102,7 +102,7 @@ final class Inputs {
     return digits(4) + "11111";
   }
 
-  /** Of an item or its stock; one in ten says ORIGINAL somewhere. */
+  /// Of an item or its stock; one in ten says ORIGINAL somewhere.
   String data() {
     String text = text(26, 50);
     if (!percent(10)) {
@@ -124,7 +124,7 @@ final class Inputs {
     Collections.shuffle(list, random);
   }
 
-  /** Negative exponential, cut off at ten times the mean (clause 5.2.5.4). */
+  /// Negative exponential, cut off at ten times the mean (clause 5.2.5.4).
   Duration thinkTime(Duration mean) {
     return Duration.ofNanos((long) (Math.min(10, random.nextExponential()) * mean.toNanos()));
   }

@@ -2,7 +2,7 @@ package io.massifdb.benchmarks.tpcc;
 
 import java.time.Duration;
 
-/** The five transactions, with their share of a deck (5.2.4.2) and their waits (5.2.5.7). */
+/// The five transactions, with their share of a deck (5.2.4.2) and their waits (5.2.5.7).
 public enum Kind {
   NEW_ORDER(10, 18, 12),
   PAYMENT(10, 3, 12),

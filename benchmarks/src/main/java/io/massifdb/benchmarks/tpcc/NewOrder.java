@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Clause 2.4. One order in a hundred ends with an item that does not exist and is rolled back. */
+/// Clause 2.4. One order in a hundred ends with an item that does not exist and is rolled back.
 record NewOrder(int warehouse, int district, int customer, List<Line> lines)
     implements Transaction {
   private static final List<String> READ_STOCK =
@@ -97,7 +97,7 @@ record NewOrder(int warehouse, int district, int customer, List<Line> lines)
     return true;
   }
 
-  /** Enters the order without its lines and returns its number. */
+  /// Enters the order without its lines and returns its number.
   private int open(Session session) throws SQLException {
     session.row("SELECT w_tax FROM tpcc_warehouse WHERE w_id = ?", warehouse).close();
     session

@@ -4,7 +4,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Clause 2.6: a customer's last order with its lines. */
+/// Clause 2.6: a customer's last order with its lines.
 record OrderStatus(Customer customer) implements Transaction {
   @Override
   public Kind kind() {

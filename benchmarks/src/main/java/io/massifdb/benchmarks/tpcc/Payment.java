@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
 
-/** Clause 2.5. In 15 % of the cases the customer is of another warehouse. */
+/// Clause 2.5. In 15 % of the cases the customer is of another warehouse.
 record Payment(int warehouse, int district, Customer customer, BigDecimal amount)
     implements Transaction {
   private static final String THE_CUSTOMER = " WHERE c_w_id = ? AND c_d_id = ? AND c_id = ?";
@@ -77,7 +77,7 @@ record Payment(int warehouse, int district, Customer customer, BigDecimal amount
     }
   }
 
-  /** Returns the customer's number of payments, this one included. */
+  /// Returns the customer's number of payments, this one included.
   private int bookAtCustomer(Session session, int number) throws SQLException {
     int w = customer.warehouse();
     int d = customer.district();

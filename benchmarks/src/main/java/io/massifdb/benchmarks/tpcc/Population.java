@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-/** The rows of clause 4.3.3.1. But for the dates, every load of one size has the same. */
+/// The rows of clause 4.3.3.1. But for the dates, every load of one size has the same.
 public final class Population {
   private static final BigDecimal FIRST_PAYMENT = new BigDecimal("10.00");
   private static final BigDecimal CREDIT_LIMIT = new BigDecimal("50000.00");
@@ -41,7 +41,7 @@ public final class Population {
     void load(Population population) throws SQLException;
   }
 
-  /** Drops the tables, makes them anew and fills them over several connections. */
+  /// Drops the tables, makes them anew and fills them over several connections.
   public static void load(Endpoint endpoint, Scale scale, int connections)
       throws SQLException, InterruptedException {
     List<Part> parts = parts(scale);

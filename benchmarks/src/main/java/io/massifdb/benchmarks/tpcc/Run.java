@@ -15,10 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * Terminals at work for a time. With think time there are ten for each warehouse, which share the
- * sessions; without, one for each session.
- */
+/// Terminals at work for a time. With think time there are ten for each warehouse, which share the
+/// sessions; without, one for each session.
 final class Run {
   private final Scale scale;
   private final boolean thinks;
@@ -32,7 +30,7 @@ final class Run {
     this.idle = new ArrayBlockingQueue<>(sessions.size(), true, sessions);
   }
 
-  /** Any failure but a conflict ends the run and is thrown. */
+  /// Any failure but a conflict ends the run and is thrown.
   Tally measure(Duration warmUp, Duration duration) throws SQLException, InterruptedException {
     int terminals = thinks ? scale.warehouses() * Scale.DISTRICTS : idle.size();
     long from = System.nanoTime() + warmUp.toNanos();

@@ -5,21 +5,19 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 
-/**
- * The size of a database.
- *
- * @param customers in each district, which begins with as many orders
- */
+/// The size of a database.
+///
+/// @param customers in each district, which begins with as many orders
 public record Scale(int warehouses, int items, int customers) {
   static final int DISTRICTS = 10;
   public static final int SHRINK_MAX = 100;
 
-  /** The size of clause 4.3.3.1, with items, customers and orders divided by {@code shrink}. */
+  /// The size of clause 4.3.3.1, with items, customers and orders divided by `shrink`.
   public static Scale of(int warehouses, int shrink) {
     return new Scale(warehouses, 100_000 / shrink, 3000 / shrink);
   }
 
-  /** The size of the tables that are there. */
+  /// The size of the tables that are there.
   static Scale loaded(Connection connection) throws SQLException {
     return new Scale(
         count(connection, "tpcc_warehouse"),
@@ -37,12 +35,12 @@ public record Scale(int warehouses, int items, int customers) {
     }
   }
 
-  /** Different last names in a district. */
+  /// Different last names in a district.
   int names() {
     return customers / 3;
   }
 
-  /** Orders of a district that are delivered at the start. */
+  /// Orders of a district that are delivered at the start.
   int delivered() {
     return customers * 7 / 10;
   }

@@ -6,12 +6,10 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-/**
- * The tables of clause 1.3, with a prefix that keeps them apart from an application's. History has
- * one more column, the number of the customer's payment, since some servers demand a primary key.
- */
+/// The tables of clause 1.3, with a prefix that keeps them apart from an application's. History has
+/// one more column, the number of the customer's payment, since some servers demand a primary key.
 final class Schema {
-  /** Each before those that it refers to. */
+  /// Each before those that it refers to.
   private static final List<String> TABLES =
       List.of(
           """
@@ -125,7 +123,7 @@ final class Schema {
     }
   }
 
-  /** Statistics and foreign keys, once the rows are there. */
+  /// Statistics and foreign keys, once the rows are there.
   static void finish(Connection connection) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       if (Endpoint.speaksPostgres(connection)) {

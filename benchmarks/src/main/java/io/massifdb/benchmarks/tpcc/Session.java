@@ -9,20 +9,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A connection without autocommit that keeps its prepared statements. For one thread at a time. */
+/// A connection without autocommit that keeps its prepared statements. For one thread at a time.
 public final class Session implements AutoCloseable {
   private final Connection connection;
   private final boolean canLock;
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
-  /** Takes over the connection. */
+  /// Takes over the connection.
   public Session(Connection connection) throws SQLException {
     this.connection = connection;
     this.canLock = connection.getMetaData().supportsSelectForUpdate();
     connection.setAutoCommit(false);
   }
 
-  /** One attempt; false if the transaction rolled back as its input demanded. */
+  /// One attempt; false if the transaction rolled back as its input demanded.
   public boolean run(Transaction transaction) throws SQLException {
     boolean complete = transaction.run(this);
     if (complete) {
@@ -41,7 +41,7 @@ public final class Session implements AutoCloseable {
     return bind(sql, values).executeQuery();
   }
 
-  /** Stands on the first row, which must be there. */
+  /// Stands on the first row, which must be there.
   ResultSet row(String sql, Object... values) throws SQLException {
     ResultSet row = query(sql, values);
     if (!row.next()) {
@@ -51,19 +51,19 @@ public final class Session implements AutoCloseable {
     return row;
   }
 
-  /** The query with FOR UPDATE. A server without it must run at a serializable level. */
+  /// The query with FOR UPDATE. A server without it must run at a serializable level.
   String locking(String sql) {
     return canLock ? sql + " FOR UPDATE" : sql;
   }
 
-  /** Must change at least one row. */
+  /// Must change at least one row.
   void change(String sql, Object... values) throws SQLException {
     if (bind(sql, values).executeUpdate() == 0) {
       throw new SQLException("no row for " + Arrays.toString(values) + ": " + sql);
     }
   }
 
-  /** One JDBC batch, each statement of which must change a row. */
+  /// One JDBC batch, each statement of which must change a row.
   void batch(String sql, List<Object[]> rows) throws SQLException {
     if (rows.isEmpty()) {
       return;

@@ -3,7 +3,7 @@ package io.massifdb.benchmarks.tpcc;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 
-/** Clause 2.8: how many items of a district's last 20 orders are short. */
+/// Clause 2.8: how many items of a district's last 20 orders are short.
 record StockLevel(int warehouse, int district, int threshold) implements Transaction {
   @Override
   public Kind kind() {

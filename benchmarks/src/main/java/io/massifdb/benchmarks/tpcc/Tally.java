@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/** What the terminals finished in the measured time. Thread-safe. */
+/// What the terminals finished in the measured time. Thread-safe.
 final class Tally {
   private static final long LATENCY_MICROS_MAX = 600_000_000L;
 
@@ -37,7 +37,7 @@ final class Tally {
     return Objects.requireNonNull(counts.get(kind));
   }
 
-  /** Orders that were rolled back as demanded count for tpmC (clause 5.4.2). */
+  /// Orders that were rolled back as demanded count for tpmC (clause 5.4.2).
   String report(Duration measured) {
     StringBuilder text =
         new StringBuilder(

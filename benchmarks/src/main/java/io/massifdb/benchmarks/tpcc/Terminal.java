@@ -6,14 +6,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A user at a home warehouse, who draws transactions from a shuffled deck. For one thread. */
+/// A user at a home warehouse, who draws transactions from a shuffled deck. For one thread.
 public final class Terminal {
   private final Inputs inputs;
   private final int warehouse;
   private final int district;
   private final List<Kind> deck = new ArrayList<>();
 
-  /** Terminals with the numbers 0, 1, 2 and so on are dealt to the warehouses in turn. */
+  /// Terminals with the numbers 0, 1, 2 and so on are dealt to the warehouses in turn.
   public Terminal(Scale scale, int number) {
     this.inputs = new Inputs(scale, new SplittableRandom());
     this.warehouse = number % scale.warehouses() + 1;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload tpcc}: loads, runs and checks. */
+/// `massif workload tpcc`: loads, runs and checks.
 @Command(
     name = "tpcc",
     description = "The five transactions of TPC-C, then its twelve consistency conditions.",
@@ -95,7 +95,7 @@ public final class TpccCommand implements Callable<Integer> {
       description = "how long; 0 only checks the conditions (default ${DEFAULT-VALUE})")
   private int seconds = 30;
 
-  /** For the command line. */
+  /// For the command line.
   public TpccCommand() {}
 
   @Override

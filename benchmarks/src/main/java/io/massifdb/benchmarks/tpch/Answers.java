@@ -4,16 +4,14 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares answers field by field. Numbers agree within a cent, as the recorded ones are rounded;
- * the specification (2.1.3.5) allows more. Text agrees up to the padding of char(n).
- */
+/// Compares answers field by field. Numbers agree within a cent, as the recorded ones are rounded;
+/// the specification (2.1.3.5) allows more. Text agrees up to the padding of char(n).
 final class Answers {
   private static final BigDecimal TOLERANCE = new BigDecimal("0.011");
 
   private Answers() {}
 
-  /** The first difference, null when there is none. */
+  /// The first difference, null when there is none.
   static @Nullable String difference(List<List<String>> expected, List<List<String>> actual) {
     if (expected.size() != actual.size()) {
       return "%d rows instead of %d".formatted(actual.size(), expected.size());

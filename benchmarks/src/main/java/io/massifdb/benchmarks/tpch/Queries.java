@@ -7,16 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The 22 queries and their answers at scale 0.01, as they lie in the generator's jar. */
+/// The 22 queries and their answers at scale 0.01, as they lie in the generator's jar.
 final class Queries {
   static final int COUNT = 22;
 
-  /** Scale of the recorded answers. */
+  /// Scale of the recorded answers.
   static final double SCALE_OF_ANSWERS = 0.01;
 
   private Queries() {}
 
-  /** The statements of a query in order; the one that answers is the last. */
+  /// The statements of a query in order; the one that answers is the last.
   static List<String> statements(int query) throws IOException {
     List<String> statements = new ArrayList<>();
     for (String statement : withoutComments(resource("q" + query + ".sql")).split(";\\s*")) {
@@ -27,7 +27,7 @@ final class Queries {
     return statements;
   }
 
-  /** The fields of each row of the answer. */
+  /// The fields of each row of the answer.
   static List<List<String>> answer(int query) throws IOException {
     return withoutComments(resource("q" + query + ".result"))
         .lines()

@@ -17,10 +17,8 @@ import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.copy.CopyManager;
 
-/**
- * The tables of section 1.4 of the specification with the primary keys it allows, and an index on
- * each foreign key; the same for every server.
- */
+/// The tables of section 1.4 of the specification with the primary keys it allows, and an index on
+/// each foreign key; the same for every server.
 final class Schema {
   private static final int BYTES_PER_MESSAGE = 1 << 16;
 
@@ -90,11 +88,9 @@ final class Schema {
 
   private Schema() {}
 
-  /**
-   * Drops the tables if they are there, makes, fills and analyses them; autocommit is on.
-   *
-   * @param files null: the rows come straight from the generator
-   */
+  /// Drops the tables if they are there, makes, fills and analyses them; autocommit is on.
+  ///
+  /// @param files null: the rows come straight from the generator
   static void load(Connection connection, double scale, @Nullable TableFiles files)
       throws SQLException, IOException {
     try (Statement statement = connection.createStatement()) {

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
-/** The generator's rows in COPY's text format, as files that are written once for each scale. */
+/// The generator's rows in COPY's text format, as files that are written once for each scale.
 record TableFiles(Path directory, double scale) {
   Path of(TpchTable<?> table) throws IOException {
     Path file = directory.resolve(table.getTableName() + "-" + scale + ".tbl");

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload tpch}: exit code 1 when a query fails or its answer is wrong. */
+/// `massif workload tpch`: exit code 1 when a query fails or its answer is wrong.
 @Command(
     name = "tpch",
     description = "The 22 queries of TPC-H, one after the other on one connection.",
@@ -85,7 +85,7 @@ public final class TpchCommand implements Callable<Integer> {
   @Option(names = "--answers", paramLabel = "DIR", description = "write each answer to DIR/qN.txt")
   private @Nullable Path answers;
 
-  /** For the command line. */
+  /// For the command line.
   public TpchCommand() {}
 
   @Override

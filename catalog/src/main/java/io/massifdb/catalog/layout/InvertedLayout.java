@@ -167,7 +167,8 @@ public record InvertedLayout(
   /// exclusion constraint.
   ///
   /// @param narrow whether to use more spans, so that they hold fewer unrelated entries
-  public List<KeySpan> conflictSpans(@Nullable Object[] row, boolean narrow, EvaluationContext context) {
+  public List<KeySpan> conflictSpans(
+      @Nullable Object[] row, boolean narrow, EvaluationContext context) {
     byte[] guard = guardHead(row);
     if (guard == null) {
       return List.of();

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DescriptorIdCodecTest {
-  /** A new field that holds an id must be renumbered by RESTORE; any other belongs in this list. */
+  /// A new field that holds an id must be renumbered by RESTORE; any other belongs in this list.
   @Test
   void everyOtherLongFieldIsKnownToHoldNoId() {
     List<String> others = new ArrayList<>();

@@ -29,10 +29,8 @@ import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 
-/**
- * Descriptors in which every field of formats 1 and 2 differs from its default somewhere. The
- * resource {@code format-2.hex} has their bytes, so they must stay as they are.
- */
+/// Descriptors in which every field of formats 1 and 2 differs from its default somewhere. The
+/// resource `format-2.hex` has their bytes, so they must stay as they are.
 final class SampleDescriptors {
   private static final List<Privilege> GRANTS = List.of(new Privilege(7, "select", 2, true, 9));
   private static final SqlType MOOD =

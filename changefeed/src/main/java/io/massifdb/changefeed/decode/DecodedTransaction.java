@@ -6,15 +6,13 @@ import io.massifdb.kvapi.Timestamp;
 import java.util.List;
 import java.util.Map;
 
-/** The messages of one transaction, and their positions. */
+/// The messages of one transaction, and their positions.
 public final class DecodedTransaction implements AutoCloseable {
   private final Timestamp commit;
   private final List<MessageList> lists;
 
   public interface Sink {
-    /**
-     * @param describes whether it is a Type or Relation message, which has no position of its own
-     */
+    /// @param describes whether it is a Type or Relation message, which has no position of its own
     void accept(long lsn, byte[] message, boolean describes);
   }
 

@@ -47,7 +47,7 @@ public final class Decoder implements AutoCloseable {
     void warn(String message);
   }
 
-  /** Begins with the first transaction that commits after {@code start}. */
+  /// Begins with the first transaction that commits after `start`.
   public Decoder(
       StreamServices services,
       long databaseId,
@@ -79,7 +79,7 @@ public final class Decoder implements AutoCloseable {
     return position;
   }
 
-  /** Reads up to this timestamp without the feed's usual delay. */
+  /// Reads up to this timestamp without the feed's usual delay.
   public void hurryTo(Timestamp timestamp) {
     feed.hurryTo(timestamp);
   }
@@ -136,7 +136,8 @@ public final class Decoder implements AutoCloseable {
       published = schemaAt(begin.commit());
       for (String name : options.publications()) {
         if (exists(name, before.catalog()) && !exists(name, published.catalog())) {
-          listener.warn("publication \"" + name + "\" was dropped or renamed, and sends no more changes");
+          listener.warn(
+              "publication \"" + name + "\" was dropped or renamed, and sends no more changes");
         }
       }
     }

@@ -82,11 +82,9 @@ record PublishedSchema(Source source, CatalogSnapshot catalog, Map<Long, TableSh
     REWRITTEN
   }
 
-  /**
-   * Both TRUNCATE and a rewrite give a table a new primary index. Only a rewrite changes its
-   * columns or its key. A transaction that does both counts as a rewrite, which gives the same
-   * rows.
-   */
+  /// Both TRUNCATE and a rewrite give a table a new primary index. Only a rewrite changes its
+  /// columns or its key. A transaction that does both counts as a rewrite, which gives the same
+  /// rows.
   Move moveTo(TableShape after) {
     TableDescriptor table = after.descriptor();
     TableDescriptor old = catalog.table(table.id()).orElse(null);

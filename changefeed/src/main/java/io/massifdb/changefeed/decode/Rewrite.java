@@ -20,13 +20,11 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the changes of a commit without a journal that copied a table to a new primary index. The
- * store cannot tell the copies from the transaction's own changes, so this class compares the table
- * before and after.
- *
- * @param tend called for each row, so that the caller can serve its client or give up
- */
+/// Finds the changes of a commit without a journal that copied a table to a new primary index. The
+/// store cannot tell the copies from the transaction's own changes, so this class compares the
+/// table before and after.
+///
+/// @param tend called for each row, so that the caller can serve its client or give up
 record Rewrite(
     ChangeReader reader, TableShape older, TableShape shape, Timestamp commit, Runnable tend) {
   private static final Duration PAGE_BUDGET = Duration.ofSeconds(2);
@@ -36,7 +34,7 @@ record Rewrite(
     void accept(@Nullable Object @Nullable [] old, @Nullable Object @Nullable [] row);
   }
 
-  /** Returns true if it has reported all rows as new, which must then follow a truncation. */
+  /// Returns true if it has reported all rows as new, which must then follow a truncation.
   boolean report(Differences differences) {
     if (!isReplaced()) {
       compare(differences);
@@ -48,7 +46,7 @@ record Rewrite(
     return true;
   }
 
-  /** Without a replica identity, a consumer can only be given the whole table again. */
+  /// Without a replica identity, a consumer can only be given the whole table again.
   private boolean isReplaced() {
     if (!older.table().keyIds().isEmpty() || !shape.publishes(Publication.Action.UPDATE)) {
       return false;
@@ -76,7 +74,7 @@ record Rewrite(
     }
   }
 
-  /** The rows of one version of the table at one time, in key order. */
+  /// The rows of one version of the table at one time, in key order.
   private final class Rows {
     private final TableShape of;
     private final ChangeQuery query;
@@ -98,7 +96,7 @@ record Rewrite(
               .toList();
     }
 
-    /** The next row's key in a form that both versions share; null at the end. */
+    /// The next row's key in a form that both versions share; null at the end.
     byte @Nullable [] peek() {
       while (page.isEmpty() && !lastPage) {
         tend.run();

@@ -26,7 +26,7 @@ public final class Spool implements AutoCloseable {
   private long newestBytes;
   private long size;
 
-  /** What the number means is up to the spool's user. */
+  /// What the number means is up to the spool's user.
   public record Entry(long number, byte[] bytes) {}
 
   public Spool(SpillSpace space) {
@@ -46,7 +46,7 @@ public final class Spool implements AutoCloseable {
     return size;
   }
 
-  /** Nothing may be added once this is called. */
+  /// Nothing may be added once this is called.
   public Iterator<Entry> read() {
     if (file == null) {
       return newest.iterator();

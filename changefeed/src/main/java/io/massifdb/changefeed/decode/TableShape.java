@@ -29,10 +29,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One version of a table as a stream's publications publish it: how its rows are read, and which
- * actions, rows and columns are sent. A row here is a table row of {@link TableLayout}.
- */
+/// One version of a table as a stream's publications publish it: how its rows are read, and which
+/// actions, rows and columns are sent. A row here is a table row of [TableLayout].
 final class TableShape {
   private final List<PublishedTable> sources;
   private final TableDescriptor descriptor;
@@ -45,9 +43,7 @@ final class TableShape {
   /// sent.
   private final Map<Publication.Action, List<CompiledExpression>> filters = new TreeMap<>();
 
-  /**
-   * @param sources the table in each publication that has it; at least one
-   */
+  /// @param sources the table in each publication that has it; at least one
   TableShape(
       List<PublishedTable> sources,
       CatalogSnapshot catalog,
@@ -118,12 +114,12 @@ final class TableShape {
     return table;
   }
 
-  /** The messages that must precede the first row of this shape. */
+  /// The messages that must precede the first row of this shape.
   List<byte[]> description() {
     return description;
   }
 
-  /** Whether it is a partition whose rows are sent under the name of an ancestor. */
+  /// Whether it is a partition whose rows are sent under the name of an ancestor.
   boolean isSentAsAncestor() {
     return table.descriptor().id() != descriptor.id();
   }
@@ -136,7 +132,7 @@ final class TableShape {
     return stored == null ? null : RowVersions.decode(layout, stored);
   }
 
-  /** The stored columns that the entries of an index depend on. */
+  /// The stored columns that the entries of an index depend on.
   List<ColumnDescriptor> inputsOf(IndexLayout index) {
     IndexDescriptor defined = descriptor.findIndex(index.indexId()).orElseThrow();
     List<Integer> ids = new ArrayList<>(defined.columnIds());
@@ -156,7 +152,7 @@ final class TableShape {
     return inputs;
   }
 
-  /** The values of the published columns. */
+  /// The values of the published columns.
   @Nullable Object[] published(@Nullable Object[] row) {
     @Nullable Object[] values = new @Nullable Object[ordinals.length];
     for (int i = 0; i < ordinals.length; i++) {
@@ -175,7 +171,7 @@ final class TableShape {
     return row != null && publishes(action, row) ? row : null;
   }
 
-  /** Filters run in UTC, so that every replay sends the same rows. */
+  /// Filters run in UTC, so that every replay sends the same rows.
   private boolean publishes(Publication.Action action, @Nullable Object[] row) {
     List<CompiledExpression> anyOf = filters.get(action);
     if (anyOf == null || anyOf.isEmpty()) {
@@ -190,7 +186,7 @@ final class TableShape {
     return anyOf.stream().anyMatch(it -> it.filter(batch, new int[1], EvaluationContext.NONE) == 1);
   }
 
-  /** Whether a row of the other version is found by the same columns, of the same types. */
+  /// Whether a row of the other version is found by the same columns, of the same types.
   boolean hasIdentityOf(TableShape other) {
     return table.keyIds().equals(other.table.keyIds())
         && table.keyIds().stream()
@@ -198,7 +194,7 @@ final class TableShape {
                 id -> descriptor.column(id).type().equals(other.descriptor.column(id).type()));
   }
 
-  /** Whether the replica identity of a row differs from that of an older version's row. */
+  /// Whether the replica identity of a row differs from that of an older version's row.
   boolean keyDiffers(@Nullable Object[] row, TableShape older, @Nullable Object[] old) {
     return table.keyIds().stream()
         .anyMatch(id ->

@@ -61,7 +61,8 @@ final class TransactionDecoder implements AutoCloseable {
     Supplier<NetChanges> unordered = () -> new NetChanges(messages, services.feeds().spill());
     this.net = unordered.get();
     this.journal =
-        new JournalReplay(new IntermediateShapes(before, after), ordered, unordered, listener::tend);
+        new JournalReplay(
+            new IntermediateShapes(before, after), ordered, unordered, listener::tend);
     if (begin.triggered()) {
       after.tables().forEach((id, shape) -> moves.put(id, before.moveTo(shape)));
     }

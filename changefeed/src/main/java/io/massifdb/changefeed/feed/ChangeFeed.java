@@ -32,7 +32,7 @@ public final class ChangeFeed implements AutoCloseable {
   private final FeedServices services;
   private final FeedScope scope;
 
-  /** Everything at or below it has been delivered. */
+  /// Everything at or below it has been delivered.
   private Timestamp resolved;
 
   /// The spans to read after `resolved`; null until the scope has been asked.
@@ -103,7 +103,7 @@ public final class ChangeFeed implements AutoCloseable {
     return true;
   }
 
-  /** Null if the next window is not due yet. */
+  /// Null if the next window is not due yet.
   private @Nullable Window open(Deadline deadline) throws InterruptedException {
     long early = dueNanos - nanos();
     if (early > 0 && !hurried.isAfter(resolved)) {
@@ -132,7 +132,7 @@ public final class ChangeFeed implements AutoCloseable {
     return services.clock().monotonicNanos();
   }
 
-  /** Removes the temporary files. */
+  /// Removes the temporary files.
   @Override
   public void close() {
     Window open = window;

@@ -9,7 +9,7 @@ public sealed interface FeedEvent {
   ///   is delivered even without rows, and includes the rows of both the old and the new spans
   record Begin(Timestamp commit, boolean triggered) implements FeedEvent {}
 
-  /** The net change of one row, with the value before. Rows come in key order. */
+  /// The net change of one row, with the value before. Rows come in key order.
   record Row(Change change) implements FeedEvent {}
 
   record Commit(Timestamp commit) implements FeedEvent {}

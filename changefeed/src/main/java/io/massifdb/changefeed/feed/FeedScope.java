@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides which spans a [ChangeFeed] reads. Answers must depend only on the timestamp, because the
 /// feed asks ahead of what it has delivered and may ask again.
 public interface FeedScope {
-  /** Only a commit that writes here changes the spans; null if they never change. */
+  /// Only a commit that writes here changes the spans; null if they never change.
   @Nullable KeySpan trigger();
 
   /// Returns the spans to read once everything at or below `at` has committed.

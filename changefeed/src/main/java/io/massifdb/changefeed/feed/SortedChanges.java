@@ -93,7 +93,7 @@ final class SortedChanges implements AutoCloseable {
     return median;
   }
 
-  /** The first change that has not been removed; null at the end. */
+  /// The first change that has not been removed; null at the end.
   @Nullable Change peek() {
     if (sorted == null) {
       sorted = sorter.cursor();

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The changes of one [WindowPlan]: first read from all ranges, then delivered as events. A window
 /// that grows too large moves its end back to a commit. Confined to one thread.
 final class Window implements AutoCloseable {
-  /** Bounds the pages that are in memory at once. */
+  /// Bounds the pages that are in memory at once.
   private static final int READS_AT_ONCE = 8;
 
   private final FeedServices services;
@@ -31,7 +31,7 @@ final class Window implements AutoCloseable {
   private final SortedChanges changes;
   private Timestamp end;
 
-  /** The commit whose rows are being delivered. */
+  /// The commit whose rows are being delivered.
   private @Nullable Timestamp open;
 
   private record Read(ChangeQuery query, @Nullable ChangePosition resume) {}

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// so a backlog with many DDL commits does not scan a table once per commit.
 ///
 /// @param triggers the commits in the window that wrote to the scope's trigger span, ascending
-///   @param spans the spans in scope from each commit on; the first entry is at `from` @param
-///   queries a query of mode LIVE reads the spans that were bulk-loaded at its `to`
+/// @param spans the spans in scope from each commit on; the first entry is at `from` @param queries
+///   a query of mode LIVE reads the spans that were bulk-loaded at its `to`
 record WindowPlan(
     Timestamp to,
     List<Timestamp> triggers,
@@ -59,7 +59,8 @@ record WindowPlan(
           add(
               stretches,
               span,
-              new ScopeInterval(Objects.requireNonNull(since.remove(span)), commit, ChangeMode.ALL));
+              new ScopeInterval(
+                  Objects.requireNonNull(since.remove(span)), commit, ChangeMode.ALL));
         }
       }
       Set<KeySpan> filled = new HashSet<>(scope.filledAt(commit));
@@ -70,7 +71,8 @@ record WindowPlan(
         }
       }
     }
-    since.forEach((span, start) -> add(stretches, span, new ScopeInterval(start, to, ChangeMode.ALL)));
+    since.forEach(
+        (span, start) -> add(stretches, span, new ScopeInterval(start, to, ChangeMode.ALL)));
     List<ChangeQuery> queries = new ArrayList<>();
     stretches.forEach((stretch, all) -> queries.add(query(stretch, all)));
     return new WindowPlan(to, triggers, spans, queries);
@@ -93,7 +95,8 @@ record WindowPlan(
     return List.copyOf(oldest);
   }
 
-  private static void add(Map<ScopeInterval, List<KeySpan>> stretches, KeySpan span, ScopeInterval stretch) {
+  private static void add(
+      Map<ScopeInterval, List<KeySpan>> stretches, KeySpan span, ScopeInterval stretch) {
     if (stretch.from().isBefore(stretch.to())) {
       stretches.computeIfAbsent(stretch, _ -> new ArrayList<>()).add(span);
     }

@@ -1,7 +1,5 @@
-/**
- * The ordered feed of changes: whole transactions in the order of their commits, across ranges.
- * Start with {@link ChangeFeed}.
- */
+/// The ordered feed of changes: whole transactions in the order of their commits, across ranges.
+/// Start with [ChangeFeed].
 @NullMarked
 package io.massifdb.changefeed.feed;
 

@@ -22,28 +22,24 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes the plugin's messages, as the chapter "Logical Replication Message Formats" of
- * PostgreSQL's manual lays them out.
- *
- * @param values how the client's session writes values as text
- */
+/// Writes the plugin's messages, as the chapter "Logical Replication Message Formats" of
+/// PostgreSQL's manual lays them out.
+///
+/// @param values how the client's session writes values as text
 public record Messages(boolean binary, TextEncoding encoding, EvaluationContext values) {
-  /** Clients know the types below this oid without being told. */
+  /// Clients know the types below this oid without being told.
   private static final int FIRST_UNKNOWN_OID = 10_000;
 
-  /**
-   * A table as the client is told about it.
-   *
-   * @param keyIds the columns of its replica identity
-   */
+  /// A table as the client is told about it.
+  ///
+  /// @param keyIds the columns of its replica identity
   public record Table(
       TableDescriptor descriptor,
       String schema,
       List<ColumnDescriptor> columns,
       List<Integer> keyIds) {}
 
-  /** Derived from the timestamp, so it is the same on every replay. It is not unique. */
+  /// Derived from the timestamp, so it is the same on every replay. It is not unique.
   public static int xid(Timestamp commit) {
     long firstNormal = 3;
     return (int)
@@ -67,7 +63,7 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
     return out.toBytes();
   }
 
-  /** The Type messages that a table's columns need, and then its Relation message. */
+  /// The Type messages that a table's columns need, and then its Relation message.
   public List<byte[]> describe(Table table, CatalogSnapshot catalog) {
     List<byte[]> messages = new ArrayList<>();
     ByteWriter out = start('R');
@@ -90,16 +86,14 @@ public record Messages(boolean binary, TextEncoding encoding, EvaluationContext 
     return messages;
   }
 
-  /** A row holds the values of the table's published columns. */
+  /// A row holds the values of the table's published columns.
   public byte[] insert(Table table, @Nullable Object[] row) {
     ByteWriter out = start('I', table);
     tuple(out, 'N', table, row);
     return out.toBytes();
   }
 
-  /**
-   * @param old null when the client can find the row by its new values
-   */
+  /// @param old null when the client can find the row by its new values
   public byte[] update(Table table, @Nullable Object @Nullable [] old, @Nullable Object[] row) {
     ByteWriter out = start('U', table);
     if (old != null) {

@@ -21,7 +21,7 @@ public record OutputOptions(List<String> publications, boolean binary) {
   private static final Pattern NAME =
       Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")++)\"|([^\\s,\"]++))\\s*+(,|\\z)");
 
-  /** Checks the options as PostgreSQL does. */
+  /// Checks the options as PostgreSQL does.
   public static OutputOptions of(Map<String, String> options) {
     int version = version(options.getOrDefault("proto_version", "0"));
     boolean binary = false;

@@ -27,7 +27,7 @@ record ChangeRows(Spool spool, long uptoLsn, long uptoRows) {
   private static final List<SqlType> TYPES =
       List.of(SqlType.of(TypeKind.PG_LSN), SqlType.XID, SqlType.BYTEA);
 
-  /** Returns the position before which every transaction is in the result. */
+  /// Returns the position before which every transaction is in the result.
   long fill(Decoder decoder, Timestamp now, Runnable check) {
     Timestamp last = uptoLsn == 0 || uptoLsn >= Lsn.of(now) ? now : Lsn.before(uptoLsn);
     decoder.hurryTo(now);

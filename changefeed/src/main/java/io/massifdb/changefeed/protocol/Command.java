@@ -2,7 +2,7 @@ package io.massifdb.changefeed.protocol;
 
 import java.util.Map;
 
-/** A command of the replication protocol. */
+/// A command of the replication protocol.
 sealed interface Command {
   record IdentifySystem() implements Command {}
 

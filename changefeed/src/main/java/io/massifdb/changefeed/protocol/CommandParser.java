@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a replication command. These have a small grammar of their own, apart from SQL. */
+/// Reads a replication command. These have a small grammar of their own, apart from SQL.
 final class CommandParser {
   private static final Pattern TOKEN =
       Pattern.compile("\\s*+(\"(?:[^\"]++|\"\")*+\"|'(?:[^']++|'')*+'|[\\w$/\\P{ASCII}]++|\\S)");
@@ -27,7 +27,7 @@ final class CommandParser {
     next();
   }
 
-  /** Null if the text is no replication command, and so is SQL. */
+  /// Null if the text is no replication command, and so is SQL.
   static @Nullable Command parse(String text) {
     CommandParser parser = new CommandParser(text);
     Command command = parser.command();

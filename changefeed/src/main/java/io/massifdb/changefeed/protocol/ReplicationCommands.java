@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the commands of a replication connection. Confined to the session's thread. */
+/// Runs the commands of a replication connection. Confined to the session's thread.
 public final class ReplicationCommands implements ChangeStreams.Commands {
   private final SessionContext session;
   private final StreamServices services;
@@ -33,7 +33,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
   private final SessionReplication slots;
   private final StreamingClient client;
 
-  /** Keeps the snapshot of the last CREATE_REPLICATION_SLOT importable until the next command. */
+  /// Keeps the snapshot of the last CREATE_REPLICATION_SLOT importable until the next command.
   private @Nullable Transaction exporter;
 
   public ReplicationCommands(
@@ -53,7 +53,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
     this.client = client;
   }
 
-  /** False if the text is SQL, which the caller then runs. */
+  /// False if the text is SQL, which the caller then runs.
   @Override
   public boolean run(String text) {
     close();
@@ -83,7 +83,7 @@ public final class ReplicationCommands implements ChangeStreams.Commands {
     return true;
   }
 
-  /** Ends the export of a snapshot. */
+  /// Ends the export of a snapshot.
   @Override
   public void close() {
     if (exporter != null) {

@@ -19,11 +19,9 @@ import io.massifdb.systemcatalog.state.SlotStatus;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 
-/**
- * Streams a slot's transactions to a client until that client ends the stream. It never blocks on
- * the socket: while the client is behind, it goes on reading the client's reports and watching the
- * timeout. So a slow client costs one spooled transaction and no more.
- */
+/// Streams a slot's transactions to a client until that client ends the stream. It never blocks on
+/// the socket: while the client is behind, it goes on reading the client's reports and watching the
+/// timeout. So a slow client costs one spooled transaction and no more.
 final class Sender {
   private static final Duration FEED_WAIT = Duration.ofMillis(50);
   private static final Backoff WRITE_WAIT =
@@ -139,7 +137,7 @@ final class Sender {
     }
   }
 
-  /** Reads the client's messages, keeps the connection alive and sends what is buffered. */
+  /// Reads the client's messages, keeps the connection alive and sends what is buffered.
   private void serve() {
     for (FrontendMessage message = client.poll(); message != null; message = client.poll()) {
       receive(message);

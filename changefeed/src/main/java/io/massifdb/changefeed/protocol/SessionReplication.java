@@ -71,9 +71,7 @@ public final class SessionReplication implements ChangeStreams.Replication {
     return create(slot, plugin, isTemporary, twoPhase, services.transactions()::now);
   }
 
-  /**
-   * @param start chooses, once history is held, the timestamp after which the slot begins
-   */
+  /// @param start chooses, once history is held, the timestamp after which the slot begins
   public long create(
       String slot,
       String plugin,
@@ -192,11 +190,9 @@ public final class SessionReplication implements ChangeStreams.Replication {
     }
   }
 
-  /**
-   * Decodes the transactions that commit at or after a position.
-   *
-   * @param tend called often during long work
-   */
+  /// Decodes the transactions that commit at or after a position.
+  ///
+  /// @param tend called often during long work
   public Decoder decoder(OutputOptions options, long lsn, SlotLease lease, Runnable tend) {
     Messages messages =
         new Messages(options.binary(), writer.encoding(), new StreamValues(session, services));
@@ -220,14 +216,14 @@ public final class SessionReplication implements ChangeStreams.Replication {
         });
   }
 
-  /** Throws if the statement was cancelled, or the slot was lost or taken over. */
+  /// Throws if the statement was cancelled, or the slot was lost or taken over.
   public void check(SlotLease lease) {
     session.interruption().check();
     lease.requireIntact();
     Work.step();
   }
 
-  /** Drops the temporary slots. */
+  /// Drops the temporary slots.
   @Override
   public void close() {
     closeResults();

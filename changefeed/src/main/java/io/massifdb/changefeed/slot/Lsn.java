@@ -26,7 +26,7 @@ public final class Lsn {
 
   private Lsn() {}
 
-  /** The position after all commits up to this timestamp, and before all later ones. */
+  /// The position after all commits up to this timestamp, and before all later ones.
   public static long of(Timestamp timestamp) {
     Timestamp next = new Timestamp(timestamp.value() + 1);
     long millis = next.millis() - EPOCH_MILLIS;

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import java.time.Duration;
 import java.util.List;
 
-/** The cluster settings of change streams. */
+/// The cluster settings of change streams.
 public final class ReplicationSettings {
   public static final ClusterSetting<Duration> MAX_LAG =
       ClusterSetting.duration(

@@ -26,10 +26,8 @@ record Slot(
 
   private static final int ENCODING = 1;
 
-  /**
-   * @param token the timestamp at which the session took the slot
-   * @param expiresMillis by the oracle's clock
-   */
+  /// @param token the timestamp at which the session took the slot
+  /// @param expiresMillis by the oracle's clock
   record Holder(
       long token, int processId, long expiresMillis, SlotStatus.@Nullable Sender sender) {}
 
@@ -37,7 +35,7 @@ record Slot(
     return Keys.append(PREFIX, name.getBytes(UTF_8));
   }
 
-  /** The name of its hold on history, which is also that hold's owner. */
+  /// The name of its hold on history, which is also that hold's owner.
   String holdName() {
     return HOLD_PREFIX + name + " " + id;
   }
@@ -47,7 +45,7 @@ record Slot(
     return holder != null && now.millis() < holder.expiresMillis() ? holder : null;
   }
 
-  /** A temporary slot ends with its session. */
+  /// A temporary slot ends with its session.
   boolean isAbandonedAt(Timestamp now) {
     return temporary && holderAt(now) == null;
   }

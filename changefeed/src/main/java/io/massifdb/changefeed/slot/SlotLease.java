@@ -98,14 +98,14 @@ public final class SlotLease implements AutoCloseable {
     store();
   }
 
-  /** Makes the position durable now. */
+  /// Makes the position durable now.
   public void store() {
     store(true);
     advanceHold();
     requireIntact();
   }
 
-  /** Throws 55000 if the slot is lost. */
+  /// Throws 55000 if the slot is lost.
   public void requireHistory() {
     try {
       var _ = slots.holds.check(taken.holdName(), taken.holdName());
@@ -114,7 +114,7 @@ public final class SlotLease implements AutoCloseable {
     }
   }
 
-  /** Throws if the slot was lost or taken over since this lease began. */
+  /// Throws if the slot was lost or taken over since this lease began.
   public void requireIntact() {
     SqlException why = broken;
     if (why != null) {
@@ -140,7 +140,7 @@ public final class SlotLease implements AutoCloseable {
     }
   }
 
-  /** Stores the position and frees the slot, or drops a temporary one. Never fails. */
+  /// Stores the position and frees the slot, or drops a temporary one. Never fails.
   @Override
   public void close() {
     if (closed) {

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 public final class SlotUpkeep implements MetricSource, AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  /** A younger slot may belong to a database that this node has not heard of yet. */
+  /// A younger slot may belong to a database that this node has not heard of yet.
   private static final long CATALOG_DELAY_MILLIS = 60_000;
 
   private final Slots slots;
@@ -96,7 +96,8 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
     }
     if (overdue) {
       var _ =
-          slots.holds.kept(now, PAUSE); // marks them lost now instead of at the next garbage collection
+          slots.holds.kept(
+              now, PAUSE); // marks them lost now instead of at the next garbage collection
     }
     holds.values().stream()
         .filter(it -> it.name().startsWith(Slot.HOLD_PREFIX))

@@ -159,7 +159,9 @@ public final class Slots implements AutoCloseable {
               slot.name(),
               slot.databaseId(),
               slot.temporary(),
-              hold == null ? holder == null : hold.lost(), // without a hold, a holder may be creating or dropping the slot
+              hold == null
+                  ? holder == null
+                  : hold.lost(), // without a hold, a holder may be creating or dropping the slot
               confirmed - Lsn.ROWS_REACH,
               confirmed,
               lag,
@@ -170,7 +172,7 @@ public final class Slots implements AutoCloseable {
     return shown;
   }
 
-  /** Ends the renewal of this node's leases. */
+  /// Ends the renewal of this node's leases.
   @Override
   public void close() {
     closed = true;
@@ -215,7 +217,7 @@ public final class Slots implements AutoCloseable {
     return slots;
   }
 
-  /** False if the entry is not the expected one; null expects none. */
+  /// False if the entry is not the expected one; null expects none.
   boolean replace(@Nullable Slot expected, Slot slot) {
     used = true;
     return entries.compareAndSet(

@@ -26,7 +26,7 @@ final class AllocationDraft {
   private final List<NodeId> live;
   private final Map<Long, Range> ranges = new HashMap<>();
 
-  /** Ranges with a leaseholder and a quorum. */
+  /// Ranges with a leaseholder and a quorum.
   private final List<Range> workable;
 
   private final Map<NodeId, List<Range>> workableByVoter = new HashMap<>();
@@ -182,7 +182,7 @@ final class AllocationDraft {
     return leaseRank(node, range) <= leaseRank(Objects.requireNonNull(range.leaseholder()), range);
   }
 
-  /** The voters with one exchanged for the sake of balance; empty if they would fit worse. */
+  /// The voters with one exchanged for the sake of balance; empty if they would fit worse.
   Optional<Set<NodeId>> exchanged(Range range, NodeId leaver, NodeId newcomer) {
     Placement placement = range.placement();
     if (range.isOn(newcomer)
@@ -196,11 +196,12 @@ final class AllocationDraft {
     }
     Set<NodeId> wanted = VoterSearch.with(VoterSearch.without(range.voters(), leaver), newcomer);
     boolean worse =
-        VoterScore.of(view, placement, range.voters()).isBetterThan(VoterScore.of(view, placement, wanted));
+        VoterScore.of(view, placement, range.voters())
+            .isBetterThan(VoterScore.of(view, placement, wanted));
     return worse ? Optional.empty() : Optional.of(wanted);
   }
 
-  /** The voters with the newcomer in place of the fullest one that can go; empty if none can. */
+  /// The voters with the newcomer in place of the fullest one that can go; empty if none can.
   Optional<Set<NodeId>> withVoter(Range range, NodeId newcomer) {
     if (!disks.hasRoom(newcomer, range)) {
       return Optional.empty();

@@ -24,16 +24,14 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Keeps replicas and leases where they should be, on the node that leads the system range:
- *
- * <pre>
- * ask all nodes -> {@link ClusterView} -> {@link Allocation} -> ChangeVoters, TransferLease, Split
- * </pre>
- *
- * <p>Two nodes may do so at once while that lease moves: a change names the voters it was decided
- * for, and the range does one at a time. While there is nothing to do it looks rarely.
- */
+/// Keeps replicas and leases where they should be, on the node that leads the system range:
+///
+/// ```
+/// ask all nodes -> ClusterView -> Allocation -> ChangeVoters, TransferLease, Split
+/// ```
+///
+/// Two nodes may do so at once while that lease moves: a change names the voters it was decided
+/// for, and the range does one at a time. While there is nothing to do it looks rarely.
 public final class Allocator implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Allocator.class);
   private static final Duration CHANGE_BUDGET = Duration.ofMinutes(10);

@@ -8,14 +8,12 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What the allocator knows without asking other nodes.
- *
- * @param placements null until the node has read the catalog
- * @param hosts how many machines the members run on
- * @param processors of this node; the others are taken to have as many
- * @param databaseOf the name of the database that a key belongs to; null if there is none
- */
+/// What the allocator knows without asking other nodes.
+///
+/// @param placements null until the node has read the catalog
+/// @param hosts how many machines the members run on
+/// @param processors of this node; the others are taken to have as many
+/// @param databaseOf the name of the database that a key belongs to; null if there is none
 public record AllocatorInputs(
     Supplier<@Nullable SpanPlacements> placements,
     ClusterSettings settings,

@@ -2,16 +2,14 @@ package io.massifdb.cluster.allocator;
 
 import java.time.Duration;
 
-/**
- * How replicas are spread over the nodes.
- *
- * @param interval between two rounds
- * @param deadAfter a node that was silent for so long loses its replicas
- * @param movesPerNode changes under way that bring a node a replica, at most
- * @param transfersPerRound leases that move in one round for every three nodes, at most
- * @param replicaSlack nodes may differ by so many replicas, or a twentieth of the mean
- * @param leaseSlack nodes may differ by so many leases, or a tenth of the mean
- */
+/// How replicas are spread over the nodes.
+///
+/// @param interval between two rounds
+/// @param deadAfter a node that was silent for so long loses its replicas
+/// @param movesPerNode changes under way that bring a node a replica, at most
+/// @param transfersPerRound leases that move in one round for every three nodes, at most
+/// @param replicaSlack nodes may differ by so many replicas, or a twentieth of the mean
+/// @param leaseSlack nodes may differ by so many leases, or a tenth of the mean
 public record AllocatorSettings(
     Duration interval,
     Duration deadAfter,

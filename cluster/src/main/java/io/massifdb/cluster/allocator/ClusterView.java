@@ -28,25 +28,23 @@ record ClusterView(
     Set<NodeId> overloaded,
     Thresholds thresholds,
     Map<Long, Homes.Home> homes) {
-  /**
-   * @param disk null if unknown
-   */
+  /// @param disk null if unknown
   record Site(Locality locality, Disk.@Nullable Space disk) {}
 
   enum Health {
-    /** Answers, and may get replicas and leases. */
+    /// Answers, and may get replicas and leases.
     LIVE,
-    /** Answers and keeps its replicas, but cannot serve: it gets nothing new. */
+    /// Answers and keeps its replicas, but cannot serve: it gets nothing new.
     STALLED,
-    /** Answers and keeps its replicas, but is to lose its leases: it stops soon, or is damaged. */
+    /// Answers and keeps its replicas, but is to lose its leases: it stops soon, or is damaged.
     DRAINING,
-    /** Answers, gets nothing new, and is to lose the replicas that another node can take. */
+    /// Answers, gets nothing new, and is to lose the replicas that another node can take.
     FULL,
-    /** Answers, and is to lose what it has. */
+    /// Answers, and is to lose what it has.
     LEAVING,
     /// Has stopped answering, but is not yet considered dead.
     SILENT,
-    /** Will not answer any more. */
+    /// Will not answer any more.
     DEAD;
 
     boolean answers() {

@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * Moves replicas from disks that fill up to clearly emptier ones. A disk sheds one range in a
- * round, since it shows the room that it gained only later.
- */
+/// Moves replicas from disks that fill up to clearly emptier ones. A disk sheds one range in a
+/// round, since it shows the room that it gained only later.
 final class DiskBalance {
   private DiskBalance() {}
 

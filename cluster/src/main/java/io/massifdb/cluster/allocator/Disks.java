@@ -7,9 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Which part of each node's disk is in use, while a round is decided. */
+/// Which part of each node's disk is in use, while a round is decided.
 final class Disks {
-  /** A smaller range is not worth a move for the sake of a disk, and fits everywhere. */
+  /// A smaller range is not worth a move for the sake of a disk, and fits everywhere.
   static final long LARGE_BYTES = 1 << 20;
 
   private final Thresholds thresholds;
@@ -32,7 +32,7 @@ final class Disks {
     return spaces.containsKey(node);
   }
 
-  /** 0 if unknown. */
+  /// 0 if unknown.
   double used(NodeId node) {
     return usedWith(node, 0);
   }
@@ -60,7 +60,7 @@ final class Disks {
         && used(giver) - used(taker) > thresholds.diskTolerance();
   }
 
-  /** Whether the move leaves the giver the fuller one. */
+  /// Whether the move leaves the giver the fuller one.
   boolean relieves(NodeId giver, NodeId taker, Range range) {
     return usedWith(taker, range.bytes()) <= usedWith(giver, -range.bytes());
   }

@@ -73,7 +73,8 @@ final class Leases {
   }
 
   /// Picks another live voter: by lease preference, then by fewest leases.
-  private static Optional<NodeId> leaseTarget(AllocationDraft draft, Range range, Predicate<NodeId> fits) {
+  private static Optional<NodeId> leaseTarget(
+      AllocationDraft draft, Range range, Predicate<NodeId> fits) {
     return range.voters().stream()
         .filter(
             node -> !node.equals(range.leaseholder()) && draft.view().health(node) == Health.LIVE)
@@ -93,7 +94,10 @@ final class Leases {
       if (draft.mayTransfer()
           && range.id() != RangeId.SYSTEM.value()
           && !holder.equals(draft.view().nearest(range))) {
-        leaseTarget(draft, range, node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
+        leaseTarget(
+                draft,
+                range,
+                node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
             .filter(heir -> counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack)
             .ifPresent(
                 heir -> transfer(draft, range, heir, holder + " has more leases than " + heir));

@@ -14,11 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Relieves nodes that have been overloaded for a while, by the cheapest means that helps: a lease
- * goes to another voter; else a replica moves and takes the lease along; else a range is split, so
- * that a part can move. Each move lowers the higher of two loads, so this comes to rest.
- */
+/// Relieves nodes that have been overloaded for a while, by the cheapest means that helps: a lease
+/// goes to another voter; else a replica moves and takes the lease along; else a range is split, so
+/// that a part can move. Each move lowers the higher of two loads, so this comes to rest.
 final class LoadBalance {
   /// A range with less than 1/N of its node's requests is not worth moving.
   private static final int WORTHWHILE_PART = 100;
@@ -73,7 +71,7 @@ final class LoadBalance {
     }
   }
 
-  /** The hottest first. */
+  /// The hottest first.
   private List<Range> free() {
     return ranges.stream()
         .filter(range -> draft.isFree(range) && range.load() * WORTHWHILE_PART >= loads.of(giver))

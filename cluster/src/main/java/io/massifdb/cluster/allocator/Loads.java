@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The requests per second that the leases of each node serve, while a round is decided. */
+/// The requests per second that the leases of each node serve, while a round is decided.
 final class Loads {
-  /** A range with fewer requests per second is cold: its lease can go anywhere. */
+  /// A range with fewer requests per second is cold: its lease can go anywhere.
   private static final double WARM = 1;
 
   private final Thresholds thresholds;
@@ -41,7 +41,7 @@ final class Loads {
     return thresholds.byLoad() && of(node) > limit;
   }
 
-  /** The busiest first. */
+  /// The busiest first.
   List<NodeId> overloaded() {
     return byNode.keySet().stream()
         .filter(this::isOverloaded)
@@ -54,7 +54,7 @@ final class Loads {
     return !isWarm(range) || of(node) + range.load() <= limit / (1 + thresholds.loadTolerance());
   }
 
-  /** Whether the taker would stay so far below the giver that noise cannot turn the move around. */
+  /// Whether the taker would stay so far below the giver that noise cannot turn the move around.
   boolean relieves(NodeId giver, NodeId taker, double load) {
     return of(taker) + load <= of(giver) * (1 - thresholds.loadTolerance() / 2);
   }

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** One thing that the allocator wants done with a range. */
+/// One thing that the allocator wants done with a range.
 sealed interface Move {
   long range();
 
@@ -42,7 +42,7 @@ sealed interface Move {
     }
   }
 
-  /** Each of the keys starts a range. */
+  /// Each of the keys starts a range.
   record Split(long range, Key start, List<Key> keys, String why) implements Move {}
 
   /// Moves the lease to another voter.

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// leftover learners, and changes the voters to those that [VoterSearch] finds. Ranges that lack a
 /// voter come first. A range loses voters only if it has too many.
 final class Repair {
-  /** Ranges of one shape have the same choices, as long as all their voters are live. */
+  /// Ranges of one shape have the same choices, as long as all their voters are live.
   private record Shape(Placement placement, Map<Locality, Long> voters) {}
 
   private final AllocationDraft draft;

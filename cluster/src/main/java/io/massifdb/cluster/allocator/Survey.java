@@ -21,10 +21,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the {@link ClusterView} of a round from what the nodes report and what earlier rounds have
- * seen. Confined to the allocator's thread.
- */
+/// Makes the [ClusterView] of a round from what the nodes report and what earlier rounds have seen.
+/// Confined to the allocator's thread.
 final class Survey {
   private final AllocatorInputs surroundings;
   private final LoadMemory memory = new LoadMemory();
@@ -37,9 +35,7 @@ final class Survey {
     return memory;
   }
 
-  /**
-   * @param isDead whether a node has been silent for too long
-   */
+  /// @param isDead whether a node has been silent for too long
   ClusterView view(
       StatusReport report,
       SpanPlacements placements,
@@ -73,7 +69,7 @@ final class Survey {
     return view.withOverloaded(memory.round(new Loads(view).overloaded(), patience, nowNanos));
   }
 
-  /** By database name. A range counts for the database that gets most of its requests. */
+  /// By database name. A range counts for the database that gets most of its requests.
   Map<String, DatabaseLoad> uses(StatusReport report, ClusterView view) {
     Map<String, DatabaseLoad> uses = new TreeMap<>();
     for (int i = 0; i < view.ranges().size(); i++) {

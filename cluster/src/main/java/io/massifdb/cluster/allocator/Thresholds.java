@@ -7,16 +7,14 @@ import io.massifdb.rangestore.load.LoadSettings;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * When load and disk use move something, as the cluster settings say in one round.
- *
- * @param byLoad whether load moves anything
- * @param splitLoad requests per second from which a range may be split
- * @param load requests per second below which no node counts as overloaded
- * @param loadTolerance by which part a node's load may exceed the mean
- * @param disk the part of a disk that must be in use before it sheds replicas
- * @param diskTolerance by which part of their capacities the use of two disks may differ
- */
+/// When load and disk use move something, as the cluster settings say in one round.
+///
+/// @param byLoad whether load moves anything
+/// @param splitLoad requests per second from which a range may be split
+/// @param load requests per second below which no node counts as overloaded
+/// @param loadTolerance by which part a node's load may exceed the mean
+/// @param disk the part of a disk that must be in use before it sheds replicas
+/// @param diskTolerance by which part of their capacities the use of two disks may differ
 public record Thresholds(
     boolean byLoad,
     double splitLoad,
@@ -90,7 +88,7 @@ public record Thresholds(
           LoadSettings.SPLIT_LOAD,
           LoadSettings.MERGE_DELAY);
 
-  /** Nodes on one host share its processors: to spread the load would only add messages. */
+  /// Nodes on one host share its processors: to spread the load would only add messages.
   static Thresholds of(ClusterSettings settings, int hosts) {
 
     String mode = settings.get(BALANCE_LOAD);
@@ -111,7 +109,7 @@ public record Thresholds(
         || settings.source(LoadSettings.SPLIT_LOAD) != ClusterSettings.Source.DEFAULT;
   }
 
-  /** The requests per second up to which a node may be the home of databases. */
+  /// The requests per second up to which a node may be the home of databases.
   static double homeLoad(ClusterSettings settings, int hosts, int processors) {
     if (!settings.get(HOMES)) {
       return 0;

@@ -25,7 +25,7 @@ final class VoterSearch {
   private final Range range;
   private final List<NodeId> candidates;
 
-  /** While a voter is in trouble, only what cannot wait is done. */
+  /// While a voter is in trouble, only what cannot wait is done.
   private final boolean urgentOnly;
 
   VoterSearch(AllocationDraft draft, Range range, Collection<NodeId> nodes) {
@@ -78,7 +78,9 @@ final class VoterSearch {
 
   private Stream<Set<NodeId>> exchanges(Set<NodeId> voters) {
     List<NodeId> leavers =
-        leavers(voters).filter(node -> !urgentOnly || view.health(node).mustLoseReplicas()).toList();
+        leavers(voters)
+            .filter(node -> !urgentOnly || view.health(node).mustLoseReplicas())
+            .toList();
     return newcomers(voters)
         .flatMap(in -> leavers.stream().map(out -> with(without(voters, out), in)));
   }
@@ -96,7 +98,7 @@ final class VoterSearch {
                 .flatMap(stays -> goal.stream().map(waits -> with(without(goal, waits), stays)))));
   }
 
-  /** The best candidate of each locality: the others would fit no better. */
+  /// The best candidate of each locality: the others would fit no better.
   private Stream<NodeId> newcomers(Set<NodeId> voters) {
     Map<Locality, NodeId> first = new LinkedHashMap<>();
     for (NodeId node : candidates) {
@@ -107,7 +109,7 @@ final class VoterSearch {
     return first.values().stream();
   }
 
-  /** The leaseholder last, else the node with the most replicas first. */
+  /// The leaseholder last, else the node with the most replicas first.
   private Stream<NodeId> leavers(Set<NodeId> voters) {
     return voters.stream()
         .sorted(

@@ -1,7 +1,5 @@
-/**
- * Where replicas and leases should be. Read {@link io.massifdb.cluster.allocator.Allocation} first:
- * the decision is pure; {@link io.massifdb.cluster.allocator.Allocator} looks and acts.
- */
+/// Where replicas and leases should be. Read [io.massifdb.cluster.allocator.Allocation] first: the
+/// decision is pure; [io.massifdb.cluster.allocator.Allocator] looks and acts.
 @NullMarked
 package io.massifdb.cluster.allocator;
 

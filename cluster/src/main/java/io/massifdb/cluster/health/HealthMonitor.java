@@ -23,17 +23,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Checks the node and its cluster once a second and logs trouble once per episode. {@link #trouble}
- * only reads the last result, so it never waits. Thread-safe.
- */
+/// Checks the node and its cluster once a second and logs trouble once per episode. [#trouble] only
+/// reads the last result, so it never waits. Thread-safe.
 public final class HealthMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration CALM = Duration.ofSeconds(10);
   private static final Duration START_GRACE = Duration.ofMinutes(1);
 
-  /** One probe may fail because of an election or a pause of this process. */
+  /// One probe may fail because of an election or a pause of this process.
   private static final int FAILURES_MIN = 2;
 
   private final Clock clock;
@@ -44,7 +42,8 @@ public final class HealthMonitor implements AutoCloseable {
   private final Supplier<Load> load;
   private final Peers peers;
   private final Replication replication;
-  private final TroubleLog unavailable = new TroubleLog("this node can serve SQL again", Duration.ZERO);
+  private final TroubleLog unavailable =
+      new TroubleLog("this node can serve SQL again", Duration.ZERO);
   private final TroubleLog overload = new TroubleLog("this node is no longer overloaded", CALM);
   private final AtomicInteger failures = new AtomicInteger();
   private final PeriodicTask probes;
@@ -79,20 +78,20 @@ public final class HealthMonitor implements AutoCloseable {
     this.watches = new PeriodicTask("health-watch", clock, () -> INTERVAL, this::watch, log);
   }
 
-  /** The probe blocks while there is no quorum, so it has a thread of its own. */
+  /// The probe blocks while there is no quorum, so it has a thread of its own.
   public void start(Scheduler scheduler) {
     startedNanos = clock.monotonicNanos();
     probes.start(scheduler);
     watches.startOn((name, run) -> scheduler.spawnLoop(name, scheduler.vital(run)));
   }
 
-  /** The node has read the catalog: probes that failed while it started no longer count. */
+  /// The node has read the catalog: probes that failed while it started no longer count.
   public void markReady() {
     failures.set(0);
     ready = true;
   }
 
-  /** Why the node cannot serve SQL; empty if it can. */
+  /// Why the node cannot serve SQL; empty if it can.
   public Optional<String> trouble() {
     return store.stall().map(cause -> "the node is stalled: " + cause).or(this::probeFailure);
   }

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 final class Peers {
   private static final int MISSES_MAX = 3;
 
-  /** A peer that has never answered may still be starting. */
+  /// A peer that has never answered may still be starting.
   private static final int FIRST_MISSES_MAX = 60;
 
   private static final class Peer {
@@ -40,9 +40,7 @@ final class Peers {
     this.watch = watch;
   }
 
-  /**
-   * Takes the answers to the last pings, sends the next ones and returns the nodes that are down.
-   */
+  /// Takes the answers to the last pings, sends the next ones and returns the nodes that are down.
   SortedSet<NodeId> check(
       List<NodeDescriptor> members, Map<NodeId, NodeStanding> standings, long now) {
     SortedSet<NodeId> down = new TreeSet<>();

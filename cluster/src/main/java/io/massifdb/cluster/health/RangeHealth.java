@@ -9,11 +9,9 @@ import io.massifdb.kvapi.placement.SpanPlacements;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Judges ranges by which nodes answer, for the metrics, SQL and the console alike.
- *
- * @param votersWanted 0 while the cluster is too small for the allocator to add voters
- */
+/// Judges ranges by which nodes answer, for the metrics, SQL and the console alike.
+///
+/// @param votersWanted 0 while the cluster is too small for the allocator to add voters
 public record RangeHealth(List<NodeId> unreachable, int votersWanted, SpanPlacements placements) {
   /// A range without a quorum does not also count as under-replicated.
   public enum State {

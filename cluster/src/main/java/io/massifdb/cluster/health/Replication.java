@@ -10,9 +10,9 @@ import java.util.SortedSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Logs when ranges of this node have too few voters, or some that are down. It wakes no range. */
+/// Logs when ranges of this node have too few voters, or some that are down. It wakes no range.
 final class Replication {
-  /** Time for the allocator to add voters after nodes have joined. */
+  /// Time for the allocator to add voters after nodes have joined.
   private static final Duration GRACE = Duration.ofSeconds(30);
 
   private final TroubleLog underReplicated =
@@ -24,7 +24,7 @@ final class Replication {
   private final int replicas;
   private final Supplier<SpanPlacements> placements;
 
-  /** Since when some range has had too few voters; null while none has. */
+  /// Since when some range has had too few voters; null while none has.
   private @Nullable Long shortSince;
 
   Replication(int replicas, Supplier<SpanPlacements> placements) {
@@ -32,7 +32,7 @@ final class Replication {
     this.replicas = replicas;
   }
 
-  /** With fewer {@code activeNodes} than replicas, the allocator adds no voters and none lack. */
+  /// With fewer `activeNodes` than replicas, the allocator adds no voters and none lack.
   int wantedVoters(long activeNodes) {
     return activeNodes >= replicas ? replicas : 0;
   }

@@ -10,10 +10,8 @@ import io.massifdb.kvapi.port.TimestampUnavailableException;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tries what every statement needs: the system range, the catalog and a timestamp. It reads keys
- * that no transaction writes, so it waits for no lock.
- */
+/// Tries what every statement needs: the system range, the catalog and a timestamp. It reads keys
+/// that no transaction writes, so it waits for no lock.
 public record SqlProbe(KvSender sender, TimestampSource timestamps) {
   private static final Duration BUDGET = Duration.ofSeconds(2);
 

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs one kind of trouble once when it begins and once when it ends. Confined to one thread. */
+/// Logs one kind of trouble once when it begins and once when it ends. Confined to one thread.
 final class TroubleLog {
   private static final Logger LOG = LoggerFactory.getLogger(TroubleLog.class);
 
@@ -14,9 +14,7 @@ final class TroubleLog {
   private boolean open;
   private long troubleNanos;
 
-  /**
-   * @param calm how long the trouble must be absent before the episode ends
-   */
+  /// @param calm how long the trouble must be absent before the episode ends
   TroubleLog(String recovery, Duration calm) {
     this.recovery = recovery;
     this.calmNanos = calm.toNanos();

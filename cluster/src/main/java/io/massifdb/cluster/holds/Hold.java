@@ -27,7 +27,7 @@ public record Hold(
     this(name, owner, spans, at, bound, false);
   }
 
-  /** The last millisecond of the hold, unless it is moved. */
+  /// The last millisecond of the hold, unless it is moved.
   public long endMillis() {
     return bound.endMillis(at);
   }

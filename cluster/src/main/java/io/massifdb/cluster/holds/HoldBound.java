@@ -26,7 +26,7 @@ public record HoldBound(@Nullable Duration ageMax, @Nullable Timestamp expiry) {
     return new HoldBound(null, expiry);
   }
 
-  /** The last millisecond of a hold that stays at {@code at}. */
+  /// The last millisecond of a hold that stays at `at`.
   public long endMillis(Timestamp at) {
     long end = (expiry == null ? Timestamp.MAX : expiry).millis();
     return ageMax == null ? end : at.millis() + Math.min(ageMax.toMillis(), end - at.millis());

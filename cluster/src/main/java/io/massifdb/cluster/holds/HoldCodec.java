@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The entry of a {@link Hold} in the system range. */
+/// The entry of a [Hold] in the system range.
 final class HoldCodec {
   static final Key PREFIX = Key.of(0x01, 0x80);
 

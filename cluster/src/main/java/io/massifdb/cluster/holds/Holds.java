@@ -28,20 +28,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The cluster's holds on history, one entry each in the system range. They are not transactional.
- *
- * <pre>
- * create   write the entry; then every range of its spans confirms that it has the history, and
- *          turns away collectors who read the holds earlier
- * advance  compare-and-set of the entry; less is kept, so no range need hear of it
- * lose     a collector marks the entry before it ignores it, so an advance that succeeds is good
- * </pre>
- *
- * Blocks. Thread-safe.
- */
+/// The cluster's holds on history, one entry each in the system range. They are not transactional.
+///
+/// ```
+/// create   write the entry; then every range of its spans confirms that it has the history, and
+///          turns away collectors who read the holds earlier
+/// advance  compare-and-set of the entry; less is kept, so no range need hear of it
+/// lose     a collector marks the entry before it ignores it, so an advance that succeeds is good
+/// ```
+///
+/// Blocks. Thread-safe.
 public final class Holds implements HistoryKeepers {
-  /** All tables, also those that do not exist yet. */
+  /// All tables, also those that do not exist yet.
   public static final KeySpan EVERYTHING = new KeySpan(Keys.TABLES_START, Key.MAX);
 
   private static final Logger LOG = LoggerFactory.getLogger(Holds.class);
@@ -70,11 +68,9 @@ public final class Holds implements HistoryKeepers {
     retention = source;
   }
 
-  /**
-   * Returns when the hold is granted. It replaces a hold of the same name and owner.
-   *
-   * @throws SqlException 72000 if the history is gone, 42710 if another owner has the name
-   */
+  /// Returns when the hold is granted. It replaces a hold of the same name and owner.
+  ///
+  /// @throws SqlException 72000 if the history is gone, 42710 if another owner has the name
   public void create(Hold hold) {
     requireVersion.run();
     Key key = HoldCodec.key(hold.name());
@@ -101,11 +97,9 @@ public final class Holds implements HistoryKeepers {
     }
   }
 
-  /**
-   * Moves the hold forward; a timestamp behind it changes nothing.
-   *
-   * @throws HoldLostException if it is lost or missing
-   */
+  /// Moves the hold forward; a timestamp behind it changes nothing.
+  ///
+  /// @throws HoldLostException if it is lost or missing
   public Hold advance(String name, String owner, Timestamp to) {
     return move(name, owner, to, null);
   }
@@ -151,7 +145,7 @@ public final class Holds implements HistoryKeepers {
     return hold;
   }
 
-  /** Does nothing if the owner has no such hold. */
+  /// Does nothing if the owner has no such hold.
   public void release(String name, String owner) {
     Key key = HoldCodec.key(name);
     byte[] stored;
@@ -162,9 +156,7 @@ public final class Holds implements HistoryKeepers {
         && !entries.compareAndRemove(key, stored));
   }
 
-  /**
-   * Marks the hold as lost before its bound. False if its owner has changed it since it was read.
-   */
+  /// Marks the hold as lost before its bound. False if its owner has changed it since it was read.
   public boolean revoke(Hold hold) {
     Key key = HoldCodec.key(hold.name());
     byte[] stored = entries.get(key);
@@ -206,7 +198,7 @@ public final class Holds implements HistoryKeepers {
     }
   }
 
-  /** Marks a hold that has passed its bound, and removes one that was lost long ago. */
+  /// Marks a hold that has passed its bound, and removes one that was lost long ago.
   private boolean isLost(Hold hold, KeyValue entry, Timestamp now, Duration budget) {
     long overdueMillis = now.millis() - hold.endMillis();
     if (hold.lost()) {

@@ -1,7 +1,4 @@
-/**
- * Holds keep history from garbage collection for backups and change streams. Start with {@link
- * Holds}.
- */
+/// Holds keep history from garbage collection for backups and change streams. Start with [Holds].
 @NullMarked
 package io.massifdb.cluster.holds;
 

@@ -113,7 +113,7 @@ final class JobDriver {
     return run == null ? stored : run.withReported(stored);
   }
 
-  /** Completes when the job no longer runs here. */
+  /// Completes when the job no longer runs here.
   CompletableFuture<Boolean> ended() {
     return ended;
   }
@@ -230,7 +230,7 @@ final class JobDriver {
     return true;
   }
 
-  /** Throws the failure again if another attempt may get over it, or if a statement attends. */
+  /// Throws the failure again if another attempt may get over it, or if a statement attends.
   private void fail(JobRun run, RuntimeException failure) {
     run.check();
     if (run.hasAdvanced()) {

@@ -17,9 +17,7 @@ public final class JobRun {
   private volatile boolean advanced;
   private volatile @Nullable JobProgress reported;
 
-  /**
-   * @param numbers counts the checkpoints of all runs under this claim
-   */
+  /// @param numbers counts the checkpoints of all runs under this claim
   JobRun(JobStore store, Job job, AtomicLong numbers) {
     this.store = store;
     this.job = job;
@@ -40,7 +38,7 @@ public final class JobRun {
     return store.details(id());
   }
 
-  /** The checkpoints of all runs so far, in order. */
+  /// The checkpoints of all runs so far, in order.
   public List<byte[]> checkpoints() {
     return store.checkpoints(id());
   }
@@ -70,14 +68,14 @@ public final class JobRun {
     return stopped;
   }
 
-  /** Throws {@link JobStoppedException} if the run should end. It reads nothing. */
+  /// Throws [JobStoppedException] if the run should end. It reads nothing.
   public void check() {
     if (stopped) {
       throw new JobStoppedException(id());
     }
   }
 
-  /** Lets the transaction commit only while this run owns the job. It locks the job's record. */
+  /// Lets the transaction commit only while this run owns the job. It locks the job's record.
   public void fence(Transaction transaction) {
     update(transaction, UnaryOperator.identity());
   }
@@ -93,7 +91,7 @@ public final class JobRun {
     update(transaction, Job::asCommitted);
   }
 
-  /** Whether an earlier run has passed the point of no return. */
+  /// Whether an earlier run has passed the point of no return.
   public boolean isCommitted() {
     return job.committed();
   }

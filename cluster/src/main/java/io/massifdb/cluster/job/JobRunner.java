@@ -1,9 +1,7 @@
 package io.massifdb.cluster.job;
 
-/**
- * The work of one {@link JobKind}. It runs on any node at background priority, or by {@link
- * Jobs#run} on the thread of a statement.
- */
+/// The work of one [JobKind]. It runs on any node at background priority, or by [Jobs#run] on the
+/// thread of a statement.
 public interface JobRunner {
   /// Does the work and returns a small result. It is called again after a crash, a pause or a
   /// transient error, and should then resume from [JobRun#checkpoints].

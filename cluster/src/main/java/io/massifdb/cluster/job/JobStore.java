@@ -27,12 +27,10 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/**
- * The stored state of resumable jobs, in the catalog's area: {@code 40} + id: the record of an
- * unfinished job, {@code 41} + kind: when one last succeeded, {@code 42} + id: details, followed by
- * epoch and number: checkpoints, {@code 43} + id: the record of a finished job. Index jobs that
- * began before format version 12 are in {@link LegacyIndexJobs}. Thread-safe.
- */
+/// The stored state of resumable jobs, in the catalog's area: `40` + id: the record of an
+/// unfinished job, `41` + kind: when one last succeeded, `42` + id: details, followed by epoch and
+/// number: checkpoints, `43` + id: the record of a finished job. Index jobs that began before
+/// format version 12 are in [LegacyIndexJobs]. Thread-safe.
 final class JobStore {
   private static final Key ACTIVE = Key.of(0x03, 0x40);
   private static final Key SUCCESSES = Key.of(0x03, 0x41);
@@ -74,7 +72,7 @@ final class JobStore {
     return job;
   }
 
-  /** Does nothing if the job exists or has existed. */
+  /// Does nothing if the job exists or has existed.
   void create(Transaction transaction, Job job, byte[] details) {
     long id = job.id();
     if (find(transaction, id).isEmpty()) {
@@ -163,7 +161,7 @@ final class JobStore {
     return Optional.of(job);
   }
 
-  /** Deletes the records of jobs that ended long ago, and the oldest if there are too many. */
+  /// Deletes the records of jobs that ended long ago, and the oldest if there are too many.
   void forgetOld(long nowMillis) {
     List<Job> inLegacy = legacy.all().filter(job -> job.status().isFinished()).toList();
     List<Job> finished = new ArrayList<>(records.read(reader -> jobs(reader, FINISHED)));

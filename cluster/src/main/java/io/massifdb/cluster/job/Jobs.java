@@ -25,16 +25,14 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The cluster's resumable jobs, as one node sees them.
- *
- * <p>A node runs a job under a claim that it renews. The node that leads the system range takes
- * over jobs whose claim has run out, and raises the claim's epoch. Records are versioned keys, and
- * every checkpoint compares the epoch in its transaction, so the previous owner can change nothing
- * however long it was paused.
- *
- * <p>Thread-safe.
- */
+/// The cluster's resumable jobs, as one node sees them.
+///
+/// A node runs a job under a claim that it renews. The node that leads the system range takes over
+/// jobs whose claim has run out, and raises the claim's epoch. Records are versioned keys, and
+/// every checkpoint compares the epoch in its transaction, so the previous owner can change nothing
+/// however long it was paused.
+///
+/// Thread-safe.
 public final class Jobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
   private static final Duration ADOPTION = Duration.ofSeconds(5);
@@ -106,7 +104,7 @@ public final class Jobs implements AutoCloseable {
     store.create(transaction, Job.of(definition, store.nowMillis()), definition.details());
   }
 
-  /** Runs the job here if no node runs it. If that fails, the next round of adoption finds it. */
+  /// Runs the job here if no node runs it. If that fails, the next round of adoption finds it.
   public void adopt(long id) {
     try {
       long now = store.nowMillis();
@@ -191,7 +189,7 @@ public final class Jobs implements AutoCloseable {
     }
   }
 
-  /** The job stops within a few seconds, and keeps its checkpoints. */
+  /// The job stops within a few seconds, and keeps its checkpoints.
   public void pause(long id) {
     move(id, "pause", JobStatus.PAUSED, Set.of(JobStatus.RUNNING));
   }

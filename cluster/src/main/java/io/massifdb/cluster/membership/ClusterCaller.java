@@ -7,7 +7,7 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks a node and waits for the answer; every failure is {@link ClusterReply.Refused}. */
+/// Asks a node and waits for the answer; every failure is [ClusterReply.Refused].
 final class ClusterCaller {
   private final NettyTransport transport;
   private final Clock clock;

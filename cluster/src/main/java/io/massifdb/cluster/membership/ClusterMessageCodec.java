@@ -42,7 +42,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Messages of the channel CLUSTER to bytes and back; also the format of the identity file. */
+/// Messages of the channel CLUSTER to bytes and back; also the format of the identity file.
 public final class ClusterMessageCodec {
   private ClusterMessageCodec() {}
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Answers to {@link ClusterRequest}. */
+/// Answers to [ClusterRequest].
 public sealed interface ClusterReply {
   /// Before initialisation, `clusterId` and `founders` are empty and the node id is 0.
   ///
@@ -71,14 +71,12 @@ public sealed interface ClusterReply {
 
   record Refused(String message) implements ClusterReply {}
 
-  /**
-   * A range as the console, the command line and the allocator see it; leaseholder null when
-   * unknown.
-   *
-   * @param learners those of the replicas that have no vote
-   * @param wantedBy the node that nearly all of many requests come from
-   * @param load null without a leaseholder, or with one of an older release
-   */
+  /// A range as the console, the command line and the allocator see it; leaseholder null when
+  /// unknown.
+  ///
+  /// @param learners those of the replicas that have no vote
+  /// @param wantedBy the node that nearly all of many requests come from
+  /// @param load null without a leaseholder, or with one of an older release
   record RangeReport(
       long id,
       Key start,
@@ -90,7 +88,7 @@ public sealed interface ClusterReply {
       long appliedIndex,
       @Nullable NodeId wantedBy,
       @Nullable RangeLoad load) {
-    /** Null for the system range and the directory, whose unversioned entries nobody counts. */
+    /// Null for the system range and the directory, whose unversioned entries nobody counts.
     public @Nullable Long knownBytes() {
       return end.compareTo(Keys.CATALOG_START) <= 0 ? null : sizeBytes;
     }

@@ -11,24 +11,22 @@ public sealed interface ClusterRequest {
   /// @param address the caller's address; empty if it does not want to join
   record Identify(String address) implements ClusterRequest {}
 
-  /** Makes a fresh node a member; idempotent for the same cluster id. */
+  /// Makes a fresh node a member; idempotent for the same cluster id.
   record Bootstrap(String clusterId, List<NodeDescriptor> founders) implements ClusterRequest {}
 
-  /**
-   * Forms the cluster out of the nodes of the join list. {@code password} of the superuser and
-   * {@code defaultIsolation} may be empty.
-   */
+  /// Forms the cluster out of the nodes of the join list. `password` of the superuser and
+  /// `defaultIsolation` may be empty.
   record Initialise(String password, String defaultIsolation) implements ClusterRequest {}
 
-  /** Asks what {@link Initialise} would have to wait for; changes nothing. */
+  /// Asks what [Initialise] would have to wait for; changes nothing.
   record CheckInit() implements ClusterRequest {}
 
-  /** A node that was not a founder asks for a number; its descriptor carries number 0. */
+  /// A node that was not a founder asks for a number; its descriptor carries number 0.
   record Join(NodeDescriptor candidate) implements ClusterRequest {}
 
   record Status() implements ClusterRequest {}
 
-  /** Asks for the format versions of the cluster and its members. */
+  /// Asks for the format versions of the cluster and its members.
   record Versions() implements ClusterRequest {}
 
   /// Asks for a member's part of a debug bundle. The receiver forwards the request.
@@ -37,7 +35,7 @@ public sealed interface ClusterRequest {
     public static final NodeId ASKED_NODE = new NodeId(0);
   }
 
-  /** Decommissions or recommissions a node. */
+  /// Decommissions or recommissions a node.
   record SetStanding(NodeId node, NodeStanding standing) implements ClusterRequest {}
 
   record MoveReplica(long range, NodeId from, NodeId to) implements ClusterRequest {}
@@ -46,12 +44,12 @@ public sealed interface ClusterRequest {
 
   /// Drains a node, or undoes that. The receiver forwards the request.
   record Drain(NodeId node, boolean undo) implements ClusterRequest {
-    /** Longer than any drain. */
+    /// Longer than any drain.
     public static final Duration TIME_MAX = Duration.ofMinutes(65);
   }
 
   record Finalize() implements ClusterRequest {}
 
-  /** Compares the replicas of a range. Without a {@code trusted} node the majority is right. */
+  /// Compares the replicas of a range. Without a `trusted` node the majority is right.
   record CheckRange(long range, @Nullable NodeId trusted) implements ClusterRequest {}
 }

@@ -6,25 +6,23 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What a running member does on behalf of {@link Membership}. */
+/// What a running member does on behalf of [Membership].
 public interface ClusterService {
   /// Registers a new member and assigns its id. Returns empty if it is a member already. Blocks.
   ///
   /// @param isFresh whether the node at an address has no identity yet
   Optional<NodeDescriptor> admit(NodeDescriptor candidate, Predicate<String> isFresh);
 
-  /**
-   * Writes the first catalog, with this password of the superuser, unless there is one. Blocks
-   * until SQL is served.
-   *
-   * @param defaultIsolation of a new cluster; empty for the usual one
-   */
+  /// Writes the first catalog, with this password of the superuser, unless there is one. Blocks
+  /// until SQL is served.
+  ///
+  /// @param defaultIsolation of a new cluster; empty for the usual one
   void completeInitialisation(String password, String defaultIsolation);
 
-  /** The cluster's default isolation level, as SQL spells it. */
+  /// The cluster's default isolation level, as SQL spells it.
   String defaultIsolation();
 
-  /** Whether this node has seen the first catalog. */
+  /// Whether this node has seen the first catalog.
   boolean isInitialised();
 
   boolean isSuperuserPassword(String password);
@@ -32,24 +30,24 @@ public interface ClusterService {
   /// Returns what this node has read from the registry, possibly before a restart.
   KnownCluster known();
 
-  /** Decommissions or recommissions a node. Blocks. */
+  /// Decommissions or recommissions a node. Blocks.
   ClusterReply setStanding(NodeId node, NodeStanding standing);
 
   /// Blocks until the move succeeds or fails.
   ClusterReply moveReplica(long range, NodeId from, NodeId to);
 
-  /** Blocks shortly. */
+  /// Blocks shortly.
   ClusterReply moveLease(long range, NodeId to);
 
   /// Blocks. Returns the versions, or a refusal with the reason.
   ClusterReply finalizeUpgrade();
 
-  /** The format versions as this node read them last. */
+  /// The format versions as this node read them last.
   ClusterReply.Versions versions();
 
-  /** Members and ranges as this node sees them. Blocks shortly. */
+  /// Members and ranges as this node sees them. Blocks shortly.
   ClusterReply.StatusReport status();
 
-  /** Blocks until the replicas are compared, and those that differ are replaced. */
+  /// Blocks until the replicas are compared, and those that differ are replaced.
   ClusterReply checkRange(long range, @Nullable NodeId trusted) throws InterruptedException;
 }

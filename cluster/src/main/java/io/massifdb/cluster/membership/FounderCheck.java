@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds out what keeps the nodes of a join list from founding a cluster, and changes nothing. */
+/// Finds out what keeps the nodes of a join list from founding a cluster, and changes nothing.
 final class FounderCheck {
   private static final Duration CALL = Duration.ofSeconds(5);
 
@@ -16,7 +16,7 @@ final class FounderCheck {
     this.self = self;
   }
 
-  /** {@code join} includes this node. */
+  /// `join` includes this node.
   ClusterReply check(List<String> join) throws InterruptedException {
     List<String> missing = new ArrayList<>();
     for (String address : join.size() == 1 ? List.<String>of() : join) {

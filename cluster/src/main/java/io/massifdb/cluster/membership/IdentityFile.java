@@ -10,17 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The file {@code identity}: written when the node becomes a member; a {@link #GUARD} byte and a
- * ClusterReply.Identified.
- */
+/// The file `identity`: written when the node becomes a member; a [#GUARD] byte and a
+/// ClusterReply.Identified.
 public final class IdentityFile {
   private static final String NAME = "identity";
 
-  /**
-   * No protobuf message begins with this byte. Format version 1 does not look at the file {@code
-   * format}, but it reads this one first, and stops when it cannot.
-   */
+  /// No protobuf message begins with this byte. Format version 1 does not look at the file
+  /// `format`, but it reads this one first, and stops when it cannot.
   private static final byte GUARD = 0;
 
   private final Disk disk;
@@ -42,7 +38,7 @@ public final class IdentityFile {
     }
   }
 
-  /** Rewrites a file of format version 1 so that a build of that version refuses the directory. */
+  /// Rewrites a file of format version 1 so that a build of that version refuses the directory.
   public void upgrade() throws IOException {
     if (disk.exists(NAME) && !isGuarded(disk.read(NAME))) {
       read().ifPresent(this::write);
@@ -59,7 +55,7 @@ public final class IdentityFile {
         : null;
   }
 
-  /** Durable when it returns. */
+  /// Durable when it returns.
   public void write(Identity identity) {
     NodeDescriptor self = new NodeDescriptor(identity.self(), "", "", "", "");
     List<NodeDescriptor> founders = identity.founders();

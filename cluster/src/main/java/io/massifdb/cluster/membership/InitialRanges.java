@@ -11,12 +11,10 @@ import io.massifdb.kvapi.ReplicaDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The ranges of a new cluster, computed by every founder alike from the list of founders: system
- * area, directory, catalog and tables. All later ranges come from splits.
- */
+/// The ranges of a new cluster, computed by every founder alike from the list of founders: system
+/// area, directory, catalog and tables. All later ranges come from splits.
 public final class InitialRanges {
-  /** Copies of each range, where there are that many nodes. */
+  /// Copies of each range, where there are that many nodes.
   public static final int REPLICATION_FACTOR = 3;
 
   private static final List<Key> STARTS =
@@ -24,7 +22,7 @@ public final class InitialRanges {
 
   private InitialRanges() {}
 
-  /** Range {@code i} lives on the founders from position {@code i} on, so that load spreads. */
+  /// Range `i` lives on the founders from position `i` on, so that load spreads.
   public static List<RangeDescriptor> of(List<NodeDescriptor> founders) {
     List<RangeDescriptor> ranges = new ArrayList<>();
     for (int i = 0; i < STARTS.size(); i++) {

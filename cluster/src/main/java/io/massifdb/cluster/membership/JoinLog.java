@@ -9,11 +9,11 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why a node cannot join through an address: each reason once, if the failure lasts. */
+/// Logs why a node cannot join through an address: each reason once, if the failure lasts.
 final class JoinLog {
   private static final Logger LOG = LoggerFactory.getLogger(JoinLog.class);
 
-  /** Nodes that are started together miss each other at first. */
+  /// Nodes that are started together miss each other at first.
   private static final Duration PATIENCE = Duration.ofSeconds(2);
 
   private record Failure(long sinceNanos, Set<String> logged) {}

@@ -16,7 +16,7 @@ public record KnownCluster(List<NodeDescriptor> members, @Nullable RangeDescript
     members = List.copyOf(members);
   }
 
-  /** Whether this founder has started once: then it is not waited for any more. */
+  /// Whether this founder has started once: then it is not waited for any more.
   boolean lists(NodeDescriptor founder) {
     return members.stream().anyMatch(member -> member.id().equals(founder.id()));
   }

@@ -8,7 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** The file {@code cluster}: a ClusterReply.Joined, written whenever the node learns something. */
+/// The file `cluster`: a ClusterReply.Joined, written whenever the node learns something.
 public final class KnownClusterFile {
   private static final String NAME = "cluster";
 
@@ -30,7 +30,7 @@ public final class KnownClusterFile {
     }
   }
 
-  /** Durable when it returns. */
+  /// Durable when it returns.
   public void write(KnownCluster known) {
     NodeDescriptor nobody = new NodeDescriptor(new NodeId(0), "", "", "", "");
     byte[] bytes =

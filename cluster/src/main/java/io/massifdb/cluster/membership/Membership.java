@@ -23,22 +23,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * How a node gets its identity, once in its life:
- *
- * <pre>
- * fresh --(init at any node of the join list)--> that node asks all for their addresses, numbers them and sends
- *                                                 each the same Bootstrap                          --> founder
- * fresh --(a node of the join list is a member)-- Join --> registered, numbered                   --> member
- * fresh --(it is, cannot admit anybody yet, and awaits us as founder: we missed the Bootstrap)    --> founder
- * </pre>
- *
- * <p>A founder that started once and comes with an empty directory is another node: the registry
- * tells, or what a member has noted of it ({@link KnownCluster}).
- *
- * <p>The identity is durable before it is acted upon, and a Bootstrap is the same bytes for
- * everybody, so each step can be repeated after a crash of anybody. Thread-safe.
- */
+/// How a node gets its identity, once in its life:
+///
+/// ```
+/// fresh --(init at any node of the join list)--> that node asks all for their addresses, numbers them and sends
+///                                                 each the same Bootstrap                          --> founder
+/// fresh --(a node of the join list is a member)-- Join --> registered, numbered                   --> member
+/// fresh --(it is, cannot admit anybody yet, and awaits us as founder: we missed the Bootstrap)    --> founder
+/// ```
+///
+/// A founder that started once and comes with an empty directory is another node: the registry
+/// tells, or what a member has noted of it ([KnownCluster]).
+///
+/// The identity is durable before it is acted upon, and a Bootstrap is the same bytes for
+/// everybody, so each step can be repeated after a crash of anybody. Thread-safe.
 public final class Membership {
   private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
   private static final Duration CALL = Duration.ofSeconds(5);
@@ -68,11 +66,9 @@ public final class Membership {
     ClusterReply drain(boolean undo) throws InterruptedException;
   }
 
-  /**
-   * @param self this node's addresses; its number is not looked at
-   * @param join RPC addresses of the founders-to-be, this node's among them or not
-   * @param diagnostics this node's part of a debug bundle
-   */
+  /// @param self this node's addresses; its number is not looked at
+  /// @param join RPC addresses of the founders-to-be, this node's among them or not
+  /// @param diagnostics this node's part of a debug bundle
   public Membership(
       NettyTransport transport,
       IdentityFile file,
@@ -104,7 +100,7 @@ public final class Membership {
     return List.copyOf(all);
   }
 
-  /** Reads the identity or looks for a cluster until one takes this node in. */
+  /// Reads the identity or looks for a cluster until one takes this node in.
   public CompletableFuture<Identity> start() {
     Optional<Identity> known = file.read();
     if (known.isPresent()) {
@@ -129,7 +125,7 @@ public final class Membership {
         .forEach(this::greet);
   }
 
-  /** A member never joins again. If the address is of another cluster, the greeting logs that. */
+  /// A member never joins again. If the address is of another cluster, the greeting logs that.
   private void greet(String address) {
     byte[] identify = ClusterMessageCodec.encode(new ClusterRequest.Identify(self.rpcAddress()));
     var _ = transport.call(address, Channel.CLUSTER, identify, CALL);
@@ -230,7 +226,7 @@ public final class Membership {
         : new ClusterReply.Refused(self.rpcAddress() + " is not a founder of " + clusterId);
   }
 
-  /** False when this node belongs to another cluster or is not among the founders. */
+  /// False when this node belongs to another cluster or is not among the founders.
   private boolean become(
       String clusterId, List<NodeDescriptor> founders, @Nullable NodeId admittedAs) {
     lock.lock();
@@ -260,7 +256,7 @@ public final class Membership {
     return null;
   }
 
-  /** As {@code massif init} at this node. Blocks. */
+  /// As `massif init` at this node. Blocks.
   public void initialiseHere(String password) {
     try {
       if (initialise(password, "") instanceof ClusterReply.Refused(String message)) {
@@ -304,9 +300,7 @@ public final class Membership {
     return new ClusterReply.Initialised(own.clusterId(), already, running.defaultIsolation());
   }
 
-  /**
-   * Gathers the nodes of the join list and makes this node the first founder; null when it worked.
-   */
+  /// Gathers the nodes of the join list and makes this node the first founder; null when it worked.
   private @Nullable ClusterReply form() throws InterruptedException {
     long deadline = clock.monotonicNanos() + FORMING.toNanos();
     List<NodeDescriptor> founders = new ArrayList<>();
@@ -436,7 +430,7 @@ public final class Membership {
     }
   }
 
-  /** Returns the last answer. */
+  /// Returns the last answer.
   private ClusterReply tryJoin(String address) throws InterruptedException {
     ClusterReply found = caller.call(address, new ClusterRequest.Identify(self.rpcAddress()), CALL);
     if (!(found instanceof ClusterReply.Identified(var clusterId, _, var founders, boolean awaited))

@@ -12,10 +12,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
-/**
- * What this node knows of the members: first from its identity file, then from the registry.
- * Thread-safe.
- */
+/// What this node knows of the members: first from its identity file, then from the registry.
+/// Thread-safe.
 public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =
       new ConcurrentSkipListMap<>();

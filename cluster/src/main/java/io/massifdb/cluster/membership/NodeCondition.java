@@ -10,12 +10,12 @@ public final class NodeCondition {
   private volatile boolean damaged;
   private volatile boolean rebuilding;
 
-  /** The node gets nothing new and loses its leases. It keeps its replicas. */
+  /// The node gets nothing new and loses its leases. It keeps its replicas.
   public void setDraining(boolean now) {
     draining = now;
   }
 
-  /** The node gets nothing new, and loses the replicas that another node can take. */
+  /// The node gets nothing new, and loses the replicas that another node can take.
   public void setFull(boolean now) {
     full = now;
   }

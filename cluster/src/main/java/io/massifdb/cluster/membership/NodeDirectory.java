@@ -20,11 +20,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The nodes as clients need them: SQL address, state and zone. The other nodes are asked only while
- * somebody reads the list, at most twice a second, and a reader gets the last answers without
- * waiting. Thread-safe.
- */
+/// The nodes as clients need them: SQL address, state and zone. The other nodes are asked only
+/// while somebody reads the list, at most twice a second, and a reader gets the last answers
+/// without waiting. Thread-safe.
 public final class NodeDirectory {
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -68,19 +66,19 @@ public final class NodeDirectory {
     this.isStalled = isStalled;
   }
 
-  /** This node takes SQL clients from now on. */
+  /// This node takes SQL clients from now on.
   public void serve(String zone) {
     own = new Presence(Presence.State.SERVING, zone);
     render();
   }
 
-  /** Whether this node asks its clients to go. */
+  /// Whether this node asks its clients to go.
   public void drain(boolean now) {
     draining = now;
     render();
   }
 
-  /** The answer to a call on channel STATUS that has a payload. */
+  /// The answer to a call on channel STATUS that has a payload.
   public byte[] answer() {
     return PresenceCodec.encode(own());
   }
@@ -94,29 +92,29 @@ public final class NodeDirectory {
         : new Presence(own.state(), own.zone(), decidedHomes.get());
   }
 
-  /** {@code CLUSTER/NODE}: the ids of the cluster and of this node. */
+  /// `CLUSTER/NODE`: the ids of the cluster and of this node.
   public String identity() {
     return clusterId + "/" + transport.self().value();
   }
 
-  /** {@code ID,ADDRESS,STATE,ZONE} of each node, separated by semicolons. */
+  /// `ID,ADDRESS,STATE,ZONE` of each node, separated by semicolons.
   public String text() {
     refresh();
     return text;
   }
 
-  /** Tells all nodes of the homes that this node's allocator decides, by database name. */
+  /// Tells all nodes of the homes that this node's allocator decides, by database name.
   public void publishHomes(Supplier<Map<String, NodeId>> decided) {
     decidedHomes = decided;
   }
 
-  /** The node that serves most of a database's requests; null if there is none, or it is not up. */
+  /// The node that serves most of a database's requests; null if there is none, or it is not up.
   public @Nullable NodeId home(String database) {
     refresh();
     return homes.get(database);
   }
 
-  /** Whether clients of this node have somewhere else to go. */
+  /// Whether clients of this node have somewhere else to go.
   public boolean othersServe() {
     refresh();
     return heard.entrySet().stream()
@@ -130,7 +128,7 @@ public final class NodeDirectory {
     var _ = clock.await(askAll(), INTERVAL);
   }
 
-  /** False for a node that is known to be silent, starting or draining. */
+  /// False for a node that is known to be silent, starting or draining.
   public boolean takesLeases(NodeId node) {
     Presence presence = presence(node);
     return !silent.contains(node)
@@ -139,7 +137,7 @@ public final class NodeDirectory {
             || presence.state() == Presence.State.UNKNOWN);
   }
 
-  /** Whether most nodes are silent. */
+  /// Whether most nodes are silent.
   public boolean isCutOff() {
     refresh();
     Map<NodeId, NodeStanding> known = standings.get();

@@ -3,15 +3,13 @@ package io.massifdb.cluster.membership;
 import io.massifdb.kvapi.seam.Disk;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node says of itself to the allocator.
- *
- * @param draining it is about to stop, and will come back
- * @param full its disk is nearly full
- * @param damaged it has found corrupt data
- * @param rebuilding it waits for replicas that it has lost with a corrupt file
- * @param disk null when it does not know
- */
+/// What a node says of itself to the allocator.
+///
+/// @param draining it is about to stop, and will come back
+/// @param full its disk is nearly full
+/// @param damaged it has found corrupt data
+/// @param rebuilding it waits for replicas that it has lost with a corrupt file
+/// @param disk null when it does not know
 public record NodeReport(
     boolean draining,
     boolean full,

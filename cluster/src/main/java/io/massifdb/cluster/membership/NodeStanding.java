@@ -1,19 +1,17 @@
 package io.massifdb.cluster.membership;
 
-/**
- * What the cluster makes of a node:
- *
- * <pre>
- * (never started) --first start--> ACTIVE <--recommission-- --decommission--> DECOMMISSIONING
- *                                    |
- *                                    +-- a fresh node came under its address --> RETIRED
- * </pre>
- */
+/// What the cluster makes of a node:
+///
+/// ```
+/// (never started) --first start--> ACTIVE <--recommission-- --decommission--> DECOMMISSIONING
+///                                    |
+///                                    +-- a fresh node came under its address --> RETIRED
+/// ```
 public enum NodeStanding {
   ACTIVE(1),
-  /** It keeps serving, and loses its replicas and leases. */
+  /// It keeps serving, and loses its replicas and leases.
   DECOMMISSIONING(2),
-  /** Its data is gone: it will not come back under its address. */
+  /// Its data is gone: it will not come back under its address.
   RETIRED(3);
 
   private final int code;

@@ -12,14 +12,14 @@ public record Presence(State state, String zone, Map<String, NodeId> homes) {
     this(state, zone, Map.of());
   }
 
-  /** Whether the node takes SQL clients. */
+  /// Whether the node takes SQL clients.
   public enum State {
     /// The node's release does not report its state.
     UNKNOWN,
-    /** It is starting, or its store is stalled. */
+    /// It is starting, or its store is stalled.
     UNAVAILABLE,
     SERVING,
-    /** It is shutting down, or was told to drain. */
+    /// It is shutting down, or was told to drain.
     DRAINING
   }
 }

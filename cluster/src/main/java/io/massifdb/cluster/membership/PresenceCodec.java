@@ -6,7 +6,7 @@ import io.massifdb.kvapi.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** {@link Presence} to bytes and back. */
+/// [Presence] to bytes and back.
 final class PresenceCodec {
   private PresenceCodec() {}
 

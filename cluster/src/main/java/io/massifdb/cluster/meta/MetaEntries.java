@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Unversioned entries of the system area: read, list, compare-and-set. Failures are SQL errors. */
+/// Unversioned entries of the system area: read, list, compare-and-set. Failures are SQL errors.
 public final class MetaEntries {
   private static final Duration BUDGET = Duration.ofSeconds(10);
   private static final int PAGE = 2_000;
@@ -69,7 +69,7 @@ public final class MetaEntries {
   /// @param found the previous value; null if there was none or the outcome is unknown
   public record Outcome(boolean applied, byte @Nullable [] found) {}
 
-  /** As {@link #compareAndSetOnce}, for an entry that begins with a counter. */
+  /// As [#compareAndSetOnce], for an entry that begins with a counter.
   public Outcome update(
       Key key, byte @Nullable [] expected, byte[] value, @Nullable MetaCounter counter) {
     return switch (sender.send(new Request.MetaPut(key, value, expected, counter), BUDGET)) {
@@ -81,7 +81,7 @@ public final class MetaEntries {
     };
   }
 
-  /** True when the entry is gone and was {@code expected} before, as far as is known. */
+  /// True when the entry is gone and was `expected` before, as far as is known.
   public boolean compareAndRemove(Key key, byte[] expected) {
     return switch (sender.send(new Request.MetaPut(key, null, expected), BUDGET)) {
       case Answer.Done _ -> true;

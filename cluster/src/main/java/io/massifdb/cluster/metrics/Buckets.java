@@ -2,16 +2,14 @@ package io.massifdb.cluster.metrics;
 
 import java.util.Arrays;
 
-/** The state of a histogram: a count for each bucket, not cumulative. Immutable. */
+/// The state of a histogram: a count for each bucket, not cumulative. Immutable.
 public final class Buckets {
   public static final Buckets NONE = new Buckets(new double[0], new long[0]);
 
   private final double[] bounds;
   private final long[] counts;
 
-  /**
-   * @param bounds the buckets' upper bounds, ascending; the last is infinite
-   */
+  /// @param bounds the buckets' upper bounds, ascending; the last is infinite
   public Buckets(double[] bounds, long[] counts) {
     if (bounds.length != counts.length) {
       throw new IllegalArgumentException(bounds.length + " bounds, " + counts.length + " counts");
@@ -53,7 +51,7 @@ public final class Buckets {
     return new Buckets(bounds, since);
   }
 
-  /** Interpolated as by Prometheus' {@code histogram_quantile}; NaN without observations. */
+  /// Interpolated as by Prometheus' `histogram_quantile`; NaN without observations.
   public double quantile(double quantile) {
     double rank = quantile * count();
     long below = 0;

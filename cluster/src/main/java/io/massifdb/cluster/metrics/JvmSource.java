@@ -9,9 +9,9 @@ import io.prometheus.metrics.instrumentation.jvm.ProcessMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.lang.management.ManagementFactory;
 
-/** The JVM and its process, under the names that all clients of Prometheus use. */
+/// The JVM and its process, under the names that all clients of Prometheus use.
 public final class JvmSource implements MetricSource {
-  /** Loaded at the first scrape, since the management beans would slow a node's start. */
+  /// Loaded at the first scrape, since the management beans would slow a node's start.
   private static final class Standard {
     static final PrometheusRegistry REGISTRY = new PrometheusRegistry();
 

@@ -13,13 +13,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The metrics of one node at one moment, as a scrape sees them. Immutable. */
+/// The metrics of one node at one moment, as a scrape sees them. Immutable.
 public final class MetricValues {
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
   private final List<Sample> samples;
 
-  /** One line of the text format. The values of labels are escaped as they are there. */
+  /// One line of the text format. The values of labels are escaped as they are there.
   public record Sample(String name, Map<String, String> labels, double value) {
     /// Returns the labels as the text format writes them between the braces.
     public String labelText() {

@@ -21,7 +21,7 @@ public final class Metrics implements Clock.Observer {
     30
   };
 
-  /** A rate misses the first increase of a series that appears with it, so these start at 0. */
+  /// A rate misses the first increase of a series that appears with it, so these start at 0.
   private static final List<String> WATCHED_STATES =
       List.of("40001", "40003", "40P01", "53000", "53100", "53200", "57P03", "XX000");
 
@@ -149,7 +149,7 @@ public final class Metrics implements Clock.Observer {
     (hit ? planHits : planMisses).inc();
   }
 
-  /** A statement with new constants used the plan of its shape. */
+  /// A statement with new constants used the plan of its shape.
   public void planOfShape() {
     planShapes.inc();
   }
@@ -180,7 +180,7 @@ public final class Metrics implements Clock.Observer {
     return inNanos(histogram(name, help));
   }
 
-  /** As {@link #timer}, one for each value of a label. */
+  /// As [#timer], one for each value of a label.
   public List<LongConsumer> timers(String name, String help, String label, List<String> values) {
     Histogram histogram = histogram(name, help, label);
     return values.stream().map(value -> inNanos(histogram.labelValues(value))).toList();
@@ -210,12 +210,12 @@ public final class Metrics implements Clock.Observer {
         .register(registry);
   }
 
-  /** All metrics in Prometheus' text exposition format 0.0.4. */
+  /// All metrics in Prometheus' text exposition format 0.0.4.
   public byte[] text() {
     return text(List.of());
   }
 
-  /** As {@link #text()}, but only the metrics of these names, if there are any. */
+  /// As [#text()], but only the metrics of these names, if there are any.
   public byte[] text(List<String> names) {
     Scrape scrape = new Scrape(Set.copyOf(names));
     registry.scrape(scrape::includes).forEach(scrape::add);
@@ -223,7 +223,7 @@ public final class Metrics implements Clock.Observer {
     return TextFormat.of(scrape.snapshots());
   }
 
-  /** The metrics of these names, or all if none is named. */
+  /// The metrics of these names, or all if none is named.
   public MetricValues values(String... names) {
     return MetricValues.parse(text(List.of(names)));
   }

@@ -28,12 +28,12 @@ public final class Scrape {
     this.names = names;
   }
 
-  /** Whether a metric with this prefix is asked for, so that a source can skip costly work. */
+  /// Whether a metric with this prefix is asked for, so that a source can skip costly work.
   public boolean wants(String prefix) {
     return names.isEmpty() || names.stream().anyMatch(name -> name.startsWith(prefix));
   }
 
-  /** The library knows a counter by its name without the suffix. */
+  /// The library knows a counter by its name without the suffix.
   boolean includes(String name) {
     return names.isEmpty() || names.contains(name) || names.contains(name + TOTAL);
   }
@@ -62,7 +62,7 @@ public final class Scrape {
     counter(name, help, (double) value);
   }
 
-  /** A counter for each value of one label. */
+  /// A counter for each value of one label.
   public void counters(String name, String help, String label, Map<String, Long> values) {
     if (includes(name)) {
       CounterSnapshot.Builder counter = counterNamed(name, help);

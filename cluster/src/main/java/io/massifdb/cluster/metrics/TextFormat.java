@@ -12,13 +12,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Writes metrics in Prometheus' text format. */
+/// Writes metrics in Prometheus' text format.
 final class TextFormat {
-  /**
-   * The library writes single characters into a {@code BufferedWriter} of its own. On a virtual
-   * thread the JDK copies that buffer for each write until it holds 8,192 characters, which makes
-   * megabytes of garbage. This metric sorts first and brings it to that size at once.
-   */
+  /// The library writes single characters into a `BufferedWriter` of its own. On a virtual thread
+  /// the JDK copies that buffer for each write until it holds 8,192 characters, which makes
+  /// megabytes of garbage. This metric sorts first and brings it to that size at once.
   private static final MetricSnapshot FILLER =
       GaugeSnapshot.builder()
           .name("A".repeat(8192))

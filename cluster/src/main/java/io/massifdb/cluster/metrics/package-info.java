@@ -1,4 +1,4 @@
-/** The Prometheus metrics of a node. */
+/// The Prometheus metrics of a node.
 @NullMarked
 package io.massifdb.cluster.metrics;
 

@@ -84,7 +84,7 @@ public final class Conformance {
     return found;
   }
 
-  /** A cluster of one or two nodes does not try to have the usual three. */
+  /// A cluster of one or two nodes does not try to have the usual three.
   private boolean isTooSmallFor(Placement placement, List<NodeId> voters) {
     int usual = Placement.DEFAULT.replicas();
     return placement.replicas() == usual

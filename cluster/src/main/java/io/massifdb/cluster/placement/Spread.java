@@ -5,14 +5,12 @@ import io.massifdb.kvapi.placement.Placement;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * How well some voters meet a placement. Less is better, and each part beats all later ones.
- *
- * @param unmet constrained replicas that are missing
- * @param fragile the loss of one zone would cost the quorum; nodes without a zone count as one
- * @param regions pairs of voters that share a region
- * @param zones pairs of voters that share a zone
- */
+/// How well some voters meet a placement. Less is better, and each part beats all later ones.
+///
+/// @param unmet constrained replicas that are missing
+/// @param fragile the loss of one zone would cost the quorum; nodes without a zone count as one
+/// @param regions pairs of voters that share a region
+/// @param zones pairs of voters that share a zone
 public record Spread(int unmet, boolean fragile, int regions, int zones)
     implements Comparable<Spread> {
   private static final Comparator<Spread> ORDER =

@@ -2,7 +2,7 @@ package io.massifdb.cluster.placement;
 
 import java.util.Locale;
 
-/** One way in which a range differs from its placement. */
+/// One way in which a range differs from its placement.
 public record Violation(Kind kind, String detail) {
   public enum Kind {
     NOT_SPLIT,

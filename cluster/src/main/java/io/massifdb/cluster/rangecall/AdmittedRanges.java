@@ -13,10 +13,10 @@ import java.util.concurrent.CancellationException;
 /// while it holds latches, so it yields before and after. Inside the store, only an interrupt
 /// cancels work.
 final class AdmittedRanges implements RangeService {
-  /** Batches of a few keys do not queue: commits, pushes and directory lookups are among them. */
+  /// Batches of a few keys do not queue: commits, pushes and directory lookups are among them.
   private static final int SMALL_REQUESTS_MAX = 16;
 
-  /** A batch of more requests is likely to outlast a time slice. */
+  /// A batch of more requests is likely to outlast a time slice.
   private static final int BULK_REQUESTS = 512;
 
   private final RangeService store;

@@ -9,31 +9,27 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The messages of channels KV and KV_CONTROL. Headers have a fixed size, so that a network thread
- * can read them without decoding the batch.
- *
- * <pre>
- * call     batch id (8), attempt (4), priority (8), batch
- * answer   processor nanoseconds used (8), result
- * control  batch id (8), attempt (4), cancel or poll (1)
- * progress 1 if the batch has made progress since the last poll, else 0 (1)
- * </pre>
- */
+/// The messages of channels KV and KV_CONTROL. Headers have a fixed size, so that a network thread
+/// can read them without decoding the batch.
+///
+/// ```
+/// call     batch id (8), attempt (4), priority (8), batch
+/// answer   processor nanoseconds used (8), result
+/// control  batch id (8), attempt (4), cancel or poll (1)
+/// progress 1 if the batch has made progress since the last poll, else 0 (1)
+/// ```
 public final class CallCodec {
   private static final int ID_BYTES = Long.BYTES + Integer.BYTES;
   private static final int CALL_HEADER_BYTES = ID_BYTES + Long.BYTES;
   private static final long NOT_ADMITTED = Long.MIN_VALUE;
 
-  /**
-   * Tag and length of the batch's field {@code trace_parent}, which comes first to be found fast.
-   */
+  /// Tag and length of the batch's field `trace_parent`, which comes first to be found fast.
   private static final short TRACE_FIELD = (6 << 3 | 2) << 8 | TraceParent.BYTES;
 
   private static final int TRACE_FIELD_BYTES = Short.BYTES + TraceParent.BYTES;
   private static final byte[] NO_TRACE = {};
 
-  /** The tag of the batch's field {@code bundle_left}, which comes next. Its value is one byte. */
+  /// The tag of the batch's field `bundle_left`, which comes next. Its value is one byte.
   private static final byte BUNDLE_FIELD = 7 << 3;
 
   private CallCodec() {}
@@ -52,7 +48,7 @@ public final class CallCodec {
         .array();
   }
 
-  /** Returns 1 for the last call of a bundle, and 0 for a call that is in none. */
+  /// Returns 1 for the last call of a bundle, and 0 for a call that is in none.
   static int bundleLeft(byte[] call) {
     int at = afterTrace(call);
     return at + 1 < call.length && call[at] == BUNDLE_FIELD ? call[at + 1] : 0;
@@ -84,7 +80,7 @@ public final class CallCodec {
         .array();
   }
 
-  /** Null unless the batch belongs to a traced statement. */
+  /// Null unless the batch belongs to a traced statement.
   static @Nullable TraceParent trace(byte[] call) {
     return isTraced(call)
         ? TraceParent.decode(ByteBuffer.wrap(call).position(CALL_HEADER_BYTES + Short.BYTES))
@@ -97,7 +93,7 @@ public final class CallCodec {
     return new CallId(in.getLong(), in.getInt());
   }
 
-  /** Null when the sender runs no admitted work, such as a heartbeat. */
+  /// Null when the sender runs no admitted work, such as a heartbeat.
   static @Nullable Priority priority(byte[] call) {
     long encoded = ByteBuffer.wrap(call).getLong(ID_BYTES);
     return encoded == NOT_ADMITTED ? null : Priority.decode(encoded);

@@ -19,7 +19,7 @@ final class IncomingCalls {
     this.scheduler = scheduler;
   }
 
-  /** See {@link CallCodec#bundleLeft}. */
+  /// See [CallCodec#bundleLeft].
   void arrived(NodeId from, int bundleLeft, Runnable call) {
     if (bundleLeft == 0) {
       scheduler.spawnShort("batch", call);

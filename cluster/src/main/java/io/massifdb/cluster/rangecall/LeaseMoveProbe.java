@@ -41,7 +41,7 @@ final class LeaseMoveProbe {
     this.silent = silent;
   }
 
-  /** Asks the other replicas, without waiting. Returns whether one has named another leader yet. */
+  /// Asks the other replicas, without waiting. Returns whether one has named another leader yet.
   boolean ask() {
     for (ReplicaDescriptor replica : range.replicas()) {
       NodeId node = replica.node();

@@ -7,17 +7,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Sends calls to one node. Those of a {@link Bundle} leave together, and each has its own answer.
- */
+/// Sends calls to one node. Those of a [Bundle] leave together, and each has its own answer.
 record OutgoingCalls(Transport transport, NodeId node)
     implements Bundle.Destination<OutgoingCalls.Call> {
-  /** The caller ends a call itself; the transport's timeout is only a backstop. */
+  /// The caller ends a call itself; the transport's timeout is only a backstop.
   private static final Duration CALL_TIMEOUT = Duration.ofDays(1);
 
   record Call(byte[] payload, CompletableFuture<byte[]> answer) {}
 
-  /** A caller that no longer waits cancels the future. */
+  /// A caller that no longer waits cancels the future.
   CompletableFuture<byte[]> call(byte[] payload) {
     if (!Bundle.isEntered()) {
       return send(payload);

@@ -25,18 +25,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Runs the batches that other nodes send, at the priority of their statements. It stops a batch
- * when the sender cancels it, retries it or stops polling. A retry starts only after the earlier
- * try has ended. Thread-safe.
- */
+/// Runs the batches that other nodes send, at the priority of their statements. It stops a batch
+/// when the sender cancels it, retries it or stops polling. A retry starts only after the earlier
+/// try has ended. Thread-safe.
 public final class RangeCallServer {
   private static final Logger LOG = LoggerFactory.getLogger(RangeCallServer.class);
 
-  /** A sender that has not polled for this long is taken for dead. */
+  /// A sender that has not polled for this long is taken for dead.
   private static final Duration ORPHAN_AFTER = TransportRangeClient.POLL_INTERVAL.multipliedBy(5);
 
-  /** A larger message waits for a slot before it is decoded. */
+  /// A larger message waits for a slot before it is decoded.
   private static final int BULK_BYTES = 128 << 10;
 
   private static final BatchResult CANCELLED = new BatchResult.Ambiguous("the call was cancelled");
@@ -49,7 +47,7 @@ public final class RangeCallServer {
   private final IncomingCalls incoming;
   private final Tracer tracer;
 
-  /** The latest try of each batch. */
+  /// The latest try of each batch.
   private final Map<BatchId, RunningCall> calls = new ConcurrentHashMap<>();
 
   private final AtomicBoolean sweeping = new AtomicBoolean();

@@ -5,12 +5,12 @@ import io.massifdb.kvapi.admission.Work;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One try of a batch that this node runs for another, on a thread of its own. Thread-safe. */
+/// One try of a batch that this node runs for another, on a thread of its own. Thread-safe.
 final class RunningCall {
   final int attempt;
   final Account account;
 
-  /** Completes when this try and all earlier ones have ended. */
+  /// Completes when this try and all earlier ones have ended.
   final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
   volatile @Nullable Work work;
@@ -27,7 +27,7 @@ final class RunningCall {
     this.usedAtLastPoll = account.usedNanos();
   }
 
-  /** From now on {@link #cancel} interrupts the calling thread. */
+  /// From now on [#cancel] interrupts the calling thread.
   void allowInterrupt() {
     thread = Thread.currentThread();
   }
@@ -58,7 +58,7 @@ final class RunningCall {
     return heardNanos;
   }
 
-  /** Whether the call has computed since the last poll, or waits for its turn to compute. */
+  /// Whether the call has computed since the last poll, or waits for its turn to compute.
   boolean poll(long nowNanos) {
     heardNanos = nowNanos;
     long used = account.usedNanos();

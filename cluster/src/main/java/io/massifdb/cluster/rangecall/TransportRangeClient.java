@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public final class TransportRangeClient implements RangeClient {
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** How long a report of progress counts: one lost poll does not fail the batch. */
+  /// How long a report of progress counts: one lost poll does not fail the batch.
   private static final Duration PROGRESS_VALID = Duration.ofSeconds(3);
 
   private static final Duration LAST_ANSWER = Duration.ofMillis(50);
@@ -65,7 +65,7 @@ public final class TransportRangeClient implements RangeClient {
     return new Calls();
   }
 
-  /** How many batches were sent; each try counts. */
+  /// How many batches were sent; each try counts.
   public long requests() {
     return requests.sum();
   }
@@ -204,7 +204,7 @@ public final class TransportRangeClient implements RangeClient {
     return new BatchResult.Ambiguous(why);
   }
 
-  /** Whether the batch was stopped while it waited for a lock, so that nothing of it was done. */
+  /// Whether the batch was stopped while it waited for a lock, so that nothing of it was done.
   static boolean isCancelledWait(BatchResult result) {
     return result instanceof BatchResult.Answers answers
         && !answers.contention().isEmpty()
@@ -220,7 +220,7 @@ public final class TransportRangeClient implements RangeClient {
     return new BatchResult.Ambiguous(why);
   }
 
-  /** Refuses all requests of a batch because its call or its answer exceeds a message. */
+  /// Refuses all requests of a batch because its call or its answer exceeds a message.
   static BatchResult tooLarge(BatchRequest batch, byte[] message) {
     Answer refused = new Answer.Refused(Answer.Reason.TOO_LARGE, Transport.tooLarge(message));
     return new BatchResult.Answers(Collections.nCopies(batch.requests().size(), refused));

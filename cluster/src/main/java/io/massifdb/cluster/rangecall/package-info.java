@@ -1,7 +1,5 @@
-/**
- * Carries batches to the ranges of this and other nodes, under admission control. A sender waits
- * for as long as its batch makes progress, and cancels the batch when it gives up.
- */
+/// Carries batches to the ranges of this and other nodes, under admission control. A sender waits
+/// for as long as its batch makes progress, and cancels the batch when it gives up.
 @NullMarked
 package io.massifdb.cluster.rangecall;
 

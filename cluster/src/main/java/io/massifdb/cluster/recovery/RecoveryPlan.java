@@ -32,10 +32,8 @@ public final class RecoveryPlan {
   private final List<KeyValue> catalog = new ArrayList<>();
   private final byte[] file;
 
-  /**
-   * @param catalogSpan the keys of the catalog, all of which must have survived
-   * @throws IllegalStateException if no plan can be made of the surveys
-   */
+  /// @param catalogSpan the keys of the catalog, all of which must have survived
+  /// @throws IllegalStateException if no plan can be made of the surveys
   public RecoveryPlan(List<Survey> given, KeySpan catalogSpan) {
     for (Survey survey : given) {
       if (!survey.clusterId().equals(given.getFirst().clusterId())) {
@@ -120,7 +118,7 @@ public final class RecoveryPlan {
     return List.copyOf(members.values());
   }
 
-  /** What each survivor starts with. */
+  /// What each survivor starts with.
   public KnownCluster known() {
     return new KnownCluster(members(), ranges.parts().getFirst().next());
   }

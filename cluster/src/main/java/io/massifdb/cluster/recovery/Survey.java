@@ -6,15 +6,13 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
 import java.util.List;
 
-/**
- * What a recovery needs to know of one surviving node.
- *
- * @param format of its data directory
- * @param wallMillis when it was surveyed
- * @param members all nodes that it has heard of
- * @param catalog its descriptors of databases, schemas and relations; roles hold secrets
- * @param lastObjectId the greatest id of any descriptor or index, roles included
- */
+/// What a recovery needs to know of one surviving node.
+///
+/// @param format of its data directory
+/// @param wallMillis when it was surveyed
+/// @param members all nodes that it has heard of
+/// @param catalog its descriptors of databases, schemas and relations; roles hold secrets
+/// @param lastObjectId the greatest id of any descriptor or index, roles included
 public record Survey(
     String clusterId,
     NodeId node,

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The surveys of one or more nodes as a file; see {@code docs/formats/repair.md}. */
+/// The surveys of one or more nodes as a file; see `docs/formats/repair.md`.
 public final class SurveyFile {
   private static final byte[] MAGIC = "massif-recovery-1\n".getBytes(StandardCharsets.US_ASCII);
   private static final int DIGEST_BYTES = 32;
@@ -35,7 +35,7 @@ public final class SurveyFile {
     return out.raw(sha256(out.toBytes())).toBytes();
   }
 
-  /** Empty if the bytes are not such a file, or not all of one. */
+  /// Empty if the bytes are not such a file, or not all of one.
   public static Optional<List<Survey>> decode(byte[] file) {
     int end = file.length - DIGEST_BYTES;
     if (end < MAGIC.length

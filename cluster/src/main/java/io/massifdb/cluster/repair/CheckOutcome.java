@@ -4,13 +4,13 @@ import java.util.Locale;
 
 /// The outcome of comparing a range's replicas.
 public enum CheckOutcome {
-  /** All voters have the same checksum. */
+  /// All voters have the same checksum.
   CONSISTENT,
-  /** A minority differed and has left the range. */
+  /// A minority differed and has left the range.
   REPAIRED,
-  /** Replicas differ, and none was replaced. */
+  /// Replicas differ, and none was replaced.
   DIVERGED,
-  /** Some voter gave no checksum, or a difference was not seen again. */
+  /// Some voter gave no checksum, or a difference was not seen again.
   INCOMPLETE;
 
   public String label() {

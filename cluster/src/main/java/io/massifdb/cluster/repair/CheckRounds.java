@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// leaseholder. The system range stores the position, so that a pass survives restarts. It also
 /// stores the ranges that have diverged, about which every node warns.
 final class CheckRounds {
-  /** The wall time of the last check (8), and the key from which the next range is taken. */
+  /// The wall time of the last check (8), and the key from which the next range is taken.
   private static final Key POSITION = Key.of(0x01, 0x98);
 
   /// Followed by a range id (8), marks a range whose replicas differ.
@@ -142,7 +142,7 @@ final class CheckRounds {
     return status.ranges().stream().filter(range -> range.id() == id).findFirst().orElse(null);
   }
 
-  /** From any thread; blocks. */
+  /// From any thread; blocks.
   RangeCheck.Result check(RangeReport range, @Nullable NodeId trusted) throws InterruptedException {
     RangeCheck.Result result = check.run(range, trusted);
     outcomes.merge(result.outcome().label(), 1L, Long::sum);

@@ -12,11 +12,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The checksums of a range's voters at one index of its log.
- *
- * @param checksums of the voters that gave one
- */
+/// The checksums of a range's voters at one index of its log.
+///
+/// @param checksums of the voters that gave one
 record Comparison(List<NodeId> voters, SortedMap<NodeId, Checksum> checksums) {
   Comparison {
     if (checksums.values().stream().map(Checksum::index).distinct().count() > 1) {
@@ -32,7 +30,7 @@ record Comparison(List<NodeId> voters, SortedMap<NodeId, Checksum> checksums) {
     return groups().size() > 1;
   }
 
-  /** The nodes by their checksum, in the order of each group's first node. */
+  /// The nodes by their checksum, in the order of each group's first node.
   List<List<NodeId>> groups() {
     Map<String, List<NodeId>> groups = new LinkedHashMap<>();
     checksums.forEach((node, checksum) ->
@@ -40,10 +38,8 @@ record Comparison(List<NodeId> voters, SortedMap<NodeId, Checksum> checksums) {
     return List.copyOf(groups.values());
   }
 
-  /**
-   * The nodes that are taken to be right: more than half of all voters, or those that agree with a
-   * node that the operator trusts.
-   */
+  /// The nodes that are taken to be right: more than half of all voters, or those that agree with a
+  /// node that the operator trusts.
   Optional<List<NodeId>> right(@Nullable NodeId trusted) {
     return groups().stream()
         .filter(

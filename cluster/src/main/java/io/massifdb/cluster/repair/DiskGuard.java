@@ -20,11 +20,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Watches the disk of its node and acts on its {@link DiskLevel}. While the disk is full it follows
- * a {@link FullDiskPlan} and tells all gateways which spans are closed. Nothing is sent while every
- * disk has room. The steps belong to one thread; the rest is thread-safe.
- */
+/// Watches the disk of its node and acts on its [DiskLevel]. While the disk is full it follows a
+/// [FullDiskPlan] and tells all gateways which spans are closed. Nothing is sent while every disk
+/// has room. The steps belong to one thread; the rest is thread-safe.
 final class DiskGuard {
   static final Duration STEP = Duration.ofMillis(100);
 

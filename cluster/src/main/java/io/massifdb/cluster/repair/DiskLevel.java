@@ -6,12 +6,12 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 /// How full a disk is, by its available space relative to its reserve.
 enum DiskLevel {
   ROOM,
-  /** Less than twice the reserve: the node takes no new replicas and sheds what it can. */
+  /// Less than twice the reserve: the node takes no new replicas and sheds what it can.
   LOW,
-  /** Less than the reserve: tables may not grow on it. */
+  /// Less than the reserve: tables may not grow on it.
   FULL;
 
-  /** Flushes, compactions and the Raft log need this much, however small the disk. */
+  /// Flushes, compactions and the Raft log need this much, however small the disk.
   private static final long WORKING_BYTES = 256L << 20;
 
   static long reserveBytes(long capacityBytes, ClusterSettings settings) {

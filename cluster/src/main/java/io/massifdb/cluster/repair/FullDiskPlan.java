@@ -31,13 +31,11 @@ import org.jspecify.annotations.Nullable;
 /// @param paused ranges for which the node accepts neither entries nor snapshots
 /// @param leases the lease transfers to make
 record FullDiskPlan(List<KeySpan> closed, Set<RangeId> paused, List<Request.TransferLease> leases) {
-  /** So small a range costs little to follow, and may be merged, which needs all its replicas. */
+  /// So small a range costs little to follow, and may be merged, which needs all its replicas.
   private static final long SMALL_BYTES = 1 << 20;
 
-  /**
-   * @param full all nodes whose disks are full
-   * @param held this node's replicas
-   */
+  /// @param full all nodes whose disks are full
+  /// @param held this node's replicas
   static FullDiskPlan of(
       NodeId self, Set<NodeId> full, StatusReport status, List<ReplicaStatus> held) {
     Map<Long, ReplicaStatus> own = new HashMap<>();

@@ -21,14 +21,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Compares the replicas of a range from any node, and replaces a minority that differs. A
- * difference counts only when a second comparison, at a later index, divides the nodes alike.
- *
- * <p>The minority leaves the range, which destroys its replicas, and is then added again under new
- * replica ids. So no spare node is needed, and a leaseholder among it hands over first, as in every
- * change of voters. Thread-safe.
- */
+/// Compares the replicas of a range from any node, and replaces a minority that differs. A
+/// difference counts only when a second comparison, at a later index, divides the nodes alike.
+///
+/// The minority leaves the range, which destroys its replicas, and is then added again under new
+/// replica ids. So no spare node is needed, and a leaseholder among it hands over first, as in
+/// every change of voters. Thread-safe.
 final class RangeCheck {
   private static final Logger LOG = LoggerFactory.getLogger(RangeCheck.class);
   private static final Duration CALL = Duration.ofSeconds(3);
@@ -51,7 +49,7 @@ final class RangeCheck {
     return differences.get();
   }
 
-  /** Blocks. */
+  /// Blocks.
   Result run(RangeReport range, @Nullable NodeId trusted) throws InterruptedException {
     Comparison first = compare(range);
     if (!first.differs()) {

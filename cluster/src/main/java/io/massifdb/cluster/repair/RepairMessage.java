@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** The messages of the channel REPAIR; see {@code docs/formats/repair.md}. */
+/// The messages of the channel REPAIR; see `docs/formats/repair.md`.
 sealed interface RepairMessage {
   record Prepare(RangeId range, long marker, long bytesPerSecond) implements RepairMessage {}
 
@@ -17,17 +17,17 @@ sealed interface RepairMessage {
 
   record Collect(long marker) implements RepairMessage {}
 
-  /** The sender's disk is full, and no data may be added to these spans. */
+  /// The sender's disk is full, and no data may be added to these spans.
   record Full(List<KeySpan> closed) implements RepairMessage {}
 
-  /** The sender's disk is not full any more. */
+  /// The sender's disk is not full any more.
   record Relieved() implements RepairMessage {}
 
   record Yes() implements RepairMessage {}
 
   record No() implements RepairMessage {}
 
-  /** The checksum is still being computed. */
+  /// The checksum is still being computed.
   record Pending() implements RepairMessage {}
 
   record Computed(Checksum checksum) implements RepairMessage {}

@@ -18,12 +18,10 @@ import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.function.Supplier;
 
-/**
- * What repairs need of their node.
- *
- * @param status asks all nodes; blocks
- * @param makeRoom clears dropped data at once, for a full disk; blocks
- */
+/// What repairs need of their node.
+///
+/// @param status asks all nodes; blocks
+/// @param makeRoom clears dropped data at once, for a full disk; blocks
 public record RepairParts(
     Clock clock,
     RandomSource random,

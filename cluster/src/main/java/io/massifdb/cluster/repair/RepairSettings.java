@@ -4,7 +4,7 @@ import io.massifdb.kvapi.settings.ClusterSetting;
 import java.time.Duration;
 import java.util.List;
 
-/** The cluster settings of this package. */
+/// The cluster settings of this package.
 public final class RepairSettings {
   public static final ClusterSetting<Duration> CHECK_INTERVAL =
       ClusterSetting.duration(

@@ -23,9 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's checks of replicas and the guard of its disk, with what they have found. Thread-safe.
- */
+/// A node's checks of replicas and the guard of its disk, with what they have found. Thread-safe.
 public final class Repairs implements MetricSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
   private static final Duration COLLECT = Duration.ofSeconds(1);
@@ -63,7 +61,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
         name, node.clock(), interval, step, e -> LOG.debug("a step of repair was not done", e));
   }
 
-  /** No directory lists the system range, and the one voter that a gateway knows may be gone. */
+  /// No directory lists the system range, and the one voter that a gateway knows may be gone.
   private void followSystemRange() {
     node.store().descriptor(RangeId.SYSTEM).ifPresent(node.sender().cache()::insert);
   }
@@ -74,12 +72,12 @@ public final class Repairs implements MetricSource, AutoCloseable {
     }
   }
 
-  /** One round of clearing dropped data for a full disk. Blocks. */
+  /// One round of clearing dropped data for a full disk. Blocks.
   public void makeRoom() {
     node.makeRoom().run();
   }
 
-  /** Checks a range now. Blocks. */
+  /// Checks a range now. Blocks.
   public ClusterReply check(long id, @Nullable NodeId trusted) throws InterruptedException {
     if (!node.settings().isActive(FormatFeature.REPAIR)) {
       return new ClusterReply.Refused("replicas can be compared once the upgrade is finalized");
@@ -163,12 +161,12 @@ public final class Repairs implements MetricSource, AutoCloseable {
     return rounds.outcomes().getOrDefault(outcome.label(), 0L);
   }
 
-  /** How often this node has seen replicas differ, confirmed or not. */
+  /// How often this node has seen replicas differ, confirmed or not.
   public long differences() {
     return rounds.differences();
   }
 
-  /** What an operator should know although the node serves. */
+  /// What an operator should know although the node serves.
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (!rounds.diverged().isEmpty()) {

@@ -30,17 +30,15 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The way of a node's engine from a failed checksum back to health.
- *
- * <pre>
- * a read, a compaction or the opening fails -> the folder is marked, the leases go
- * the node starts again                     -> {@link Salvage} into a new engine
- * leaders send the lost replicas            -> the old files are deleted
- * </pre>
- *
- * An engine in which the only replica of a range is damaged stays as it is. Thread-safe.
- */
+/// The way of a node's engine from a failed checksum back to health.
+///
+/// ```
+/// a read, a compaction or the opening fails -> the folder is marked, the leases go
+/// the node starts again                     -> Salvage into a new engine
+/// leaders send the lost replicas            -> the old files are deleted
+/// ```
+///
+/// An engine in which the only replica of a range is damaged stays as it is. Thread-safe.
 public final class StoreRepair {
   private static final Logger LOG = LoggerFactory.getLogger(StoreRepair.class);
   private static final Duration LOOK = Duration.ofSeconds(1);
@@ -63,7 +61,7 @@ public final class StoreRepair {
     this.clock = clock;
   }
 
-  /** Repairs the engine first if it is known or found to be damaged. */
+  /// Repairs the engine first if it is known or found to be damaged.
   public RocksEngine open(RocksSettings settings) throws IOException {
     folder.finishExchange();
     if (folder.isMarked()) {
@@ -96,7 +94,7 @@ public final class StoreRepair {
     }
   }
 
-  /** Whether a new start of the node may help. */
+  /// Whether a new start of the node may help.
   public boolean wantsRestart() {
     return damage.isDone() && !hopeless;
   }
@@ -156,11 +154,9 @@ public final class StoreRepair {
     return range.replicas().stream().filter(replica -> !replica.learner()).count() < 2;
   }
 
-  /**
-   * Blocks as long as the node runs.
-   *
-   * @param stop ends this run of the node, with the reason
-   */
+  /// Blocks as long as the node runs.
+  ///
+  /// @param stop ends this run of the node, with the reason
   public void watch(Repairs repairs, Consumer<String> stop) {
     try {
       boolean keepsFiles = true;
@@ -183,7 +179,7 @@ public final class StoreRepair {
     boolean run() throws IOException, InterruptedException;
   }
 
-  /** A disk that has corrupted a file may fail again, which must not end the watch. */
+  /// A disk that has corrupted a file may fail again, which must not end the watch.
   private boolean isDone(Step step) throws InterruptedException {
     try {
       return step.run();
@@ -260,7 +256,7 @@ public final class StoreRepair {
     return lost.isEmpty();
   }
 
-  /** Whether the range has moved away from the node, or was merged into another. */
+  /// Whether the range has moved away from the node, or was merged into another.
   private static boolean hasLeft(RangeId id, NodeId self, List<RangeReport> led) {
     Key covered = Key.MIN;
     for (RangeReport range : led) {
@@ -272,7 +268,7 @@ public final class StoreRepair {
     return covered.equals(Key.MAX);
   }
 
-  /** An engine that is closed under a reader keeps its folder locked against the next run. */
+  /// An engine that is closed under a reader keeps its folder locked against the next run.
   public void awaitReaders(RocksEngine engine) {
     try {
       for (int i = 0; i < READER_LOOKS && damage.isDone() && engine.isInUse(); i++) {

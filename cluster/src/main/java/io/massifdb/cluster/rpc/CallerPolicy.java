@@ -8,27 +8,25 @@ import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** Decides what the other side of an incoming connection may do. It runs on an event loop. */
+/// Decides what the other side of an incoming connection may do. It runs on an event loop.
 public interface CallerPolicy {
   CallerPolicy OPEN =
       (_, _) ->
           (Granted) (_, handler, from, payload, reply) -> handler.handle(from, payload, reply);
 
-  /**
-   * Called once for each connection.
-   *
-   * @param chain the caller's verified certificates, its own first; empty without TLS
-   */
+  /// Called once for each connection.
+  ///
+  /// @param chain the caller's verified certificates, its own first; empty without TLS
   Decision decide(List<X509Certificate> chain, InetSocketAddress address);
 
   sealed interface Decision {}
 
-  /** The caller is told the reason, and the connection is closed. */
+  /// The caller is told the reason, and the connection is closed.
   record Refused(String reason) implements Decision {}
 
-  /** Every message of the connection goes through here. */
+  /// Every message of the connection goes through here.
   non-sealed interface Granted extends Decision {
-    /** Passes the message on to the handler, or answers with an error. */
+    /// Passes the message on to the handler, or answers with an error.
     void dispatch(Channel channel, Handler handler, NodeId from, byte[] payload, Reply reply);
   }
 }

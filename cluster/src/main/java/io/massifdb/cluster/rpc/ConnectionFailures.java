@@ -60,7 +60,7 @@ final class ConnectionFailures {
     return "TLS failed: " + message;
   }
 
-  /** Two authorities of the same name differ only in their signatures. */
+  /// Two authorities of the same name differ only in their signatures.
   private static boolean isOfOtherAuthority(SSLException tls) {
     CertPathValidatorException invalid = find(tls, CertPathValidatorException.class);
     return find(tls, SignatureException.class) != null

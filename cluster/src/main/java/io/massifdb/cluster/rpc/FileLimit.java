@@ -3,10 +3,8 @@ package io.massifdb.cluster.rpc;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/**
- * Divides the open files that the process may have among its sockets. The shares add up to 27/32;
- * the rest is left to storage, jars and connections between nodes.
- */
+/// Divides the open files that the process may have among its sockets. The shares add up to 27/32;
+/// the rest is left to storage, jars and connections between nodes.
 public record FileLimit(long files) {
   public static final FileLimit OF_PROCESS = new FileLimit(detect());
 
@@ -18,17 +16,17 @@ public record FileLimit(long files) {
     return files > 0 ? files : Integer.MAX_VALUE;
   }
 
-  /** The default of {@code max_connections}. */
+  /// The default of `max_connections`.
   public int sessions() {
     return Math.clamp(files / 8 * 5, 16, 10_000);
   }
 
-  /** SQL sockets that have not logged in. */
+  /// SQL sockets that have not logged in.
   public int pendingSql() {
     return Math.clamp(files / 8, 16, 4096);
   }
 
-  /** RPC sockets that have not sent a greeting. */
+  /// RPC sockets that have not sent a greeting.
   public int pendingRpc() {
     return Math.clamp(files / 32, 16, 1024);
   }

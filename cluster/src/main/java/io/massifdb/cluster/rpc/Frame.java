@@ -3,11 +3,10 @@ package io.massifdb.cluster.rpc;
 import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.seam.Transport.Channel;
 
-/** One message between two nodes. */
+/// One message between two nodes.
 sealed interface Frame {
-  /**
-   * First on each connection: who is calling; node 0 and an empty cluster id before initialisation.
-   */
+  /// First on each connection: who is calling; node 0 and an empty cluster id before
+  /// initialisation.
   record Greeting(String clusterId, int node, VersionRange versions, int activeVersion)
       implements Frame {}
 

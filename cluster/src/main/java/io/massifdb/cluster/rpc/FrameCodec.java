@@ -13,10 +13,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/**
- * Frames on the wire: 4 bytes length, then a protobuf Envelope. The only place that knows its
- * classes.
- */
+/// Frames on the wire: 4 bytes length, then a protobuf Envelope. The only place that knows its
+/// classes.
 final class FrameCodec {
   static final String PROTOCOL = "massif-rpc/2";
   private static final String PROTOCOL_WITHOUT_VERSIONS = "massif-rpc/1";
@@ -73,7 +71,7 @@ final class FrameCodec {
     return buffer.rewind();
   }
 
-  /** Decodes the body of a frame (without its length). */
+  /// Decodes the body of a frame (without its length).
   static Frame decode(ByteBuf body) {
     try {
       Envelope envelope = Envelope.parseFrom(body.nioBuffer());

@@ -9,10 +9,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Sends the frames of a connection in the order of the calls. The frames of one turn of the event
- * loop share a pooled buffer, a TLS record and a system call. Thread-safe; never blocks.
- */
+/// Sends the frames of a connection in the order of the calls. The frames of one turn of the event
+/// loop share a pooled buffer, a TLS record and a system call. Thread-safe; never blocks.
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the channel
 final class FrameOutput {
   private static final int SHARED_BUFFER_BYTES = 16 << 10;

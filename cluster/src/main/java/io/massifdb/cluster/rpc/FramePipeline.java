@@ -7,14 +7,14 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
-/** The handlers below the connections: TLS, then frames. */
+/// The handlers below the connections: TLS, then frames.
 final class FramePipeline {
-  /** No frame is larger; a greater announced length closes the connection before a byte is kept. */
+  /// No frame is larger; a greater announced length closes the connection before a byte is kept.
   static final int FRAME_BYTES_MAX = Transport.PAYLOAD_BYTES_MAX + 64;
 
   private FramePipeline() {}
 
-  /** {@code peer} is given by the connecting side, for host name verification. */
+  /// `peer` is given by the connecting side, for host name verification.
   static void install(SocketChannel channel, @Nullable SslContext tls, @Nullable HostAndPort peer) {
     ChannelPipeline pipeline = channel.pipeline();
     if (tls != null) {

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class Handshake {
   static final long GREETING_ID = 0;
 
-  /** From this active version on, a caller greets again on its open connections when it rises. */
+  /// From this active version on, a caller greets again on its open connections when it rises.
   static final int GREETS_AGAIN_FROM = 5;
 
   private static final Logger LOG = LoggerFactory.getLogger(Handshake.class);
@@ -53,7 +53,7 @@ final class Handshake {
     return active.getAsInt();
   }
 
-  /** Takes note of the active version of a caller that was accepted, if it is a member. */
+  /// Takes note of the active version of a caller that was accepted, if it is a member.
   void accepted(Frame.Greeting caller) {
     if (caller.node() != 0
         && !caller.clusterId().isEmpty()
@@ -71,7 +71,7 @@ final class Handshake {
     return new Frame.Greeting(member.clusterId(), member.node(), spoken, active.getAsInt());
   }
 
-  /** Why the caller is refused, in words that are clear in the logs of both; null to accept it. */
+  /// Why the caller is refused, in words that are clear in the logs of both; null to accept it.
   @Nullable String refusal(Frame.Greeting caller) {
     Frame.Greeting own = greeting();
     // Nodes without a cluster may talk to anybody: that is how they find one.

@@ -2,7 +2,7 @@ package io.massifdb.cluster.rpc;
 
 import java.net.InetSocketAddress;
 
-/** An address as users write it: {@code host:port}, {@code [v6]:port}. */
+/// An address as users write it: `host:port`, `[v6]:port`.
 public record HostAndPort(String host, int port) {
   public static HostAndPort parse(String text) {
     int colon = text.lastIndexOf(':');

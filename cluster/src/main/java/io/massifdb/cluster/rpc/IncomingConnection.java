@@ -18,16 +18,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A connection that a peer opened: greeting first, then calls and sends. Confined to its event
- * loop.
- */
+/// A connection that a peer opened: greeting first, then calls and sends. Confined to its event
+/// loop.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty reports in exceptionCaught and in closing
 final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private static final Logger LOG = LoggerFactory.getLogger(IncomingConnection.class);
   private static final int GREETING_BYTES_MAX = 1024;
 
-  /** Time for a refused caller to read the reason; it also paces its attempts. */
+  /// Time for a refused caller to read the reason; it also paces its attempts.
   static final long REFUSED_LINGER_MILLIS = 1000;
 
   private final NettyTransport transport;

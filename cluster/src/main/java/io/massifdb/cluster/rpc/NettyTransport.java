@@ -24,14 +24,12 @@ import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The production twin of {@link Transport}: one outgoing TCP connection per peer and lane, opened
- * on demand and again after a failure; calls and sends travel on it as frames of {@link
- * FrameCodec}, answers come back on the same connection. Incoming connections are greeted first; a
- * peer of another cluster or of unfit format versions is refused ({@link Handshake}).
- *
- * <p>Thread-safe. Handlers run on Netty's event loops and must not block.
- */
+/// The production twin of [Transport]: one outgoing TCP connection per peer and lane, opened on
+/// demand and again after a failure; calls and sends travel on it as frames of [FrameCodec],
+/// answers come back on the same connection. Incoming connections are greeted first; a peer of
+/// another cluster or of unfit format versions is refused ([Handshake]).
+///
+/// Thread-safe. Handlers run on Netty's event loops and must not block.
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class NettyTransport implements Transport {
@@ -54,10 +52,7 @@ public final class NettyTransport implements Transport {
   private final SelfCalls selfCalls = new SelfCalls();
   private volatile boolean closed;
 
-  /**
-   * Binds the listening socket; traffic is handled once {@link #register} was called for the
-   * channels.
-   */
+  /// Binds the listening socket; traffic is handled once [#register] was called for the channels.
   public NettyTransport(TransportConfiguration configuration, Clock clock, AddressBook addresses) {
     this(configuration, clock, addresses, EventLoops.portable("rpc"), true);
   }
@@ -131,19 +126,15 @@ public final class NettyTransport implements Transport {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
-  /**
-   * From now on this node is a member; connections made before are greeted anew when they reopen.
-   */
+  /// From now on this node is a member; connections made before are greeted anew when they reopen.
   public void becomeMember(String clusterId, NodeId node) {
     handshake.becomeMember(clusterId, node.value());
     peers.values().forEach(Peer::reconnect);
   }
 
-  /**
-   * Nodes that do not speak the active version are refused.
-   *
-   * @param heard gets the active version of each member, before any message that was sent under it
-   */
+  /// Nodes that do not speak the active version are refused.
+  ///
+  /// @param heard gets the active version of each member, before any message that was sent under it
   public void followActiveVersion(IntSupplier version, IntConsumer heard) {
     handshake.followActiveVersion(version);
     handshake.reportTo(heard);
@@ -174,7 +165,7 @@ public final class NettyTransport implements Transport {
         .orElseGet(() -> failed("address of " + to + " is unknown"));
   }
 
-  /** Calls a node whose number is not known yet. */
+  /// Calls a node whose number is not known yet.
   public CompletableFuture<byte[]> call(
       String address, Channel channel, byte[] payload, Duration timeout) {
     return closed

@@ -27,15 +27,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The outgoing connection to one peer and lane. While it is open, callers write into its {@link
- * FrameOutput} themselves. Opening, closing and what is said meanwhile are confined to one event
- * loop. The public methods may be called from any thread.
- *
- * <p>States: idle -> connecting -> open -> idle. While connecting, frames wait in a bounded queue.
- * After a failed attempt nothing is tried for {@code RETRY}: calls fail at once and sends are
- * dropped, so that a dead peer costs its callers nothing.
- */
+/// The outgoing connection to one peer and lane. While it is open, callers write into its
+/// [FrameOutput] themselves. Opening, closing and what is said meanwhile are confined to one event
+/// loop. The public methods may be called from any thread.
+///
+/// States: idle -> connecting -> open -> idle. While connecting, frames wait in a bounded queue.
+/// After a failed attempt nothing is tried for `RETRY`: calls fail at once and sends are dropped,
+/// so that a dead peer costs its callers nothing.
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 final class Peer {
@@ -61,10 +59,10 @@ final class Peer {
   private boolean closed;
   private long retryAtNanos;
 
-  /** Connections in a row on which the greeting got no answer. */
+  /// Connections in a row on which the greeting got no answer.
   private int unansweredGreetings;
 
-  /** What was wrong with the last attempt to connect, where that is known. */
+  /// What was wrong with the last attempt to connect, where that is known.
   private @Nullable String diagnosis;
 
   /// Announces a new active version before any later frame. The receiver marks its data directory
@@ -185,14 +183,14 @@ final class Peer {
     return address + " cannot be reached" + (diagnosis == null ? "" : ": " + diagnosis);
   }
 
-  /** The first finding is the cause; later ones follow from it. */
+  /// The first finding is the cause; later ones follow from it.
   private void diagnose(@Nullable String finding) {
     if (diagnosis == null) {
       diagnosis = finding;
     }
   }
 
-  /** False when the frame was dropped: nothing of it was sent. */
+  /// False when the frame was dropped: nothing of it was sent.
   private boolean transmit(Frame frame) {
     Connection open = connection;
     if (open != null) {
@@ -237,7 +235,8 @@ final class Peer {
                 ChannelHandlerContext tls = pipeline.context(SslHandler.class);
                 pipeline.addFirst(new PortMismatchDetector(tls != null, Peer.this::diagnose));
                 if (tls != null) {
-                  pipeline.addAfter(tls.name(), null, new PortMismatchDetector(false, Peer.this::diagnose));
+                  pipeline.addAfter(
+                      tls.name(), null, new PortMismatchDetector(false, Peer.this::diagnose));
                 }
                 pipeline.addLast(new Answers());
               }
@@ -306,7 +305,7 @@ final class Peer {
     }
   }
 
-  /** Ends the calls whose time is over, and forgets those that the caller has cancelled. */
+  /// Ends the calls whose time is over, and forgets those that the caller has cancelled.
   private void sweep() {
     sweeping.set(false);
     long now = transport.clock().monotonicNanos();

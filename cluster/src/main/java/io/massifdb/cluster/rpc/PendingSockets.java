@@ -28,13 +28,13 @@ public final class PendingSockets extends ChannelInboundHandlerAdapter {
   private final long timeoutNanos;
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Each with the time of its accept, oldest first. */
+  /// Each with the time of its accept, oldest first.
   private final SequencedMap<Channel, Long> pending = new LinkedHashMap<>();
 
-  /** Those of {@link #pending} that have not sent a byte. */
+  /// Those of [#pending] that have not sent a byte.
   private final SequencedMap<Channel, Long> silent = new LinkedHashMap<>();
 
-  /** Confined to the listener's event loop. */
+  /// Confined to the listener's event loop.
   private boolean sweepDue;
 
   public PendingSockets(int limit, Duration timeout) {
@@ -96,7 +96,7 @@ public final class PendingSockets extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** Closes candidates of at least that age while {@code count} or more sockets are pending. */
+  /// Closes candidates of at least that age while `count` or more sockets are pending.
   private void closeOldest(SequencedMap<Channel, Long> candidates, long ageNanos, int count) {
     long now = System.nanoTime();
     while (pending.size() >= count && !candidates.isEmpty()) {

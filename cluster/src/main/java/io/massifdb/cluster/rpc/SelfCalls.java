@@ -14,7 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers the messages that a node without a listener sends to itself. Thread-safe. */
+/// Delivers the messages that a node without a listener sends to itself. Thread-safe.
 // The answer carries every outcome, and answers are compared by identity.
 @SuppressWarnings({"FutureReturnValueIgnored", "CollectionUndefinedEquality"})
 final class SelfCalls {

@@ -8,13 +8,11 @@ import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Tells a caller in plain text that it uses TLS where this node does not, or the reverse. Without
- * this, both sides would only see bytes that they cannot read.
- */
+/// Tells a caller in plain text that it uses TLS where this node does not, or the reverse. Without
+/// this, both sides would only see bytes that they cannot read.
 @SuppressWarnings("FutureReturnValueIgnored") // the connection is closed in any case
 final class TlsMismatch extends ChannelInboundHandlerAdapter {
-  /** The first byte of a TLS record or of a frame below 16 MiB. */
+  /// The first byte of a TLS record or of a frame below 16 MiB.
   static final int TLS_HANDSHAKE = 0x16;
 
   static final int TLS_ALERT = 0x15;

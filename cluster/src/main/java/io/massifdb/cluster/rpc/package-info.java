@@ -1,7 +1,5 @@
-/**
- * Messages between nodes over Netty: {@link io.massifdb.cluster.rpc.NettyTransport} is the
- * production twin of the seam {@link io.massifdb.kvapi.seam.Transport}.
- */
+/// Messages between nodes over Netty: [io.massifdb.cluster.rpc.NettyTransport] is the production
+/// twin of the seam [io.massifdb.kvapi.seam.Transport].
 @NullMarked
 package io.massifdb.cluster.rpc;
 

@@ -5,7 +5,7 @@ import io.massifdb.kvapi.settings.SettingText;
 import java.time.Duration;
 import java.util.List;
 
-/** The cluster settings for nodes that leave or fail. */
+/// The cluster settings for nodes that leave or fail.
 public final class MemberSettings {
   public static final ClusterSetting<Duration> DEAD_AFTER =
       ClusterSetting.duration(

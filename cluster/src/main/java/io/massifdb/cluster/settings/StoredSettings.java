@@ -21,11 +21,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The values that were set for the cluster. A node reads them whenever it reads the active version,
- * and when the node that has changed one tells it to. All methods block; failures are SQL errors.
- * Thread-safe.
- */
+/// The values that were set for the cluster. A node reads them whenever it reads the active
+/// version, and when the node that has changed one tells it to. All methods block; failures are SQL
+/// errors. Thread-safe.
 public final class StoredSettings {
   private static final Logger LOG = LoggerFactory.getLogger(StoredSettings.class);
 
@@ -47,7 +45,7 @@ public final class StoredSettings {
     this.version = version;
   }
 
-  /** Name and value of each setting that was set, as the system range has them now. */
+  /// Name and value of each setting that was set, as the system range has them now.
   public SortedMap<String, String> list() {
     return decode(entries.scan(Keys.SETTINGS));
   }
@@ -64,7 +62,7 @@ public final class StoredSettings {
         : pairs.getFirst().value();
   }
 
-  /** A read that began earlier may end later, and must not bring old values back. */
+  /// A read that began earlier may end later, and must not bring old values back.
   private void load(long read, SortedMap<String, String> values) {
     loading.lock();
     try {
@@ -85,7 +83,7 @@ public final class StoredSettings {
     }
   }
 
-  /** Names and values of entries under {@link Keys#SETTINGS}. */
+  /// Names and values of entries under [Keys#SETTINGS].
   public static SortedMap<String, String> decode(List<KeyValue> pairs) {
     KeySpan area = KeySpan.prefix(Keys.SETTINGS);
     SortedMap<String, String> values = new TreeMap<>();
@@ -100,7 +98,7 @@ public final class StoredSettings {
     return values;
   }
 
-  /** Returns the text that {@link #set} would store, or throws what it would throw. */
+  /// Returns the text that [#set] would store, or throws what it would throw.
   public String check(String name, String text) {
     ClusterSetting<?> setting = named(name);
     try {

@@ -1,6 +1,4 @@
-/**
- * The cluster settings in the system range: {@link io.massifdb.cluster.settings.StoredSettings}.
- */
+/// The cluster settings in the system range: [io.massifdb.cluster.settings.StoredSettings].
 @NullMarked
 package io.massifdb.cluster.settings;
 

@@ -28,20 +28,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The cluster's active format version: the newest that nodes may use with each other. It is stored
- * in the system range and never falls. Each node publishes the versions that it speaks, and the
- * active version can rise once all members speak a newer one.
- *
- * <p>From version 4 on it rises only when the operator {@linkplain #finalizeUpgrade finalizes} the
- * upgrade, since the previous release can take over until then. A node marks its directory before
- * it counts a version as active, and the transport tells that version ahead of every later message.
- * So the previous release refuses each directory that may hold something new.
- *
- * <p>A node may learn of a raise some seconds late. So it must understand every version that it
- * speaks at any time, and ask {@link #isActive} only before it sends or proposes something new.
- * Thread-safe.
- */
+/// The cluster's active format version: the newest that nodes may use with each other. It is stored
+/// in the system range and never falls. Each node publishes the versions that it speaks, and the
+/// active version can rise once all members speak a newer one.
+///
+/// From version 4 on it rises only when the operator [finalizes][#finalizeUpgrade] the upgrade,
+/// since the previous release can take over until then. A node marks its directory before it counts
+/// a version as active, and the transport tells that version ahead of every later message. So the
+/// previous release refuses each directory that may hold something new.
+///
+/// A node may learn of a raise some seconds late. So it must understand every version that it
+/// speaks at any time, and ask [#isActive] only before it sends or proposes something new.
+/// Thread-safe.
 public final class ClusterVersion {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -52,10 +50,10 @@ public final class ClusterVersion {
 
   /// The members that constrain the active version. Both methods may block.
   public interface Members {
-    /** All nodes that ever got a number, running or not. */
+    /// All nodes that ever got a number, running or not.
     List<NodeId> all();
 
-    /** Whether the node is retired, or decommissioned and without replicas. */
+    /// Whether the node is retired, or decommissioned and without replicas.
     boolean hasLeft(NodeId node);
   }
 
@@ -97,7 +95,7 @@ public final class ClusterVersion {
     reader = request;
   }
 
-  /** Marks the node's directory as the active version rises. Before {@link #start}. */
+  /// Marks the node's directory as the active version rises. Before [#start].
   public void keepIn(StoreFormat format) throws IOException {
     int marked = format.check();
     if (marked > LAST_RAISED_UNASKED) {
@@ -106,12 +104,12 @@ public final class ClusterVersion {
     directory = format;
   }
 
-  /** For a cluster that has no operator, or no release to go back to. */
+  /// For a cluster that has no operator, or no release to go back to.
   public void finalizeByItself() {
     finalizesItself = true;
   }
 
-  /** Whether the node speaks a newer version than the active one, and the operator must act. */
+  /// Whether the node speaks a newer version than the active one, and the operator must act.
   public boolean awaitsFinalizing() {
     return pending && !isActive(spoken.newest());
   }
@@ -124,7 +122,7 @@ public final class ClusterVersion {
     finalizeUpgrade(spoken.newest());
   }
 
-  /** As {@link #finalizeUpgrade()}, but only up to a version that this node speaks. */
+  /// As [#finalizeUpgrade()], but only up to a version that this node speaks.
   public void finalizeUpgrade(int target) {
     while (!confirmActive(target)) {
       if (closed) {
@@ -183,7 +181,7 @@ public final class ClusterVersion {
     }
   }
 
-  /** Whether this node may store or send the feature; one volatile read. */
+  /// Whether this node may store or send the feature; one volatile read.
   public boolean isActive(FormatFeature feature) {
     return isActive(feature.version());
   }
@@ -231,7 +229,7 @@ public final class ClusterVersion {
     return active.get();
   }
 
-  /** What each node speaks, as read last. Nodes of version 1 publish nothing. */
+  /// What each node speaks, as read last. Nodes of version 1 publish nothing.
   public Map<NodeId, VersionRange> published() {
     return published;
   }
@@ -260,7 +258,7 @@ public final class ClusterVersion {
     }
   }
 
-  /** Publishes, reads and raises. Returns false while the first raise waits for members. */
+  /// Publishes, reads and raises. Returns false while the first raise waits for members.
   public boolean refresh() {
     Map<NodeId, VersionRange> ranges = readPublished();
     if (!spoken.equals(ranges.put(self, spoken))) {

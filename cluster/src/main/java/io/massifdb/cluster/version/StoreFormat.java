@@ -6,12 +6,10 @@ import io.massifdb.kvapi.seam.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/**
- * The file {@code format} of a data directory: its format version as a decimal number. Version 1
- * has no such file.
- */
+/// The file `format` of a data directory: its format version as a decimal number. Version 1 has no
+/// such file.
 public final class StoreFormat {
-  /** The newest version that this build writes; it reads all earlier ones. */
+  /// The newest version that this build writes; it reads all earlier ones.
   public static final int CURRENT = VersionRange.THIS_BUILD.newest();
 
   /// The version that this build writes until a newer one is active.
@@ -22,19 +20,15 @@ public final class StoreFormat {
   private final Disk disk;
   private final String directory;
 
-  /**
-   * @param directory the name of the disk's directory, for messages
-   */
+  /// @param directory the name of the disk's directory, for messages
   public StoreFormat(Disk disk, String directory) {
     this.disk = disk;
     this.directory = directory;
   }
 
-  /**
-   * Returns the version of the directory and changes nothing.
-   *
-   * @throws IllegalStateException if this build cannot read the directory
-   */
+  /// Returns the version of the directory and changes nothing.
+  ///
+  /// @throws IllegalStateException if this build cannot read the directory
   public int check() throws IOException {
     if (!disk.exists(NAME)) {
       return 1;
@@ -55,7 +49,7 @@ public final class StoreFormat {
     return version;
   }
 
-  /** Raises the directory's version, durably. Must precede every write in that format. */
+  /// Raises the directory's version, durably. Must precede every write in that format.
   public void mark(int version) throws IOException {
     if (check() >= version) {
       return;

@@ -2,7 +2,7 @@ package io.massifdb.cluster.version;
 
 import io.massifdb.kvapi.FormatFeature;
 
-/** The format versions that a build speaks with other nodes; both ends are included. */
+/// The format versions that a build speaks with other nodes; both ends are included.
 public record VersionRange(int oldest, int newest) {
   public static final VersionRange THIS_BUILD =
       new VersionRange(FormatFeature.BASE.version(), FormatFeature.newest().version());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the allocator decides, and that its decisions come to rest. */
+/// What the allocator decides, and that its decisions come to rest.
 class AllocationTest {
   private static final AllocatorSettings SETTINGS = AllocatorSettings.DEFAULT;
 
@@ -42,7 +42,7 @@ class AllocationTest {
     return Arrays.stream(numbers).mapToObj(NodeId::new).collect(Collectors.toSet());
   }
 
-  /** The first one has the lease. */
+  /// The first one has the lease.
   private void range(long id, int... voters) {
     range(id, voters, new int[0]);
   }
@@ -93,7 +93,7 @@ class AllocationTest {
     assertThat(decide()).isEmpty();
   }
 
-  /** Counts how often the health of a node is looked up, which every step of a round does. */
+  /// Counts how often the health of a node is looked up, which every step of a round does.
   @ParameterizedTest
   @EnumSource(names = {"LIVE", "DEAD"})
   void aRoundIsLinearInTheRangesAtAHundredNodes(Health first) {
@@ -287,7 +287,7 @@ class AllocationTest {
     assertThat(decide()).isEmpty();
   }
 
-  /** From any state, with nodes that come, leave and die, it comes to rest and all is right. */
+  /// From any state, with nodes that come, leave and die, it comes to rest and all is right.
   @Test
   void everythingComesToRest() {
     for (int seed = 0; seed < 300; seed++) {

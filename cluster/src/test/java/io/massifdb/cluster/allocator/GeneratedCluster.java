@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster drawn from a seed, in which each move of the allocator takes effect at once. */
+/// A cluster drawn from a seed, in which each move of the allocator takes effect at once.
 final class GeneratedCluster {
   static final Thresholds THRESHOLDS = Thresholds.of(ClusterSettings.standalone(), 2);
   private static final long CAPACITY = 4L << 30;
@@ -48,10 +48,10 @@ final class GeneratedCluster {
   final Map<NodeId, Long> foreignBytes = new TreeMap<>();
   final Map<Long, Range> ranges = new TreeMap<>();
 
-  /** Each measured load is off by up to this part. */
+  /// Each measured load is off by up to this part.
   double noise;
 
-  /** Only live nodes, spread over the zones in turn, and no ranges. */
+  /// Only live nodes, spread over the zones in turn, and no ranges.
   GeneratedCluster(long seed, int count, int zones) {
     random = new Random(seed * 7_919);
     for (int i = 0; i < count; i++) {
@@ -60,7 +60,7 @@ final class GeneratedCluster {
     }
   }
 
-  /** Uneven zones, disks and loads, some nodes in a bad state, and ranges that lie anywhere. */
+  /// Uneven zones, disks and loads, some nodes in a bad state, and ranges that lie anywhere.
   static GeneratedCluster any(long seed) {
     Random sizes = new Random(seed * 31);
     GeneratedCluster cluster = new GeneratedCluster(seed, 4 + sizes.nextInt(8), 1);
@@ -98,7 +98,7 @@ final class GeneratedCluster {
         null);
   }
 
-  /** The first voter has the lease. */
+  /// The first voter has the lease.
   void add(
       List<NodeId> voters,
       Placement placement,
@@ -203,9 +203,7 @@ final class GeneratedCluster {
         });
   }
 
-  /**
-   * Runs rounds until one decides nothing, and shows each move to the witness before it is made.
-   */
+  /// Runs rounds until one decides nothing, and shows each move to the witness before it is made.
   void settle(Consumer<Move> witness) {
     int rounds = 0;
     for (List<Move> moves = decide(); !moves.isEmpty(); moves = decide()) {

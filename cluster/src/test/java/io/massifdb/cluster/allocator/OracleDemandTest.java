@@ -9,7 +9,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** When the oracle should move to another node. */
+/// When the oracle should move to another node.
 class OracleDemandTest {
   private static final NodeId SECOND = new NodeId(2);
   private static final NodeId THIRD = new NodeId(3);
@@ -19,7 +19,7 @@ class OracleDemandTest {
   private long here;
   private long seconds;
 
-  /** Three seconds pass in which so many are drawn. */
+  /// Three seconds pass in which so many are drawn.
   private @Nullable NodeId after(long drawnHere, long bySecond, long byThird) {
     seconds += 3;
     here += drawnHere;

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What the allocator makes of zones, load and disks. {@code -Dmassif.clusters=N} draws more. */
+/// What the allocator makes of zones, load and disks. `-Dmassif.clusters=N` draws more.
 class PlacementDecisionsTest {
   private static final int CLUSTERS = Integer.getInteger("massif.clusters", 60);
 
@@ -64,14 +64,15 @@ class PlacementDecisionsTest {
       boolean free =
           before.unmet() == 0
               && change.wanted().size() == range.voters().size()
-              && range.voters().stream().noneMatch(node -> cluster.nodes.get(node).mustLoseReplicas());
+              && range.voters().stream()
+                  .noneMatch(node -> cluster.nodes.get(node).mustLoseReplicas());
       if (free && !before.fragile()) {
         assertThat(spread(cluster, range, change.wanted()).fragile()).as("%s", change).isFalse();
       }
     }
   }
 
-  /** Against all sets of as many nodes. */
+  /// Against all sets of as many nodes.
   private static void judge(GeneratedCluster cluster, Range range) {
     Placement placement = range.placement();
     List<NodeId> admitted =

@@ -36,7 +36,7 @@ class ReplicationTest {
     episodes.setFilter(null);
   }
 
-  /** A range on three nodes, of which those beyond {@code voters} are learners. */
+  /// A range on three nodes, of which those beyond `voters` are learners.
   private void check(int second, int voters, int activeNodes) {
     List<ReplicaDescriptor> replicas =
         IntStream.rangeClosed(1, 3)

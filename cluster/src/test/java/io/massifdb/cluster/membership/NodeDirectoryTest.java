@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Node 1 of three; a node without an entry in {@code answers} is unreachable. */
+/// Node 1 of three; a node without an entry in `answers` is unreachable.
 class NodeDirectoryTest {
   private static final byte[] SERVING =
       PresenceCodec.encode(new Presence(Presence.State.SERVING, "b"));
@@ -77,7 +77,7 @@ class NodeDirectoryTest {
     assertThat(later()).isEqualTo("1,s:1,up,a;2,s:2,down,;3,s:3,up,b");
   }
 
-  /** Answers at once. */
+  /// Answers at once.
   private final class World implements Transport, Clock {
     @Override
     public NodeId self() {

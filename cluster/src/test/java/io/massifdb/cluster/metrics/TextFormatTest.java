@@ -19,7 +19,7 @@ class TextFormatTest {
         .isEqualTo("# HELP a_first Help\n# TYPE a_first gauge\na_first 3.0\n");
   }
 
-  /** Other threads count too, so the least of several readings does. */
+  /// Other threads count too, so the least of several readings does.
   @Test
   void aReadingOnAVirtualThreadMakesLittleGarbage() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -32,7 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Three calls that leave as a bundle, in virtual time. The number of its range names a call. */
+/// Three calls that leave as a bundle, in virtual time. The number of its range names a call.
 class BundledCallsTest {
   private static final NodeId N2 = new NodeId(2);
 
@@ -76,7 +76,7 @@ class BundledCallsTest {
         new BatchRequest(new RangeId(range), new RangeEpoch(1, 1), null, get, 3_000));
   }
 
-  /** The tasks come one after the other, so that only the bundle can bring them together. */
+  /// The tasks come one after the other, so that only the bundle can bring them together.
   private void sendBundle() {
     Bundle bundle = new Bundle(3);
     for (long range : List.of(1L, 2L, 3L)) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A sender and a range in virtual time; a step of the range takes 1 ms. */
+/// A sender and a range in virtual time; a step of the range takes 1 ms.
 class RangeCallsTest {
   private static final NodeId N1 = new NodeId(1);
   private static final NodeId N2 = new NodeId(2);

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** When a disk counts as full, and what its node does then. */
+/// When a disk counts as full, and what its node does then.
 class FullDiskTest {
   private static final long MIB = 1 << 20;
   private static final long GIB = 1 << 30;
@@ -64,7 +64,7 @@ class FullDiskTest {
     assertThat(plan(Set.of(THREE), List.of(TWO), ONE, 50 * MIB)).isEqualTo(needed);
   }
 
-  /** Of node 3, whose replica has 20 MiB. */
+  /// Of node 3, whose replica has 20 MiB.
   private static FullDiskPlan plan(
       Set<NodeId> full, List<NodeId> down, NodeId leaseholder, long bytes) {
     List<NodeId> all = List.of(ONE, TWO, THREE);

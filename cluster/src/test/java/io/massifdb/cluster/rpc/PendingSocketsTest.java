@@ -51,7 +51,7 @@ class PendingSocketsTest {
     assertThat(echoes(early)).isTrue();
   }
 
-  /** A server whose clients are logged in by their first byte. */
+  /// A server whose clients are logged in by their first byte.
   private int listen() {
     Channel listener =
         new ServerBootstrap()

@@ -127,7 +127,7 @@ public final class Dependencies {
     }
   }
 
-  /** A constraint trigger is dropped with the table of its FROM. */
+  /// A constraint trigger is dropped with the table of its FROM.
   private static boolean goesAlong(Definition definition, Relation dropped) {
     Trigger.Constraint constraint =
         definition.kind() == Definition.Kind.TRIGGER ? definition.trigger().constraint() : null;

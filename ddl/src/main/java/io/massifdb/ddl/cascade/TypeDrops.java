@@ -46,7 +46,7 @@ public final class TypeDrops {
     return drop.cascade() ? Cascades.withNotice(change, asked, context) : change;
   }
 
-  /** Moves each domain before its bases, so that one statement may name them in any order. */
+  /// Moves each domain before its bases, so that one statement may name them in any order.
   private static List<SqlIdentifier> derivedFirst(List<SqlIdentifier> names, DdlContext context) {
     List<SqlIdentifier> ordered = new ArrayList<>();
     List<Long> ids = new ArrayList<>();

@@ -29,7 +29,7 @@ public final class ConstantDefaults {
             : !type.kind().isRegistered();
   }
 
-  /** The value as text; null for NULL. A string that is too long fails as it does in INSERT. */
+  /// The value as text; null for NULL. A string that is too long fails as it does in INSERT.
   public static @Nullable String value(String sql, SqlType type, DdlContext context) {
     SqlType unlimited = type.base().withoutModifiers();
     char category = (type.isArray() ? type.elementType() : type).kind().category();

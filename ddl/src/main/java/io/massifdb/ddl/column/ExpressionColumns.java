@@ -72,10 +72,8 @@ public final class ExpressionColumns {
     return table.withColumns(columns);
   }
 
-  /**
-   * Replaces stored expressions of indexes by virtual ones, if the format allows it. Rows and
-   * entries stay valid.
-   */
+  /// Replaces stored expressions of indexes by virtual ones, if the format allows it. Rows and
+  /// entries stay valid.
   public static TableDescriptor madeVirtual(
       TableDescriptor table, Predicate<ColumnDescriptor> which, DdlContext context) {
     TableDescriptor result = table;
@@ -96,7 +94,7 @@ public final class ExpressionColumns {
     return column.isExpression() && !table.partitioning().keyColumnIds().contains(column.id());
   }
 
-  /** A virtual column leaves no trace, since it has no place in the rows. */
+  /// A virtual column leaves no trace, since it has no place in the rows.
   public static TableDescriptor without(TableDescriptor table, ColumnDescriptor column) {
     return column.isVirtual()
         ? table.withColumns(Each.filter(table.columns(), it -> it.id() != column.id()))

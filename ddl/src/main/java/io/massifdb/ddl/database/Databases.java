@@ -26,9 +26,8 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * CREATE and ALTER DATABASE, and the settings with which the sessions of databases and roles begin.
- */
+/// CREATE and ALTER DATABASE, and the settings with which the sessions of databases and roles
+/// begin.
 public final class Databases {
   private static final Set<String> DATABASE_OPTIONS =
       Set.of(

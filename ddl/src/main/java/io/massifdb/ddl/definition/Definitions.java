@@ -116,7 +116,8 @@ public final class Definitions {
   }
 
   /// Updates the definitions that refer to a sequence whose id has changed.
-  public static CatalogSnapshot withSequenceRenumbered(long from, long to, CatalogSnapshot catalog) {
+  public static CatalogSnapshot withSequenceRenumbered(
+      long from, long to, CatalogSnapshot catalog) {
     CatalogSnapshot result = catalog;
     for (Definition dependent : catalog.dependents(from)) {
       Relation owner = result.relation(dependent.owner().id()).orElseThrow();

@@ -156,7 +156,7 @@ public final class TypeUses {
     return column(table, type) != null;
   }
 
-  /** A column of the type, or of arrays of it; null when there is none. */
+  /// A column of the type, or of arrays of it; null when there is none.
   public static @Nullable ColumnDescriptor column(TableDescriptor table, SqlType type) {
     return table.columns().stream()
         .filter(column -> !column.hidden() || column.isGenerated())
@@ -175,7 +175,7 @@ public final class TypeUses {
         || (type.isArray() && uses(type.elementWithDomain(), used));
   }
 
-  /** Tables (and views) of one database that have a column of the type. */
+  /// Tables (and views) of one database that have a column of the type.
   public static List<TableDescriptor> tables(TypeDescriptor type, CatalogSnapshot catalog) {
     List<TableDescriptor> tables = new ArrayList<>();
     for (TableDescriptor table : catalog.tables(type.databaseId())) {
@@ -216,7 +216,7 @@ public final class TypeUses {
     };
   }
 
-  /** Whether the columns are the same, apart from labels that were added to their enums. */
+  /// Whether the columns are the same, apart from labels that were added to their enums.
   public static boolean areAlike(List<ColumnDescriptor> old, List<ColumnDescriptor> now) {
     return old.equals(now)
         || (old.size() == now.size()

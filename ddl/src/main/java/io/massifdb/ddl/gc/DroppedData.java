@@ -146,7 +146,8 @@ public final class DroppedData implements AutoCloseable {
     if (done) {
       change(writer -> writer.delete(entry, null));
       LOG.info(
-          "reclaimed the space of dropped data: table_id={}", KeyCodec.tableId(span.start().bytes()));
+          "reclaimed the space of dropped data: table_id={}",
+          KeyCodec.tableId(span.start().bytes()));
     }
     return done;
   }

@@ -10,10 +10,10 @@ import java.util.Set;
 public interface GrantAuthority {
   record Target(String kind, String name, Owner owner, List<Privilege> held) {}
 
-  /** A privilege on a column, or on the whole object if {@code columnId} is 0. */
+  /// A privilege on a column, or on the whole object if `columnId` is 0.
   record Wanted(String name, int columnId) {}
 
-  /** The privileges that the statement may change, and who counts as their grantor. */
+  /// The privileges that the statement may change, and who counts as their grantor.
   record Permit(List<Wanted> privileges, long grantorId) {
     /// Permits all wanted privileges, with the object's owner as grantor.
     public static Permit ofOwner(Set<Wanted> wanted) {

@@ -102,9 +102,7 @@ public final class Grants {
         .privileges();
   }
 
-  /**
-   * @param routine null for a built-in function of that name
-   */
+  /// @param routine null for a built-in function of that name
   public static SchemaChange onRoutine(
       Ddl.Grant statement,
       SqlIdentifier name,

@@ -1,4 +1,4 @@
-/** GRANT, REVOKE and default privileges. */
+/// GRANT, REVOKE and default privileges.
 @NullMarked
 package io.massifdb.ddl.grant;
 

@@ -21,10 +21,8 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * REINDEX: gives each index a new id, under which the session builds it from the rows. The old
- * entries are never read, and are collected like those of a dropped index.
- */
+/// REINDEX: gives each index a new id, under which the session builds it from the rows. The old
+/// entries are never read, and are collected like those of a dropped index.
 public final class Reindexing {
   private final Ddl.Reindex statement;
   private final DdlContext context;

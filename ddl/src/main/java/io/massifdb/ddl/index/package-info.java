@@ -1,4 +1,4 @@
-/** CREATE INDEX and REINDEX: the descriptors and ids of new indexes. */
+/// CREATE INDEX and REINDEX: the descriptors and ids of new indexes.
 @NullMarked
 package io.massifdb.ddl.index;
 

@@ -16,22 +16,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What this node knows of the catalog and who uses it: the newest version, the leases of running
- * transactions with the tables that each has begun to use, and the fences around tables that are
- * being changed. It does nothing by itself; {@code CatalogStore} talks to the other nodes.
- *
- * <pre>
- * acquire   a transaction gets the newest version
- * touch     it begins to use tables: waits outside of a fence, refused when the newest version
- *           has other tables under these ids than its own
- * advance   it moves to a newer version in which the tables that it touched are the same
- * awaitIdle whoever changes tables waits here for the transactions that touched them before
- * </pre>
- *
- * <p>Transactions touch tables only until format version 9 is active, for the sake of older nodes.
- * From then on locks alone keep them apart. Thread-safe.
- */
+/// What this node knows of the catalog and who uses it: the newest version, the leases of running
+/// transactions with the tables that each has begun to use, and the fences around tables that are
+/// being changed. It does nothing by itself; `CatalogStore` talks to the other nodes.
+///
+/// ```
+/// acquire   a transaction gets the newest version
+/// touch     it begins to use tables: waits outside of a fence, refused when the newest version
+///           has other tables under these ids than its own
+/// advance   it moves to a newer version in which the tables that it touched are the same
+/// awaitIdle whoever changes tables waits here for the transactions that touched them before
+/// ```
+///
+/// Transactions touch tables only until format version 9 is active, for the sake of older nodes.
+/// From then on locks alone keep them apart. Thread-safe.
 public final class CatalogLeaseRegistry {
   private final Clock clock;
   private final ReentrantLock lock = new ReentrantLock();
@@ -202,7 +200,7 @@ public final class CatalogLeaseRegistry {
   public sealed interface Touch {
     record Done() implements Touch {}
 
-    /** The node's lease must be renewed first. */
+    /// The node's lease must be renewed first.
     record Lapsed() implements Touch {}
 
     /// Another transaction is changing the table. Try again when the future completes.

@@ -53,7 +53,7 @@ public final class ChangedTables {
     return !table.isView();
   }
 
-  /** Whether a transaction that uses one of the two versions can go on with the other. */
+  /// Whether a transaction that uses one of the two versions can go on with the other.
   public static boolean isSame(TableDescriptor old, TableDescriptor table) {
     return old.isStoredAs(table)
         && old.name().equals(table.name())

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param catalogVersion the version under which the owner began to use the object
 /// @param ticket null for a fast-path lock
-record GrantedLock(LockRequest request, NodeLease lease, long catalogVersion, @Nullable LocalClaim ticket) {
+record GrantedLock(
+    LockRequest request, NodeLease lease, long catalogVersion, @Nullable LocalClaim ticket) {
   static List<LocalClaim> tickets(List<GrantedLock> holds) {
     return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();
   }

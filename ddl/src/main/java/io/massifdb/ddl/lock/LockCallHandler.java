@@ -73,7 +73,8 @@ record LockCallHandler(LockManager manager) {
     return new LockAnswer.Owner(holder.number, identity == null ? 0 : identity.begin().value());
   }
 
-  private List<List<OwnerLocks>> awaitClear(Duration patience, Supplier<List<List<OwnerLocks>>> look) {
+  private List<List<OwnerLocks>> awaitClear(
+      Duration patience, Supplier<List<List<OwnerLocks>>> look) {
     long deadline = manager.services.nanos() + patience.toNanos();
     while (true) {
       CompletableFuture<Void> released = manager.local.nextRelease();

@@ -161,7 +161,8 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  private static GrantedLock hold(LockRequest request, CatalogLease lease, @Nullable LocalClaim ticket) {
+  private static GrantedLock hold(
+      LockRequest request, CatalogLease lease, @Nullable LocalClaim ticket) {
     return new GrantedLock(request, lease.node(), lease.snapshot().version(), ticket);
   }
 
@@ -213,7 +214,8 @@ public final class LockOwner implements AutoCloseable {
     var _ = remove(holder.ofTransaction, since(0));
   }
 
-  private List<GrantedLock> remove(Map<LockRequest, GrantedLock> holds, List<LockRequest> requests) {
+  private List<GrantedLock> remove(
+      Map<LockRequest, GrantedLock> holds, List<LockRequest> requests) {
     List<GrantedLock> removed = new ArrayList<>();
     local.release(() -> requests.forEach(it -> removed.add(requireNonNull(holds.remove(it)))));
     queued -= GrantedLock.tickets(removed).size();

@@ -42,7 +42,8 @@ final class LockWait implements AutoCloseable {
   }
 
   /// @param ticket null for a wait for the older users of a table
-  LockWait(LockServices services, OwnerLocks holder, LockRequest request, @Nullable LocalClaim ticket) {
+  LockWait(
+      LockServices services, OwnerLocks holder, LockRequest request, @Nullable LocalClaim ticket) {
     this.services = services;
     this.holder = holder;
     this.request = request;

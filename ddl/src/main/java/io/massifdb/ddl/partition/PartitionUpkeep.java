@@ -27,7 +27,8 @@ public final class PartitionUpkeep {
   private PartitionUpkeep() {}
 
   /// @param context the context before the change
-  public static SchemaChange propagate(SchemaChange given, Statement statement, DdlContext context) {
+  public static SchemaChange propagate(
+      SchemaChange given, Statement statement, DdlContext context) {
     List<TableDescriptor> tables =
         Each.filter(
             given.catalog().tablesChangedSince(context.catalog()),

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** Reads the options of roles and databases that restrict logins. */
+/// Reads the options of roles and databases that restrict logins.
 public final class LoginOptions {
   private LoginOptions() {}
 
@@ -50,7 +50,7 @@ public final class LoginOptions {
     return limit;
   }
 
-  /** Microseconds since 1970 of a timestamp, which is read in the session's time zone. */
+  /// Microseconds since 1970 of a timestamp, which is read in the session's time zone.
   static long validUntil(String text, DdlContext context) {
     String literal = "'" + text.replace("'", "''") + "'";
     String withZone = Objects.requireNonNull(context.values().text(literal, SqlType.TIMESTAMPTZ));

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** Creates, changes and drops roles and their memberships. */
+/// Creates, changes and drops roles and their memberships.
 public final class Roles {
   private Roles() {}
 
@@ -41,7 +41,7 @@ public final class Roles {
     return withPasswordNotice(catalog, options, name);
   }
 
-  /** A GRANT to a role named "public" would reach everybody, and SET ROLE "none" sets no role. */
+  /// A GRANT to a role named "public" would reach everybody, and SET ROLE "none" sets no role.
   private static void requireFree(String name, DdlContext context) {
     if (name.equals("public") || name.equals("none")) {
       throw new SqlException(SqlState.RESERVED_NAME, "role name \"" + name + "\" is reserved");
@@ -124,7 +124,7 @@ public final class Roles {
     return context.catalog().with(member.withMemberOf(memberships));
   }
 
-  /** A membership holds in all databases, but this role stands for the owner of one. */
+  /// A membership holds in all databases, but this role stands for the owner of one.
   private static void requireNoDatabaseOwner(RoleDescriptor group, RoleDescriptor member) {
     if (group.id() == RoleDescriptor.DATABASE_OWNER_ID) {
       throw new SqlException(
@@ -211,7 +211,7 @@ public final class Roles {
         .isPresent();
   }
 
-  /** Only a superuser can make another, so the last one that can log in must stay. */
+  /// Only a superuser can make another, so the last one that can log in must stay.
   private static void requireAdministrator(RoleDescriptor before, CatalogSnapshot after) {
     if (isAdministrator(before) && !hasAdministrator(after)) {
       throw new SqlException(

@@ -1,4 +1,4 @@
-/** Roles, their login options, and what they own. */
+/// Roles, their login options, and what they own.
 @NullMarked
 package io.massifdb.ddl.role;
 

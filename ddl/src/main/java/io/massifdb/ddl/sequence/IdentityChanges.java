@@ -16,7 +16,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** ALTER COLUMN ... ADD GENERATED AS IDENTITY, SET GENERATED, RESTART, DROP IDENTITY. */
+/// ALTER COLUMN ... ADD GENERATED AS IDENTITY, SET GENERATED, RESTART, DROP IDENTITY.
 public final class IdentityChanges {
   private IdentityChanges() {}
 

@@ -21,7 +21,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE and ALTER SEQUENCE, and the sequences of columns. */
+/// CREATE and ALTER SEQUENCE, and the sequences of columns.
 public final class Sequences {
   private Sequences() {}
 
@@ -117,7 +117,7 @@ public final class Sequences {
     return alter(sequence, statement.options(), context);
   }
 
-  /** Options not given stay as they are. */
+  /// Options not given stay as they are.
   public static SchemaChange alter(
       SequenceDescriptor sequence, SequenceOptions options, DdlContext context) {
     SqlType type = options.type();
@@ -151,7 +151,7 @@ public final class Sequences {
     return change.with(new SchemaChange.Restart(changed, value));
   }
 
-  /** A sequence does not store its type; that of a serial or identity column is the column's. */
+  /// A sequence does not store its type; that of a serial or identity column is the column's.
   private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, DdlContext context) {
     return context
         .catalog()

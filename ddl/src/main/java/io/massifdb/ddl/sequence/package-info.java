@@ -1,4 +1,4 @@
-/** Sequences, and the serial and identity columns that own them. */
+/// Sequences, and the serial and identity columns that own them.
 @NullMarked
 package io.massifdb.ddl.sequence;
 

@@ -44,7 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** ALTER TABLE (and renames of views, sequences and indexes), action by action. */
+/// ALTER TABLE (and renames of views, sequences and indexes), action by action.
 public final class TableAlterations {
   private TableAlterations() {}
 
@@ -247,7 +247,7 @@ public final class TableAlterations {
     return change.then(SchemaChange.of(catalog));
   }
 
-  /** The sequences of the table's columns change their owner with it. */
+  /// The sequences of the table's columns change their owner with it.
   private static SchemaChange withOwner(TableDescriptor table, Owner owner, DdlContext context) {
     CatalogSnapshot catalog = context.catalog();
     for (SequenceDescriptor sequence : context.catalog().ownedSequences(table.id())) {

@@ -2,9 +2,9 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
+import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;

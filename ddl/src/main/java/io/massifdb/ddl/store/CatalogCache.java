@@ -20,7 +20,7 @@ final class CatalogCache implements LockServices.Catalog {
   private final CommittedReads reads = new CommittedReads();
   private final PastCatalogs past = new PastCatalogs();
 
-  /** Held while every descriptor is read, so that concurrent callers do not all read them. */
+  /// Held while every descriptor is read, so that concurrent callers do not all read them.
   private final ReentrantLock loading = new ReentrantLock();
 
   CatalogCache(TransactionCoordinator transactions, CatalogLeaseRegistry book) {
@@ -122,7 +122,7 @@ final class CatalogCache implements LockServices.Catalog {
     }
   }
 
-  /** The catalog at the snapshot of a read-only transaction. */
+  /// The catalog at the snapshot of a read-only transaction.
   CatalogSnapshot seenBy(Transaction reader) {
     long version = CatalogReader.version(reader);
     CatalogSnapshot cached = book.current();

@@ -51,7 +51,7 @@ public final class CatalogDraft {
   /// Cached, because sessions key their caches by the identity of a snapshot.
   private @Nullable CatalogSnapshot recording;
 
-  /** The draft's changes at a savepoint. */
+  /// The draft's changes at a savepoint.
   public record Mark(CatalogSnapshot base, CatalogSnapshot changed) {}
 
   CatalogDraft(CatalogSnapshot base, CommittedReads committedReads) {

@@ -11,16 +11,13 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Keys;
 import java.nio.ByteBuffer;
 
-/**
- * Where the catalog lies. Versioned (area {@code Keys.CATALOG_START}): {@code 01} version, {@code
- * 02} + begin timestamp: only ever deleted, as a DDL transaction's first write, {@code 03} + slot:
- * {@link CatalogLog}, {@code 10..14} + id: databases, schemas, relations, roles, the cluster,
- * {@code 20} + prefix: rows that were dropped but still take space ({@code DroppedData}).
- * Unversioned (system area): {@code 70} + node: descriptor leases, {@code 71} row id blocks, {@code
- * 72} + sequence id: last value of a sequence, {@code 74} + table id: fences ({@code
- * FenceEntries}), {@code 75} blocks of ids, {@code 76} + id: jobs ({@code LegacyIndexJobs}), {@code
- * 7A} + table id + index id: {@code PendingLoads}, {@code 7B} + lock: its queue.
- */
+/// Where the catalog lies. Versioned (area `Keys.CATALOG_START`): `01` version, `02` + begin
+/// timestamp: only ever deleted, as a DDL transaction's first write, `03` + slot: [CatalogLog],
+/// `10..14` + id: databases, schemas, relations, roles, the cluster, `20` + prefix: rows that were
+/// dropped but still take space (`DroppedData`). Unversioned (system area): `70` + node: descriptor
+/// leases, `71` row id blocks, `72` + sequence id: last value of a sequence, `74` + table id:
+/// fences (`FenceEntries`), `75` blocks of ids, `76` + id: jobs (`LegacyIndexJobs`), `7A` + table
+/// id + index id: `PendingLoads`, `7B` + lock: its queue.
 public final class CatalogKeys {
   public static final Key VERSION = Key.of(0x03, 0x01);
   static final Key ANCHORS = Key.of(0x03, 0x02);

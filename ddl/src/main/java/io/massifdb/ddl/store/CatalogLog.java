@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 final class CatalogLog {
   static final int LENGTH = 1024;
 
-  /** Keeps an entry far below the size limit of a row. */
+  /// Keeps an entry far below the size limit of a row.
   private static final int OBJECTS_MAX = 10_000;
 
   /// One commit.
@@ -26,7 +26,7 @@ final class CatalogLog {
 
   private CatalogLog() {}
 
-  /** The key and value to write; empty if the entry is too large. */
+  /// The key and value to write; empty if the entry is too large.
   static Optional<KeyValue> stored(Entry entry) {
     return entry.written().size() + entry.read().size() > OBJECTS_MAX
         ? Optional.empty()

@@ -37,7 +37,7 @@ record CatalogMessage(
   enum Kind {
     /// Install the version, lift the fences, and wait for the tables' users under older versions.
     MOVE(1),
-    /** Fence the tables and wait for their users. */
+    /// Fence the tables and wait for their users.
     FENCE(2),
     /// Lift the fences of an abandoned change.
     LIFT(3);
@@ -126,7 +126,7 @@ record CatalogMessage(
     return new CatalogMessage(kind, version, nonce, now, tables, base, changes);
   }
 
-  /** Allocates nothing for a length that the message cannot hold. */
+  /// Allocates nothing for a length that the message cannot hold.
   private static byte[] take(ByteBuffer buffer, int length) {
     if (length < 0 || length > buffer.remaining()) {
       throw new BufferUnderflowException();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the stored catalog as a transaction sees it. */
+/// Reads the stored catalog as a transaction sees it.
 public final class CatalogReader {
   private CatalogReader() {}
 

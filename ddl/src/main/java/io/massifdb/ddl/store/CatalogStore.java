@@ -4,8 +4,8 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
+import io.massifdb.ddl.lease.CatalogPeers;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
@@ -108,7 +108,7 @@ public final class CatalogStore implements AutoCloseable {
     this.ids = new NumberBlocks(entries, CatalogKeys.LAST_ID, IDS);
   }
 
-  /** Starts renewing the lease in the background. */
+  /// Starts renewing the lease in the background.
   public void start() {
     renewal.keepRenewing(scheduler, fences::prolongAll);
   }
@@ -149,7 +149,7 @@ public final class CatalogStore implements AutoCloseable {
 
   // ---- reading
 
-  /** True when the cluster's first databases and roles were written. */
+  /// True when the cluster's first databases and roles were written.
   public boolean isInitialised() {
     return latest().version() > 0;
   }
@@ -158,7 +158,7 @@ public final class CatalogStore implements AutoCloseable {
     return book.current();
   }
 
-  /** The catalog at the snapshot of a read-only transaction. */
+  /// The catalog at the snapshot of a read-only transaction.
   public CatalogSnapshot read(Transaction reader) {
     return cache.seenBy(reader);
   }
@@ -267,10 +267,8 @@ public final class CatalogStore implements AutoCloseable {
         formats.get());
   }
 
-  /**
-   * Writes a change that is computed from the newest catalog while other DDL waits, so that it
-   * cannot conflict. Empty if the function returns its argument.
-   */
+  /// Writes a change that is computed from the newest catalog while other DDL waits, so that it
+  /// cannot conflict. Empty if the function returns its argument.
   public Optional<CatalogCommit> write(
       Transaction transaction, UnaryOperator<CatalogSnapshot> change) {
     requireWritable();

@@ -21,7 +21,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a change of the catalog into a transaction. */
+/// Writes a change of the catalog into a transaction.
 final class CatalogWriter {
   private CatalogWriter() {}
 
@@ -81,7 +81,7 @@ final class CatalogWriter {
     return new CatalogCommit(before, after, writes);
   }
 
-  /** Refers to the owner of each changed object by id, which also converts older descriptors. */
+  /// Refers to the owner of each changed object by id, which also converts older descriptors.
   private static CatalogSnapshot withOwnerIds(CatalogSnapshot before, CatalogSnapshot changed) {
     CatalogSnapshot after = changed;
     for (DescriptorChange change : changed.changesSince(before)) {
@@ -102,9 +102,7 @@ final class CatalogWriter {
         || catalog.role(id).isPresent();
   }
 
-  /**
-   * Raises the version of each changed object, and of each table whose referencing keys changed.
-   */
+  /// Raises the version of each changed object, and of each table whose referencing keys changed.
   private static CatalogSnapshot versioned(CatalogSnapshot before, CatalogSnapshot changed) {
     CatalogSnapshot after = changed.withVersion(before.version() + 1);
     for (DescriptorChange change : changed.changesSince(before)) {

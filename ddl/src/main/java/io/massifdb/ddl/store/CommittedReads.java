@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CommittedReads {
   private final Map<Long, Long> lastRead = new ConcurrentHashMap<>();
 
-  /** The reads of commits up to this version are not known. */
+  /// The reads of commits up to this version are not known.
   private final AtomicLong unknownUpTo = new AtomicLong();
 
   void add(CatalogLog.Entry entry) {

@@ -59,14 +59,14 @@ final class FormatCheck {
             .anyMatch(type -> !KeyCodec.isSupported(type) && KeyCodec.isIndexable(type));
   }
 
-  /** An older node would insert without the default. */
+  /// An older node would insert without the default.
   private static boolean isViewWithDefault(Descriptor descriptor) {
     return descriptor instanceof TableDescriptor table
         && table.isView()
         && table.columns().stream().anyMatch(it -> it.defaultSql() != null);
   }
 
-  /** Views, defaults and checks refer to built-in functions and types by name. */
+  /// Views, defaults and checks refer to built-in functions and types by name.
   private static FormatFeature featureOfNames(Descriptor descriptor) {
     List<FormatFeature> needed = new ArrayList<>();
     if (descriptor instanceof Relation relation) {

@@ -2,9 +2,9 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.FenceEntries;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
+import io.massifdb.ddl.lease.FenceEntries;
 import io.massifdb.ddl.lease.NodeLeases;
 import io.massifdb.ddl.lease.SharedRefresh;
 import io.massifdb.ddl.lease.Waits;
@@ -48,7 +48,7 @@ final class LeaseRenewal {
   /// Held while this node's lease entry is changed.
   private final ReentrantLock renewal = new ReentrantLock();
 
-  /** The oracle's time at the recent renewals, oldest first; guarded by {@link #renewal}. */
+  /// The oracle's time at the recent renewals, oldest first; guarded by [#renewal].
   private final Deque<Reading> readings = new ArrayDeque<>();
 
   private record Reading(long oracleMillis, long monotonicNanos) {}
@@ -175,7 +175,7 @@ final class LeaseRenewal {
     return earliest;
   }
 
-  /** Renews the lease until {@link #close}, and runs {@code also} after each renewal. */
+  /// Renews the lease until [#close], and runs `also` after each renewal.
   void keepRenewing(Scheduler scheduler, Runnable also) {
     afterRenewal = also;
     renewals.retryAfter(RETRY).wake();

@@ -19,7 +19,7 @@ public final class NumberBlocks {
     this(entries, key, blockSize, blockSize);
   }
 
-  /** Each block is twice the one before, up to the maximum. */
+  /// Each block is twice the one before, up to the maximum.
   public NumberBlocks(MetaEntries entries, Key key, long blockSize, long blockSizeMax) {
     this.blockSizeMax = blockSizeMax;
     this.entries = entries;

@@ -2,10 +2,10 @@ package io.massifdb.ddl.store;
 
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.lease.CatalogLease;
-import io.massifdb.ddl.lease.FenceEntries;
-import io.massifdb.ddl.lease.FenceEntries.FenceEntry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry;
 import io.massifdb.ddl.lease.CatalogLeaseRegistry.Fence;
+import io.massifdb.ddl.lease.FenceEntries;
+import io.massifdb.ddl.lease.FenceEntries.FenceEntry;
 import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.ddl.lease.TableFence;
 import io.massifdb.ddl.lease.Waits;
@@ -212,7 +212,7 @@ final class TableFences {
     }
   }
 
-  /** Lifts the fences of a committed change here, and removes their entries in the background. */
+  /// Lifts the fences of a committed change here, and removes their entries in the background.
   CompletableFuture<Void> removeAll(List<TableFence> held) {
     for (TableFence fence : held) {
       stopRenewing(fence);

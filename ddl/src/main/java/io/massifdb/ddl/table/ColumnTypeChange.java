@@ -57,9 +57,7 @@ public final class ColumnTypeChange {
             context.with(change.catalog()).store(changed.withColumn(column.id(), _ -> declared)));
   }
 
-  /**
-   * USING reads the row as it was before the statement, and the columns that the statement adds.
-   */
+  /// USING reads the row as it was before the statement, and the columns that the statement adds.
   public static void requireBindable(
       Statement.Expression using, TableDescriptor table, DdlContext before, DdlContext now) {
     try {

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** ADD, DROP, VALIDATE, ALTER and RENAME CONSTRAINT. */
+/// ADD, DROP, VALIDATE, ALTER and RENAME CONSTRAINT.
 public final class ConstraintChanges {
   private ConstraintChanges() {}
 

@@ -255,7 +255,7 @@ public final class ForeignKeyDefinition {
     return change;
   }
 
-  /** The table and those that refer to it, in order of id. */
+  /// The table and those that refer to it, in order of id.
   private static List<TableDescriptor> withChildren(
       TableDescriptor table, CatalogSnapshot catalog) {
     return Stream.concat(

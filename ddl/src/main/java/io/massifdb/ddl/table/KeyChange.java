@@ -96,7 +96,7 @@ public final class KeyChange {
     return result;
   }
 
-  /** Guards a cascade that runs outside of a statement, where no rows can be rewritten. */
+  /// Guards a cascade that runs outside of a statement, where no rows can be rewritten.
   public static void requireNoneDropped(CatalogSnapshot before, CatalogSnapshot after) {
     if (!dropped(before, after).isEmpty()) {
       throw new SqlException(

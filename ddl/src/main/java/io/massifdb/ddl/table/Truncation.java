@@ -74,7 +74,7 @@ public final class Truncation {
         Each.filter(PartitionTree.subtree(context.catalog(), table), it -> !tables.contains(it)));
   }
 
-  /** A foreign key to a partitioned table refers to rows of each partition. */
+  /// A foreign key to a partitioned table refers to rows of each partition.
   private static List<TableDescriptor> referencing(TableDescriptor table, CatalogSnapshot catalog) {
     return PartitionTree.lineage(catalog, table).stream()
         .flatMap(it -> catalog.referencing(it.id()).stream())
@@ -108,7 +108,7 @@ public final class Truncation {
     }
   }
 
-  /** Whether the rows may move to another primary index: no job is changing an index. */
+  /// Whether the rows may move to another primary index: no job is changing an index.
   public static boolean mayMove(TableDescriptor table) {
     return table.indexes().stream().allMatch(index -> index.state().isPublic());
   }

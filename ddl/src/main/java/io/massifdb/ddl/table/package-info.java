@@ -1,4 +1,4 @@
-/** CREATE and ALTER TABLE: columns, constraints and primary keys. */
+/// CREATE and ALTER TABLE: columns, constraints and primary keys.
 @NullMarked
 package io.massifdb.ddl.table;
 

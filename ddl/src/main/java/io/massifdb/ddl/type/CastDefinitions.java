@@ -15,7 +15,7 @@ import io.massifdb.sqlfrontend.tree.TypeChange;
 import java.util.ArrayList;
 import java.util.List;
 
-/** CREATE CAST and DROP CAST of conversions between a type and a string. */
+/// CREATE CAST and DROP CAST of conversions between a type and a string.
 public final class CastDefinitions {
   private CastDefinitions() {}
 

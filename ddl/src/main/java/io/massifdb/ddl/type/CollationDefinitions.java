@@ -30,7 +30,7 @@ import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** CREATE, ALTER and DROP COLLATION. */
+/// CREATE, ALTER and DROP COLLATION.
 public final class CollationDefinitions {
   private static final Set<String> OPTIONS =
       Set.of("from", "locale", "lc_collate", "lc_ctype", "provider", "deterministic", "version");

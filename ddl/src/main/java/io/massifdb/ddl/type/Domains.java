@@ -87,7 +87,7 @@ public final class Domains {
     return added.then(SchemaChange.of(added.catalog().with(type.withBaseDomain(below.oid()))));
   }
 
-  /** A domain stores its checks compiled, in a form that has no place for COLLATE "C". */
+  /// A domain stores its checks compiled, in a form that has no place for COLLATE "C".
   private static SchemaChange warned(SchemaChange change, List<TableConstraint.Check> checks) {
     Ignored ignored = Ignored.CODE_POINT_COLLATION;
     return Each.any(checks, it -> asksForAsciiLetters(it.condition().node()))
@@ -113,9 +113,7 @@ public final class Domains {
                         && AsciiFunctions.dependsOnLetters(operator.symbol())));
   }
 
-  /**
-   * Applies a step to a domain and to all domains over it, which hold copies of its constraints.
-   */
+  /// Applies a step to a domain and to all domains over it, which hold copies of its constraints.
   private static SchemaChange withDerived(
       TypeDescriptor type,
       DdlContext context,
@@ -129,10 +127,8 @@ public final class Domains {
     return change;
   }
 
-  /**
-   * Adds a constraint. A domain from before format 7 does not name its base, so a warning names
-   * each one that looks as if it had been declared over this one.
-   */
+  /// Adds a constraint. A domain from before format 7 does not name its base, so a warning names
+  /// each one that looks as if it had been declared over this one.
   private static SchemaChange tightened(
       TypeDescriptor type,
       DdlContext context,
@@ -379,7 +375,7 @@ public final class Domains {
     return result;
   }
 
-  /** Turns a condition on VALUE into one on the column of a table's row. */
+  /// Turns a condition on VALUE into one on the column of a table's row.
   public static String violation(ColumnDescriptor column, String violated) {
     return "EXISTS (SELECT 1 FROM (SELECT %s.%s AS value) AS domain_value WHERE %s)"
         .formatted(SchemaChange.ROW, Names.quoted(column.name()), violated);

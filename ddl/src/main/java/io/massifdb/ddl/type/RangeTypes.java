@@ -20,7 +20,7 @@ import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** CREATE TYPE ... AS RANGE, which makes a range type and its multirange type. */
+/// CREATE TYPE ... AS RANGE, which makes a range type and its multirange type.
 public final class RangeTypes {
   private RangeTypes() {}
 

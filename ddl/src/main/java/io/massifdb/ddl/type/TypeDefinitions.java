@@ -22,7 +22,7 @@ import java.util.HashSet;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** CREATE and ALTER of types; what is particular to domains is in {@link Domains}. */
+/// CREATE and ALTER of types; what is particular to domains is in [Domains].
 public final class TypeDefinitions {
   private TypeDefinitions() {}
 

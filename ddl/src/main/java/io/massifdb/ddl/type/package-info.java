@@ -1,4 +1,4 @@
-/** Enums, composite types, domains and casts. */
+/// Enums, composite types, domains and casts.
 @NullMarked
 package io.massifdb.ddl.type;
 

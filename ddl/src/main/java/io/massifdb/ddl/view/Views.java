@@ -35,7 +35,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 public final class Views {
   private Views() {}
 
-  /** CREATE VIEW, once the query's columns are known. */
+  /// CREATE VIEW, once the query's columns are known.
   public static SchemaChange createView(
       Ddl.CreateView statement, List<String> queryColumns, List<SqlType> types, DdlContext given) {
     if (statement.temporary() || !readsTemporary(statement.querySql(), given)) {

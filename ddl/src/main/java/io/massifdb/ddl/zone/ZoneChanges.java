@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the catalog after CONFIGURE ZONE. */
+/// Computes the catalog after CONFIGURE ZONE.
 public final class ZoneChanges {
   private static final int REPLICAS_MAX = 15;
 

@@ -1,7 +1,5 @@
-/**
- * CONFIGURE ZONE: reads the values, stores them in a descriptor, and refuses what the nodes cannot
- * satisfy.
- */
+/// CONFIGURE ZONE: reads the values, stores them in a descriptor, and refuses what the nodes cannot
+/// satisfy.
 @NullMarked
 package io.massifdb.ddl.zone;
 

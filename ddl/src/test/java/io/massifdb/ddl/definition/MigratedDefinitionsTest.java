@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What becomes of the texts that formats 1 and 2 kept as written. */
+/// What becomes of the texts that formats 1 and 2 kept as written.
 class MigratedDefinitionsTest {
   private static final CatalogSnapshot CATALOG =
       CatalogSnapshot.empty()

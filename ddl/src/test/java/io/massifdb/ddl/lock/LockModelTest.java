@@ -278,7 +278,8 @@ class LockModelTest {
         LockRequest request = TABLE.in(programs.get(index).get(i));
         local.add(
             holder,
-            new GrantedLock(request, LEASE, 0, fast.get(i) ? null : new LocalClaim(request, null, LEASE)),
+            new GrantedLock(
+                request, LEASE, 0, fast.get(i) ? null : new LocalClaim(request, null, LEASE)),
             false);
       }
     }

@@ -59,7 +59,7 @@ class ReplacedViewTest {
         true);
   }
 
-  /** A view has no values to compute. */
+  /// A view has no values to compute.
   private static final class NoValues implements DdlContext.ValueReader {
     @Override
     public boolean isActive(FormatFeature feature) {

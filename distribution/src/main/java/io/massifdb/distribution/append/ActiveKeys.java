@@ -4,17 +4,15 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/**
- * The few keys at which all clients work, so that they meet. A key that has got its share of
- * appends is replaced by a new one: lists stay short.
- */
+/// The few keys at which all clients work, so that they meet. A key that has got its share of
+/// appends is replaced by a new one: lists stay short.
 final class ActiveKeys {
   private static final int AT_ONCE = 8;
   private static final int APPENDS_MAX = 64;
 
   private record Slot(long key, AtomicLong lastValue) {}
 
-  /** A value to be appended, unique in its list. */
+  /// A value to be appended, unique in its list.
   record Append(long key, long value) {}
 
   private final AtomicReferenceArray<Slot> slots = new AtomicReferenceArray<>(AT_ONCE);
@@ -44,7 +42,7 @@ final class ActiveKeys {
     return new Append(slot.key(), value);
   }
 
-  /** All keys that were ever worked at are below this one. */
+  /// All keys that were ever worked at are below this one.
   long end() {
     return nextKey.get();
   }

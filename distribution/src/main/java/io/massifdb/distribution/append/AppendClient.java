@@ -8,18 +8,16 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client: short transactions of reads and appends, one after the other, on one connection as
- * long as it lives. Single steps are now and then statements of their own.
- *
- * <p>What is recorded must never claim more than is known: a transaction whose COMMIT was not sent
- * is aborted; one whose COMMIT failed is so only if the server said it in class 40.
- */
+/// One client: short transactions of reads and appends, one after the other, on one connection as
+/// long as it lives. Single steps are now and then statements of their own.
+///
+/// What is recorded must never claim more than is known: a transaction whose COMMIT was not sent is
+/// aborted; one whose COMMIT failed is so only if the server said it in class 40.
 final class AppendClient {
   private static final int OPERATIONS_MAX = 4;
   private static final long PAUSE_MILLIS = 20;
 
-  /** Opens connections. */
+  /// Opens connections.
   interface Connector {
     Connection open() throws SQLException;
   }
@@ -54,7 +52,7 @@ final class AppendClient {
     close();
   }
 
-  /** Reads the lists of all keys, so that the history shows how each one ended. */
+  /// Reads the lists of all keys, so that the history shows how each one ended.
   void readAll(long end, long deadlineNanos) throws InterruptedException {
     for (long key = 0; key < end; ) {
       Connection open = connected();

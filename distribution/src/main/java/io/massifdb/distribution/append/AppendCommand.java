@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code massif workload append}. Exit code 1: the history is not what was promised. */
+/// `massif workload append`. Exit code 1: the history is not what was promised.
 @Command(
     name = "append",
     description = "Transactions on lists; the history of what the clients saw can be checked.",
@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 public final class AppendCommand implements AdditionalLoad {
   private static final Duration READABLE_WITHIN = Duration.ofMinutes(2);
 
-  /** How long a client may take to come back; more means that something hangs. */
+  /// How long a client may take to come back; more means that something hangs.
   private static final Duration COME_BACK_WITHIN = Duration.ofMinutes(2);
 
   @Option(names = "--url", required = true, description = "JDBC URL")
@@ -75,7 +75,7 @@ public final class AppendCommand implements AdditionalLoad {
   @Option(names = "--gaps", description = "file for the times in which nothing succeeded")
   private @Nullable Path gaps;
 
-  /** For the command line. */
+  /// For the command line.
   public AppendCommand() {}
 
   @Override
@@ -131,7 +131,7 @@ public final class AppendCommand implements AdditionalLoad {
         .readAll(keys.end(), System.nanoTime() + READABLE_WITHIN.toNanos());
   }
 
-  /** The end of a client before its time is a failure, which its future tells. */
+  /// The end of a client before its time is a failure, which its future tells.
   private void awaitEnd(List<Future<Void>> running) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (System.nanoTime() < end

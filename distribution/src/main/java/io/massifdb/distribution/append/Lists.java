@@ -7,13 +7,13 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Arrays;
 
-/** Lists of numbers in rows of several tables: a list is a text with commas between the numbers. */
+/// Lists of numbers in rows of several tables: a list is a text with commas between the numbers.
 final class Lists {
   private static final int TABLES = 3;
 
   private Lists() {}
 
-  /** Drops and creates; where the server knows ranges the first table gets several. */
+  /// Drops and creates; where the server knows ranges the first table gets several.
   static void create(Connection connection, boolean split) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (int i = 0; i < TABLES; i++) {
@@ -30,7 +30,7 @@ final class Lists {
     return "append_" + key % TABLES;
   }
 
-  /** One blind statement: the database finds the end of the list. */
+  /// One blind statement: the database finds the end of the list.
   static void append(Connection connection, long key, long value) throws SQLException {
     String table = table(key);
     try (PreparedStatement statement =

@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** When anything succeeded, and how often what failed; the gaps tell how long nothing worked. */
+/// When anything succeeded, and how often what failed; the gaps tell how long nothing worked.
 final class Successes {
   private static final long GAP_MILLIS_MIN = 200;
 
-  /** Wall-clock milliseconds between two successes next to each other in time. */
+  /// Wall-clock milliseconds between two successes next to each other in time.
   record Gap(long fromMillis, long toMillis) {
     long millis() {
       return toMillis - fromMillis;
@@ -46,7 +46,7 @@ final class Successes {
     errors.computeIfAbsent(state, _ -> new AtomicLong()).incrementAndGet();
   }
 
-  /** Nothing more is expected. */
+  /// Nothing more is expected.
   List<Gap> end() {
     lock.lock();
     try {

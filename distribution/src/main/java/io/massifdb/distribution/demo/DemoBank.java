@@ -16,10 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tellers move money between the accounts of the table {@code demo_bank}, and an auditor sums them
- * up every second. They are ordinary clients, spread over the running nodes. Thread-safe.
- */
+/// Tellers move money between the accounts of the table `demo_bank`, and an auditor sums them up
+/// every second. They are ordinary clients, spread over the running nodes. Thread-safe.
 public final class DemoBank {
   private static final int ACCOUNTS = 1_000;
   private static final int RANGES = 8;
@@ -32,7 +30,7 @@ public final class DemoBank {
 
   private final Supplier<List<String>> hosts;
 
-  /** Of the latest start; the threads of an earlier one end by themselves. */
+  /// Of the latest start; the threads of an earlier one end by themselves.
   private AtomicBoolean running = new AtomicBoolean();
 
   private @Nullable Long total;
@@ -43,13 +41,11 @@ public final class DemoBank {
   private long failures;
   private @Nullable String error;
 
-  /**
-   * How the load stands.
-   *
-   * @param total the latest sum of all balances; null before the first
-   * @param failures transfers that ended with an error; some of them may have been committed
-   * @param error the latest, until a sum is read again
-   */
+  /// How the load stands.
+  ///
+  /// @param total the latest sum of all balances; null before the first
+  /// @param failures transfers that ended with an error; some of them may have been committed
+  /// @param error the latest, until a sum is read again
   public record Status(
       boolean running,
       int accounts,
@@ -62,9 +58,7 @@ public final class DemoBank {
       long failures,
       @Nullable String error) {}
 
-  /**
-   * @param hosts the SQL addresses of the running nodes; never empty
-   */
+  /// @param hosts the SQL addresses of the running nodes; never empty
   DemoBank(Supplier<List<String>> hosts) {
     this.hosts = hosts;
   }
@@ -123,7 +117,7 @@ public final class DemoBank {
     }
   }
 
-  /** Balances that are there stay as they are. */
+  /// Balances that are there stay as they are.
   private static void open(Connection connection) throws SQLException {
     String borders =
         IntStream.range(1, RANGES)
@@ -153,7 +147,7 @@ public final class DemoBank {
     }
   }
 
-  /** False if the account would be overdrawn. */
+  /// False if the account would be overdrawn.
   private static boolean add(Connection connection, int account, long amount) throws SQLException {
     try (PreparedStatement update =
         connection.prepareStatement(
@@ -197,7 +191,7 @@ public final class DemoBank {
     void run(Connection connection) throws SQLException;
   }
 
-  /** A connection that is made anew after an error, and when its turn among the nodes changes. */
+  /// A connection that is made anew after an error, and when its turn among the nodes changes.
   private final class Client implements AutoCloseable {
     private final int number;
     private String host = "";

@@ -13,15 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes in this process whose consoles have the demo's controls. Thread-safe. */
+/// Nodes in this process whose consoles have the demo's controls. Thread-safe.
 public final class DemoCluster implements DemoControls, AutoCloseable {
   private final NodeFaults faults;
   private final DemoBank bank;
 
-  /** The answer to {@code /api/demo}. */
+  /// The answer to `/api/demo`.
   public record State(List<Member> nodes, DemoBank.Status bank) {}
 
-  /** A node, and the fault that it suffers. */
+  /// A node, and the fault that it suffers.
   public record Member(int id, String state) {}
 
   private DemoCluster(NodeFaults faults) {
@@ -31,13 +31,13 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
             () -> faults.running().stream().map(it -> faults.process(it).sqlAddress()).toList());
   }
 
-  /** Takes the arguments of {@link EmbeddedCluster#start}. */
+  /// Takes the arguments of [EmbeddedCluster#start].
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, data, memory);
   }
 
-  /** The same with a locality for each node. */
+  /// The same with a locality for each node.
   public static DemoCluster start(
       List<Locality> nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
     DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, data, memory));
@@ -49,7 +49,7 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
     return faults.cluster();
   }
 
-  /** For JDBC, with all nodes. */
+  /// For JDBC, with all nodes.
   public String url() {
     return cluster().nodes().stream()
         .map(NodeProcess::sqlAddress)

@@ -1,4 +1,4 @@
-/** The cluster of {@code massif demo}, with what its console can start: faults and a bank load. */
+/// The cluster of `massif demo`, with what its console can start: faults and a bank load.
 @NullMarked
 package io.massifdb.distribution.demo;
 

@@ -4,7 +4,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
-/** Lets waits overlap. */
+/// Lets waits overlap.
 final class Background {
   private Background() {}
 

@@ -25,7 +25,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
-/** The machine's own Chromium, headless. It reaches the loopback address and nothing else. */
+/// The machine's own Chromium, headless. It reaches the loopback address and nothing else.
 final class Browser implements AutoCloseable {
   static final Dimension WIDE = new Dimension(1440, 1100);
   static final Dimension NARROW = new Dimension(500, 1100);
@@ -112,12 +112,12 @@ final class Browser implements AutoCloseable {
     return driver.switchTo().activeElement();
   }
 
-  /** Waits until the first element that matches shows all these texts. */
+  /// Waits until the first element that matches shows all these texts.
   void shows(String selector, String... texts) throws Exception {
     soon(() -> assertThat(find(selector).getText()).as(selector).contains(texts));
   }
 
-  /** As {@link Eventually#eventually}, without the seconds until the page's next refresh. */
+  /// As [Eventually#eventually], without the seconds until the page's next refresh.
   void soon(ThrowingRunnable step) throws Exception {
     long[] refreshed = {System.nanoTime()};
     eventually(() -> {
@@ -133,14 +133,14 @@ final class Browser implements AutoCloseable {
     eventually(() -> find(selector).click());
   }
 
-  /** Clicks the button or link with this text or label. */
+  /// Clicks the button or link with this text or label.
   void press(String name) throws Exception {
     By named =
         By.xpath("(//button|//a)[normalize-space()='%1$s' or @aria-label='%1$s']".formatted(name));
     soon(() -> driver.findElement(named).click());
   }
 
-  /** Types into whatever has the focus. */
+  /// Types into whatever has the focus.
   void type(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();
   }
@@ -149,7 +149,7 @@ final class Browser implements AutoCloseable {
     return driver.executeScript("return " + expression);
   }
 
-  /** Since the last call: uncaught exceptions, refused or missing resources, failed requests. */
+  /// Since the last call: uncaught exceptions, refused or missing resources, failed requests.
   List<String> errors() {
     return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
         .filter(entry -> entry.getLevel().equals(Level.SEVERE))
@@ -157,7 +157,7 @@ final class Browser implements AutoCloseable {
         .toList();
   }
 
-  /** Leaves a picture in {@code target/console} for people to look at. */
+  /// Leaves a picture in `target/console` for people to look at.
   void screenshot(String name) throws IOException {
     Files.createDirectories(SCREENSHOTS);
     Files.write(SCREENSHOTS.resolve(name + ".png"), driver.getScreenshotAs(OutputType.BYTES));

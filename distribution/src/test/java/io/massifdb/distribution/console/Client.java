@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.Future;
 
-/** An SQL session on one node. */
+/// An SQL session on one node.
 final class Client implements AutoCloseable {
   private final Connection connection;
 
@@ -20,7 +20,7 @@ final class Client implements AutoCloseable {
             "jdbc:massif://127.0.0.1:" + port + "/massif?massif.discover=false", "massif", "");
   }
 
-  /** As the superuser of a secure node. */
+  /// As the superuser of a secure node.
   Client(String address, String password) throws SQLException {
     connection =
         DriverManager.getConnection(
@@ -35,7 +35,7 @@ final class Client implements AutoCloseable {
     }
   }
 
-  /** Runs a statement on a thread of its own. */
+  /// Runs a statement on a thread of its own.
   Future<?> start(String sql) {
     return Background.start(() -> {
       run(sql);
@@ -43,7 +43,7 @@ final class Client implements AutoCloseable {
     });
   }
 
-  /** Each row as its values with {@code |} between them. */
+  /// Each row as its values with `|` between them.
   List<String> rows(String query) throws SQLException {
     try (Statement statement = connection.createStatement();
         ResultSet result = statement.executeQuery(query)) {

@@ -32,11 +32,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/**
- * The console of the demo's cluster in Chromium. Each drill makes a trouble, and finds its cause
- * once in SQL and once on a page. All share one cluster, so those that break it come last, and what
- * takes time to show is begun while other tests run.
- */
+/// The console of the demo's cluster in Chromium. Each drill makes a trouble, and finds its cause
+/// once in SQL and once on a page. All share one cluster, so those that break it come last, and
+/// what takes time to show is begun while other tests run.
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
@@ -88,7 +86,7 @@ class ConsoleTest {
     }
   }
 
-  /** A route may refuse; a script may not fail, miss a file, or ask another host for one. */
+  /// A route may refuse; a script may not fail, miss a file, or ask another host for one.
   @AfterEach
   void noScriptFailed() {
     assertThat(browser.errors())
@@ -357,7 +355,7 @@ class ConsoleTest {
     browser.shows("#nodes", "Unreachable");
   }
 
-  /** What the faults do to the cluster is in DemoClusterTest. This ends the quorum. */
+  /// What the faults do to the cluster is in DemoClusterTest. This ends the quorum.
   @Test
   @Order(11)
   void aNodeIsPausedRestoredAndCutOff() throws Exception {
@@ -455,7 +453,7 @@ class ConsoleTest {
             """));
   }
 
-  /** In one step, since the page may redraw the element. */
+  /// In one step, since the page may redraw the element.
   private static Object transfers() {
     return browser.evaluate("document.querySelector('#bank .facts > :nth-child(3)').textContent");
   }
@@ -464,7 +462,7 @@ class ConsoleTest {
     return browser.evaluate("getComputedStyle(document.body).backgroundColor");
   }
 
-  /** Returns when the page before is gone, so that no check passes on that. */
+  /// Returns when the page before is gone, so that no check passes on that.
   private static void open(String page) throws Exception {
     browser.open("http://" + demo.httpAddress() + "/#/" + page);
     browser.shows("h1", page.substring(1).replaceFirst("\\?.*", ""));

@@ -5,14 +5,14 @@ import java.time.Duration;
 import org.assertj.core.api.SoftAssertionsProvider.ThrowingRunnable;
 import org.openqa.selenium.WebDriverException;
 
-/** Waits for what a cluster or a page does in its own time. */
+/// Waits for what a cluster or a page does in its own time.
 final class Eventually {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Duration PAUSE = Duration.ofMillis(100);
 
   private Eventually() {}
 
-  /** Repeats {@code step} until it passes; an element may be redrawn, or a lease move. */
+  /// Repeats `step` until it passes; an element may be redrawn, or a lease move.
   static void eventually(ThrowingRunnable step) throws Exception {
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {

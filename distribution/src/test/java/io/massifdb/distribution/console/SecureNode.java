@@ -16,13 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A cluster of one node with TLS and passwords, in this process. */
+/// A cluster of one node with TLS and passwords, in this process.
 final class SecureNode {
   static final String PASSWORD = "open sesame";
 
   private SecureNode() {}
 
-  /** Returns when the node serves SQL. */
+  /// Returns when the node serves SQL.
   static NodeProcess start(Path folder) throws IOException {
     Path certs = folder.resolve("certs");
     massif("cert", "create-ca", "--certs", certs.toString());

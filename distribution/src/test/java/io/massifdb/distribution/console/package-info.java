@@ -1,4 +1,4 @@
-/** The console in a headless browser, and an operator's drills answered from it and from SQL. */
+/// The console in a headless browser, and an operator's drills answered from it and from SQL.
 @NullMarked
 package io.massifdb.distribution.console;
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
-/** The console's routes on the demo's cluster, without a browser. */
+/// The console's routes on the demo's cluster, without a browser.
 @Timeout(90)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
@@ -74,7 +74,7 @@ class DemoClusterTest {
     return JSON.readTree(response.substring(response.indexOf("\r\n\r\n")));
   }
 
-  /** On a busy machine a node may say "try again". */
+  /// On a busy machine a node may say "try again".
   private static JsonNode get(String route) throws IOException, InterruptedException {
     String response = ask("GET /api/" + route, OWN, "");
     while (response.startsWith("HTTP/1.1 503 ")) {
@@ -103,7 +103,7 @@ class DemoClusterTest {
     json("POST /api/demo/node", "node=" + node + "&action=" + action);
   }
 
-  /** Returns after more transfers, and a sum of all accounts. */
+  /// Returns after more transfers, and a sum of all accounts.
   private static void awaitBusiness() throws Exception {
     JsonNode before = get("demo").path("bank");
     JsonNode bank =

@@ -9,7 +9,7 @@ import io.massifdb.kvapi.settings.SettingText;
 import io.massifdb.server.node.KnownSettings;
 import java.util.List;
 
-/** The registry of cluster settings. */
+/// The registry of cluster settings.
 final class ClusterSettingReference {
   private ClusterSettingReference() {}
 

@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** The commands of the launcher, from its help text and their picocli models. */
+/// The commands of the launcher, from its help text and their picocli models.
 final class CommandReference {
   private CommandReference() {}
 

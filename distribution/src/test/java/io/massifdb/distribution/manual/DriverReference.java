@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.Properties;
 import org.postgresql.PGProperty;
 
-/** The properties that the driver adds to those of PgJDBC. */
+/// The properties that the driver adds to those of PgJDBC.
 final class DriverReference {
   private DriverReference() {}
 

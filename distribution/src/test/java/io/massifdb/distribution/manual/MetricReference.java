@@ -18,16 +18,16 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The page of metrics, from what a running node exposes. */
+/// The page of metrics, from what a running node exposes.
 final class MetricReference {
   private static final Pattern FAMILY =
       Pattern.compile("(?m)^# HELP (massif_\\w+) (.*)\\n# TYPE \\1 (\\w+)$");
 
-  /** Their values depend on what has happened, or are many. */
+  /// Their values depend on what has happened, or are many.
   private static final Set<String> OPEN_LABELS =
       Set.of("channel", "node", "policy", "sqlstate", "task", "version");
 
-  /** A metric is in the first section that its name fits. */
+  /// A metric is in the first section that its name fits.
   private static final List<Section> SECTIONS =
       List.of(
           new Section("Health", "healthy|store_stalled|peers_|node_info|build_|format_|cert"),

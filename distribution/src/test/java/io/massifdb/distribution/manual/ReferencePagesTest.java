@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The pages of docs/reference are what the code says; {@code -Dmassif.record=true} writes them. */
+/// The pages of docs/reference are what the code says; `-Dmassif.record=true` writes them.
 class ReferencePagesTest {
   private static final Path FOLDER = Path.of("../docs/reference");
 

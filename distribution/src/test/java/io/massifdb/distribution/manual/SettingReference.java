@@ -9,7 +9,7 @@ import io.massifdb.systemcatalog.state.SystemState.Setting;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The session settings, as {@code pg_settings} lists them. */
+/// The session settings, as `pg_settings` lists them.
 final class SettingReference {
   private SettingReference() {}
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes, scraped by Prometheus. The last test takes their quorum away. */
+/// Three nodes, scraped by Prometheus. The last test takes their quorum away.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class MonitoringTest {

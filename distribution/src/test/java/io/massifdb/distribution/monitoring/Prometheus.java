@@ -21,7 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A Prometheus on loopback with the Docker demo's configuration, but for the test's own nodes. */
+/// A Prometheus on loopback with the Docker demo's configuration, but for the test's own nodes.
 final class Prometheus implements AutoCloseable {
   private static final String DEMO_TARGETS = "\"n1:7480\", \"n2:7480\", \"n3:7480\"";
   private static final HttpClient HTTP = HttpClient.newHttpClient();
@@ -62,7 +62,7 @@ final class Prometheus implements AutoCloseable {
         .allMatch(name -> folders.stream().anyMatch(it -> Files.isExecutable(Path.of(it, name))));
   }
 
-  /** What promtool prints; it must succeed. */
+  /// What promtool prints; it must succeed.
   static String promtool(String input, String... arguments) throws Exception {
     Process tool =
         new ProcessBuilder(Stream.concat(Stream.of("promtool"), Stream.of(arguments)).toList())
@@ -94,7 +94,7 @@ final class Prometheus implements AutoCloseable {
     }
   }
 
-  /** The series that a query returns now. */
+  /// The series that a query returns now.
   JsonNode query(String expression) throws IOException, InterruptedException {
     return api("query?query=" + URLEncoder.encode(expression, UTF_8)).get("result");
   }

@@ -125,12 +125,12 @@ public final class Cluster implements AutoCloseable {
     return directory.resolve("data" + node);
   }
 
-  /** The driver's URL with the founders. */
+  /// The driver's URL with the founders.
   public String url() {
     return url(founders);
   }
 
-  /** The driver's URL with these nodes. */
+  /// The driver's URL with these nodes.
   String url(List<Integer> nodes) {
     return nodes.stream()
         .map(node -> HOST + ":" + sqlPort(node))
@@ -144,7 +144,7 @@ public final class Cluster implements AutoCloseable {
     launcher = script == null ? thisBuild : List.of(script);
   }
 
-  /** Starts the founders that do not run yet and initialises them. */
+  /// Starts the founders that do not run yet and initialises them.
   void found(String... initOptions) throws Exception {
     for (int node : founders) {
       if (!running.containsKey(node)) {
@@ -159,9 +159,7 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /**
-   * @param wrapper a command that runs its further arguments
-   */
+  /// @param wrapper a command that runs its further arguments
   public void launch(int node, String... wrapper) throws IOException {
     List<String> command = new ArrayList<>(List.of(wrapper));
     command.addAll(launcher);
@@ -176,7 +174,7 @@ public final class Cluster implements AutoCloseable {
     started.add(program);
   }
 
-  /** Starts all, then waits until each is ready. */
+  /// Starts all, then waits until each is ready.
   public void start(List<Integer> nodes) throws Exception {
     for (int node : nodes) {
       launch(node);
@@ -232,7 +230,7 @@ public final class Cluster implements AutoCloseable {
     return running.remove(node).await(START_LIMIT);
   }
 
-  /** Gracefully, one after the other. */
+  /// Gracefully, one after the other.
   void stop(List<Integer> nodes) throws Exception {
     for (int node : nodes) {
       Program program = running.remove(node);
@@ -242,7 +240,7 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** As a crash. */
+  /// As a crash.
   public void kill(int node) {
     running.remove(node).close();
   }
@@ -252,7 +250,7 @@ public final class Cluster implements AutoCloseable {
     return running.get(node).log();
   }
 
-  /** Of all nodes, those that have ended too. */
+  /// Of all nodes, those that have ended too.
   public String logs() throws IOException {
     StringBuilder logs = new StringBuilder();
     for (Program program : started) {
@@ -261,7 +259,7 @@ public final class Cluster implements AutoCloseable {
     return logs.toString();
   }
 
-  /** A failure shows the end of each node's log. */
+  /// A failure shows the end of each node's log.
   public void await(String what, Duration patience, Callable<Boolean> condition) throws Exception {
     long deadline = System.nanoTime() + patience.toNanos();
     while (!condition.call()) {
@@ -291,7 +289,7 @@ public final class Cluster implements AutoCloseable {
     return massif(concat(command, "--rpc", rpc(node)));
   }
 
-  /** The command line of psql for a node. */
+  /// The command line of psql for a node.
   String[] psql(int node, String... arguments) {
     String target =
         "host=%s port=%d user=massif dbname=massif connect_timeout=10"
@@ -303,7 +301,7 @@ public final class Cluster implements AutoCloseable {
     return Stream.concat(first.stream(), Stream.of(rest)).toArray(String[]::new);
   }
 
-  /** The first row, with bars between its values; empty for a statement without rows. */
+  /// The first row, with bars between its values; empty for a statement without rows.
   String query(int node, String sql) throws SQLException {
     try (Connection connection = DriverManager.getConnection(url(List.of(node)), "massif", "");
         Statement statement = connection.createStatement()) {
@@ -321,7 +319,7 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
-  /** Status line, headers and body. */
+  /// Status line, headers and body.
   String get(int node, String path) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), httpPort(node))) {
       socket.setSoTimeout(10_000);

@@ -6,17 +6,15 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * A fenced block of a page of the manual.
- *
- * @param place the page and line
- * @param output the {@code text} block that follows at once, if any; else empty
- */
+/// A fenced block of a page of the manual.
+///
+/// @param place the page and line
+/// @param output the `text` block that follows at once, if any; else empty
 record CodeBlock(String place, String language, String code, String output) {
   private static final Pattern BLOCK =
       Pattern.compile("(?ms)^```(\\w*)\n(.*?)^```\n(?:\n```text\n(.*?)^```\n)?");
 
-  /** The blocks of a page, which is named from the top of the repository. */
+  /// The blocks of a page, which is named from the top of the repository.
   static List<CodeBlock> of(String page) throws IOException {
     String text = Files.readString(Path.of("..", page));
     return BLOCK

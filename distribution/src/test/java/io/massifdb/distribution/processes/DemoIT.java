@@ -7,7 +7,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The first command of the README. */
+/// The first command of the README.
 class DemoIT {
   @TempDir private Path directory;
 

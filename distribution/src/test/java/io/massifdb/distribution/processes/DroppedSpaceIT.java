@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The space of dropped tables and indexes is given back, and nothing else with it. */
+/// The space of dropped tables and indexes is given back, and nothing else with it.
 @Tag("long")
 @Tag("nodes")
 class DroppedSpaceIT {
@@ -46,7 +46,7 @@ class DroppedSpaceIT {
     }
   }
 
-  /** Whichever node leads the system range logs it. */
+  /// Whichever node leads the system range logs it.
   private static long givenBack(Cluster cluster) throws IOException {
     return cluster
         .logs()

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Builds copies of the projects in {@code examples/} against a Maven repository folder. */
+/// Builds copies of the projects in `examples/` against a Maven repository folder.
 final class Examples implements AutoCloseable {
   private static final Path USERS_REPOSITORY =
       Path.of(System.getProperty("massif.localRepository"));
@@ -19,10 +19,8 @@ final class Examples implements AutoCloseable {
   private final Path localRepository;
   private final List<Path> links = new ArrayList<>();
 
-  /**
-   * Its local repository shares the user's downloads through links, but for {@code io.massifdb}:
-   * that group is neither taken from there nor left there.
-   */
+  /// Its local repository shares the user's downloads through links, but for `io.massifdb`: that
+  /// group is neither taken from there nor left there.
   Examples(Path directory) throws IOException {
     this.directory = directory;
     this.localRepository = directory.resolve("local-repository");
@@ -39,7 +37,7 @@ final class Examples implements AutoCloseable {
     }
   }
 
-  /** Runs {@code mvn verify} on each one, which must run tests. */
+  /// Runs `mvn verify` on each one, which must run tests.
   void verify(Path examples, Path repository, String version) throws Exception {
     List<Path> projects =
         list(examples).stream().filter(each -> Files.exists(each.resolve("pom.xml"))).toList();
@@ -91,7 +89,7 @@ final class Examples implements AutoCloseable {
     }
   }
 
-  /** No clean-up of the directory may follow a link into the user's repository. */
+  /// No clean-up of the directory may follow a link into the user's repository.
   @Override
   public void close() throws IOException {
     for (Path link : links) {

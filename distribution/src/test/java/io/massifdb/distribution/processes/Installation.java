@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The archive, unpacked as awkwardly as users may: read-only, below a name with spaces, started
- * through a link, and by a user without an account where the test runs as root.
- */
+/// The archive, unpacked as awkwardly as users may: read-only, below a name with spaces, started
+/// through a link, and by a user without an account where the test runs as root.
 final class Installation {
   private static final String STRANGER = "54321";
 
@@ -49,7 +47,7 @@ final class Installation {
     return folder;
   }
 
-  /** The user's home and working directory. */
+  /// The user's home and working directory.
   Path home() {
     return home;
   }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log of a node that the launcher has started, and what a bundle keeps of it. */
+/// The log of a node that the launcher has started, and what a bundle keeps of it.
 class LogIT {
   @Test
   void isJsonAndReachesTheBundleWithoutUserData(

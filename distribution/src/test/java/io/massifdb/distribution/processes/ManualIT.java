@@ -16,15 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The README's commands, pasted into bash, and the manual's SQL with the output that it shows. The
- * commands run in an empty folder, and free ports stand in for those of the text.
- */
+/// The README's commands, pasted into bash, and the manual's SQL with the output that it shows. The
+/// commands run in an empty folder, and free ports stand in for those of the text.
 class ManualIT {
   private static final String DEMO = "./massif demo\n";
   private static final String CLUSTER = "join=";
 
-  /** Blocks that would run Maven within Maven, or need Docker, and what covers them instead. */
+  /// Blocks that would run Maven within Maven, or need Docker, and what covers them instead.
   private static final Map<String, String> COVERED_ELSEWHERE =
       Map.of(
           "mvn verify\n",
@@ -34,7 +32,7 @@ class ManualIT {
           "docker compose up\n",
           "no test; see docs/operations/docker-demo.md");
 
-  /** Their SQL runs in this order, in one session of the demo. */
+  /// Their SQL runs in this order, in one session of the demo.
   private static final List<String> SQL_PAGES =
       List.of("docs/tutorial.md", "docs/sql/schema-design.md", "docs/sql/transactions.md");
 
@@ -117,7 +115,7 @@ class ManualIT {
         .toList();
   }
 
-  /** A default port may be somebody else's, so each command must name all that it uses. */
+  /// A default port may be somebody else's, so each command must name all that it uses.
   private static String withFreePorts(String code) {
     for (String command : code.replace("\\\n", " ").lines().toList()) {
       assertThat(command).containsPattern(PORT);
@@ -130,7 +128,7 @@ class ManualIT {
         .replaceAll(port -> "" + free.computeIfAbsent(port.group(), _ -> Ports.reserve(1)));
   }
 
-  /** Stops at the first command that fails, and ends what the commands left running. */
+  /// Stops at the first command that fails, and ends what the commands left running.
   private Program.Result paste(String code) throws Exception {
     Files.writeString(
         directory.resolve("pasted.sh"),
@@ -150,7 +148,7 @@ class ManualIT {
     }
   }
 
-  /** Editors remove the blanks at the ends of lines that the shell prints. */
+  /// Editors remove the blanks at the ends of lines that the shell prints.
   private static String trim(String output) {
     return output.replaceAll("(?m) +$", "").stripTrailing();
   }

@@ -15,10 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three founders; a fourth node joins, one leaves, a fifth joins, one is killed and replaced, comes
- * back, and comes back empty.
- */
+/// Three founders; a fourth node joins, one leaves, a fifth joins, one is killed and replaced,
+/// comes back, and comes back empty.
 @Tag("long")
 @Tag("nodes")
 class MembershipIT {
@@ -83,7 +81,7 @@ class MembershipIT {
     return cluster.massif("node", "list", "--rpc", cluster.rpc(1)).succeeded().lines().toList();
   }
 
-  /** The third column of the list has a range's nodes, and a star behind the leaseholder. */
+  /// The third column of the list has a range's nodes, and a star behind the leaseholder.
   private long replicas(int node) throws Exception {
     return cluster
         .massif("range", "list", "--rpc", cluster.rpc(1))

@@ -5,15 +5,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Free ports on loopback, below those that the kernel gives to outgoing connections. */
+/// Free ports on loopback, below those that the kernel gives to outgoing connections.
 final class Ports {
-  /** {@code -Dmassif.firstPort} fixes where the search begins. */
+  /// `-Dmassif.firstPort` fixes where the search begins.
   private static int next =
       Integer.getInteger("massif.firstPort", ThreadLocalRandom.current().nextInt(20_000, 30_000));
 
   private Ports() {}
 
-  /** The first of so many in a row. */
+  /// The first of so many in a row.
   static synchronized int reserve(int count) {
     int first = next;
     while (next < first + count) {

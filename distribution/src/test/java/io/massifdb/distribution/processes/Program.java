@@ -12,13 +12,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** A process whose output and errors go to files. Closing it kills it. */
+/// A process whose output and errors go to files. Closing it kills it.
 public final class Program implements AutoCloseable {
-  /** The script {@code massif}; {@code -Dmassif.launcher} names that of another distribution. */
+  /// The script `massif`; `-Dmassif.launcher` names that of another distribution.
   static final String MASSIF =
       Path.of(System.getProperty("massif.launcher", "../massif")).toAbsolutePath().toString();
 
-  /** Three optimising JITs would leave a short test little of the machine. */
+  /// Three optimising JITs would leave a short test little of the machine.
   private static final String JAVA_OPTIONS =
       Boolean.getBoolean("massif.long") ? "-Xmx640m" : "-Xmx640m -XX:TieredStopAtLevel=1";
 
@@ -29,15 +29,15 @@ public final class Program implements AutoCloseable {
   private final Path err;
   private final Process process;
 
-  /** What a program printed, and how it ended. */
+  /// What a program printed, and how it ended.
   public record Result(int status, String out, String err) {
-    /** The output of a program that must have succeeded. */
+    /// The output of a program that must have succeeded.
     public String succeeded() {
       assertThat(status).as("exit code of %s", this).isZero();
       return out.strip();
     }
 
-    /** All that was printed by a program that must have ended with this code. */
+    /// All that was printed by a program that must have ended with this code.
     public String failed(int expected) {
       assertThat(status).as("exit code of %s", this).isEqualTo(expected);
       return out + err;
@@ -78,7 +78,7 @@ public final class Program implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** All that it has printed so far. */
+  /// All that it has printed so far.
   String log() throws IOException {
     return read(out) + read(err);
   }
@@ -87,17 +87,17 @@ public final class Program implements AutoCloseable {
     return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 
-  /** Kills the processes that it has started. */
+  /// Kills the processes that it has started.
   void killDescendants() {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
   }
 
-  /** SIGTERM. */
+  /// SIGTERM.
   void terminate() {
     process.destroy();
   }
 
-  /** As Ctrl-C does. */
+  /// As Ctrl-C does.
   void interrupt() throws Exception {
     signal("INT");
   }

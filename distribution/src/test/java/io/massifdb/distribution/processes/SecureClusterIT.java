@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster with TLS and passwords, whose node 1 may have only 1,024 files. */
+/// A cluster with TLS and passwords, whose node 1 may have only 1,024 files.
 class SecureClusterIT {
   private static final int SILENT_SOCKETS = 1100;
 
@@ -86,7 +86,7 @@ class SecureClusterIT {
     assertThat(cluster.status(1, "/")).isIn(307, 403);
   }
 
-  /** More on each port than the node may have files. The RPC port is the slowest to shed them. */
+  /// More on each port than the node may have files. The RPC port is the slowest to shed them.
   @Test
   void silentSocketsKeepNobodyOut() throws Exception {
     assumeTrue(

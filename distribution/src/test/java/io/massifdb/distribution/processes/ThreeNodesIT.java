@@ -30,17 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * One cluster under clients, load, kill -9, bad input and a restart. {@code -Dmassif.long} runs the
- * whole sqllogictest sample and a longer load, {@code -Dmassif.bank.seconds} a load of any length.
- */
+/// One cluster under clients, load, kill -9, bad input and a restart. `-Dmassif.long` runs the
+/// whole sqllogictest sample and a longer load, `-Dmassif.bank.seconds` a load of any length.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeNodesIT {
   private static final boolean IS_LONG = Boolean.getBoolean("massif.long");
   private static final int BANK_SECONDS =
       Integer.getInteger("massif.bank.seconds", IS_LONG ? 60 : 20);
 
-  /** A script of each family. */
+  /// A script of each family.
   private static final List<String> SCRIPT_FAMILIES =
       List.of(
           "corpus:evidence/*.test",
@@ -157,7 +155,7 @@ class ThreeNodesIT {
     }
   }
 
-  /** Kills and restarts each node in turn while the load goes on; the load judges itself. */
+  /// Kills and restarts each node in turn while the load goes on; the load judges itself.
   @Test
   @Order(5)
   void bankSurvivesKills() throws Exception {
@@ -172,7 +170,7 @@ class ThreeNodesIT {
     }
   }
 
-  /** Runs the load once, and returns the number of kills so far. */
+  /// Runs the load once, and returns the number of kills so far.
   private static int killBesideBank(int earlierKills) throws Exception {
     List<String> command =
         List.of(
@@ -232,7 +230,7 @@ class ThreeNodesIT {
     return text.getBytes(StandardCharsets.ISO_8859_1);
   }
 
-  /** A node that must close the connection and does not causes a timeout. */
+  /// A node that must close the connection and does not causes a timeout.
   private static void send(int port, byte[] bytes, boolean mustClose) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout(30_000);
@@ -247,7 +245,7 @@ class ThreeNodesIT {
     }
   }
 
-  /** A heap that runs out may hit any thread of the node: each must be stopped before that. */
+  /// A heap that runs out may hit any thread of the node: each must be stopped before that.
   @ParameterizedTest
   @Order(7)
   @ValueSource(

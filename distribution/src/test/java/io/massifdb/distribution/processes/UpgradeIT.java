@@ -16,11 +16,9 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Three processes of the last release, whose launcher {@code massif.previous} names, are upgraded
- * one at a time under pgbench. Then a node joins, and a chain of backups that the last release
- * began is restored.
- */
+/// Three processes of the last release, whose launcher `massif.previous` names, are upgraded one at
+/// a time under pgbench. Then a node joins, and a chain of backups that the last release began is
+/// restored.
 @Tag("upgrade")
 @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
 class UpgradeIT {
@@ -32,7 +30,7 @@ class UpgradeIT {
         (SELECT count(*) FROM pgbench_accounts) FROM pgbench_history
       """;
 
-  /** Objects whose stored forms differ between the releases, in the schema given. */
+  /// Objects whose stored forms differ between the releases, in the schema given.
   private static final String OBJECTS =
       """
       CREATE SCHEMA @;
@@ -104,7 +102,7 @@ class UpgradeIT {
     }
   }
 
-  /** pgbench does not reconnect, so it uses a node that the step leaves running. */
+  /// pgbench does not reconnect, so it uses a node that the step leaves running.
   private void underLoad(int node, Executable step) throws Throwable {
     try (Program load = pgbench(node, "-n", "-c2", "-R30", "-T900", "--max-tries=0")) {
       awaitTransactions(node);

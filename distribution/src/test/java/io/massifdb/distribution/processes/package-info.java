@@ -1,8 +1,6 @@
-/**
- * Tests of the packaged product: its launcher, its commands, and nodes as processes of their own.
- * They take minutes and need the package, so only {@code mvn verify -Dmassif.processes} runs them.
- * Other tests use {@link io.massifdb.distribution.processes.Cluster} too.
- */
+/// Tests of the packaged product: its launcher, its commands, and nodes as processes of their own.
+/// They take minutes and need the package, so only `mvn verify -Dmassif.processes` runs them. Other
+/// tests use [io.massifdb.distribution.processes.Cluster] too.
 @NullMarked
 package io.massifdb.distribution.processes;
 

@@ -55,7 +55,8 @@ public final class IndexBackfill {
     IndexLayout target = layout.index(indexId);
     IndexValues values = new IndexValues(layout, List.of(target), context);
     List<KeyValue> unique = new ArrayList<>();
-    ExclusionCheck exclusion = target.excludes() ? new ExclusionCheck(layout, target, data, context) : null;
+    ExclusionCheck exclusion =
+        target.excludes() ? new ExclusionCheck(layout, target, data, context) : null;
     long rows = 0;
     Key last = null;
     try (DataAccess.Chunks chunks =

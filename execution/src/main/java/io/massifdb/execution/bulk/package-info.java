@@ -1,4 +1,4 @@
-/** Bulk loads and index builds: entries are sorted and ingested instead of written one by one. */
+/// Bulk loads and index builds: entries are sorted and ingested instead of written one by one.
 @NullMarked
 package io.massifdb.execution.bulk;
 

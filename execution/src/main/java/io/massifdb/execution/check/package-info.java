@@ -1,4 +1,4 @@
-/** Compares the stored rows of a table with the entries of its indexes, for CHECK TABLE. */
+/// Compares the stored rows of a table with the entries of its indexes, for CHECK TABLE.
 @NullMarked
 package io.massifdb.execution.check;
 

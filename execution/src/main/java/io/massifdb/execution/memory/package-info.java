@@ -1,4 +1,4 @@
-/** The memory that queries may hold: a {@link MemoryBudget} each, from the node's pool. */
+/// The memory that queries may hold: a [MemoryBudget] each, from the node's pool.
 @NullMarked
 package io.massifdb.execution.memory;
 

@@ -1,4 +1,4 @@
-/** The {@link Operator} interface, and the operators that need no package of their own. */
+/// The [Operator] interface, and the operators that need no package of their own.
 @NullMarked
 package io.massifdb.execution.operator;
 

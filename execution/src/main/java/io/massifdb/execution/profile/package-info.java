@@ -1,4 +1,4 @@
-/** Counts the rows and the time of each plan node, for EXPLAIN ANALYZE. */
+/// Counts the rows and the time of each plan node, for EXPLAIN ANALYZE.
 @NullMarked
 package io.massifdb.execution.profile;
 

@@ -18,7 +18,9 @@ public final class CommonType {
   public static @Nullable SqlType of(List<SqlType> types) {
     if (CollationDerivation.isNeeded(types)) {
       SqlType common = of(Each.map(types, type -> type.withCollation(null)));
-      return common == null ? null : CollationDerivation.apply(CollationDerivation.of(types, false), common).plain();
+      return common == null
+          ? null
+          : CollationDerivation.apply(CollationDerivation.of(types, false), common).plain();
     }
     SqlType chosen = null;
     for (SqlType type : types) {

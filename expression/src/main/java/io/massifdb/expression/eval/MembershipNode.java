@@ -41,7 +41,8 @@ final class MembershipNode extends CompiledExpression {
     boolean hashes =
         isScalar(operand.type())
             && in.list().stream()
-                .allMatch(it -> OnceNode.isConstantPerBatch(it) && it.type().sameKind(operand.type()));
+                .allMatch(
+                    it -> OnceNode.isConstantPerBatch(it) && it.type().sameKind(operand.type()));
     return hashes
         ? new MembershipNode(
             operand, new ListNodes.ArrayNode(list, SqlType.array(operand.type())), rowByRow)

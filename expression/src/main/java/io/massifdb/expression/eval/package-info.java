@@ -1,4 +1,4 @@
-/** Compiles expressions into nodes that compute whole vectors. Start at {@link Evaluator}. */
+/// Compiles expressions into nodes that compute whole vectors. Start at [Evaluator].
 @NullMarked
 package io.massifdb.expression.eval;
 

@@ -1,4 +1,4 @@
-/** Estimates the size of values, and refuses those that the heap cannot hold. */
+/// Estimates the size of values, and refuses those that the heap cannot hold.
 @NullMarked
 package io.massifdb.expression.memory;
 

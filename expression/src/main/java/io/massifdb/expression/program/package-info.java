@@ -1,7 +1,5 @@
-/**
- * What a range runs beside its data: a {@link ScanProgram} filters, projects and aggregates rows,
- * and a {@link WriteProgram} updates one.
- */
+/// What a range runs beside its data: a [ScanProgram] filters, projects and aggregates rows, and a
+/// [WriteProgram] updates one.
 @NullMarked
 package io.massifdb.expression.program;
 

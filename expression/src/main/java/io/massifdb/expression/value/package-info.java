@@ -1,4 +1,4 @@
-/** Values that have no Java type of their own, and their arithmetic: numeric, intervals, arrays. */
+/// Values that have no Java type of their own, and their arithmetic: numeric, intervals, arrays.
 @NullMarked
 package io.massifdb.expression.value;
 

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The kernels that read stored jsonb give the answers of the functions that parse it. */
+/// The kernels that read stored jsonb give the answers of the functions that parse it.
 class JsonbKernelsTest {
   private static final Expression DOCUMENT = new Expression.Column(0, SqlType.JSONB);
 
-  /** Few, so that they meet, and with all that a search in the bytes could mistake. */
+  /// Few, so that they meet, and with all that a search in the bytes could mistake.
   private static final List<String> STRINGS =
       List.of(
           "a",
@@ -92,7 +92,7 @@ class JsonbKernelsTest {
     return new Expression.Constant(ArrayValue.of(SqlType.TEXT, keys), SqlType.array(SqlType.TEXT));
   }
 
-  /** The answers of 500 calls for 20 documents each. */
+  /// The answers of 500 calls for 20 documents each.
   private List<Object> answers(Class<?> kernel, Supplier<Expression.Call> calls) {
     List<Object> answers = new ArrayList<>();
     for (int i = 0; i < 500; i++) {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** Compares the kernel of a call with the function that it stands in for. */
+/// Compares the kernel of a call with the function that it stands in for.
 final class KernelCheck {
   private KernelCheck() {}
 
@@ -26,7 +26,7 @@ final class KernelCheck {
     return new Expression.Call(resolved.function(), all, resolved.result());
   }
 
-  /** Up to so many of the characters, which may lie beyond the basic plane. */
+  /// Up to so many of the characters, which may lie beyond the basic plane.
   static String text(Random random, String letters, int lengthMax) {
     int[] points = letters.codePoints().toArray();
     StringBuilder text = new StringBuilder();
@@ -36,10 +36,8 @@ final class KernelCheck {
     return text.toString();
   }
 
-  /**
-   * Evaluates a call on the values in both ways, and returns the answers. The values are every
-   * second row of the batch, so that each has neighbours in its buffer. An error is an answer too.
-   */
+  /// Evaluates a call on the values in both ways, and returns the answers. The values are every
+  /// second row of the batch, so that each has neighbours in its buffer. An error is an answer too.
   static List<Object> agreed(Expression.Call call, Class<?> kernel, SqlType type, List<?> values) {
     Vector column = Vector.create(type, 2 * values.size());
     for (Object value : values) {

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Letters are converted in the bytes, with the answers of the functions. */
+/// Letters are converted in the bytes, with the answers of the functions.
 class LetterCaseKernelTest {
   @Test
   void agreesWithTheFunctions() {

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A constant pattern is searched for in the bytes, with the answers of the general matcher. */
+/// A constant pattern is searched for in the bytes, with the answers of the general matcher.
 class LikeKernelTest {
   private static Expression.Call like(String operator, SqlType type, String pattern) {
     return call(
         operator, new Expression.Column(0, type), new Expression.Constant(pattern, SqlType.TEXT));
   }
 
-  /** Tries 40,000 pairs, and returns how many of them gave true. */
+  /// Tries 40,000 pairs, and returns how many of them gave true.
   private static int compare(String operator, String letters, String wildcards) {
     Random random = new Random(11);
     int matches = 0;
@@ -57,7 +57,7 @@ class LikeKernelTest {
     assertThat(compare("~~", "é%_\\", "%%\\")).isBetween(2_000, 36_000);
   }
 
-  /** The Kelvin sign and İ have lower cases in ASCII, and that of Ⱥ is longer than itself. */
+  /// The Kelvin sign and İ have lower cases in ASCII, and that of Ⱥ is longer than itself.
   @Test
   void ignoresCaseAsTheGeneralMatcherDoes() {
     assertThat(compare("~~*", "aAzZ@[", "%%%%_")).isBetween(2_000, 36_000);

@@ -39,7 +39,7 @@ class KeyFilterTest {
     }
   }
 
-  /** The product of the range and the number of keys decides how they are kept. */
+  /// The product of the range and the number of keys decides how they are kept.
   @ParameterizedTest
   @ValueSource(longs = {1, 1000, 1L << 40, Long.MAX_VALUE})
   void everyKeyIsFoundAndFewOthers(long distance) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RowKeysTest {
-  /** One column lies in the slots, two are encoded. */
+  /// One column lies in the slots, two are encoded.
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void keysAreNumberedAsTheyFirstCome(int width) {

@@ -21,7 +21,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** A program makes of a block what it makes of its rows, whoever decoded the block before. */
+/// A program makes of a block what it makes of its rows, whoever decoded the block before.
 class BlockColumnsTest {
   private static final int ROWS = 500;
   private static final List<KeyColumn> KEY =
@@ -75,7 +75,7 @@ class BlockColumnsTest {
     return true;
   }
 
-  /** Rows whose number is at least so high. */
+  /// Rows whose number is at least so high.
   private static ScanProgram program(RowLayout layout, int least) {
     List<Source> columns = new ArrayList<>(List.of(new Source.KeyPart(1), new Source.KeyPart(0)));
     for (int i = 0; i < layout.size(); i++) {

@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Numbers in a long behave as the decimals they stand for, also where a long ends. */
+/// Numbers in a long behave as the decimals they stand for, also where a long ends.
 class CompactDecimalsTest {
   private static BigDecimal decimal(Random random) {
     BigInteger unscaled = new BigInteger(1 + random.nextInt(70), random);

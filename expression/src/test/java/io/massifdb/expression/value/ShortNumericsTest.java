@@ -6,7 +6,7 @@ import io.massifdb.expression.SqlException;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Short plain numbers are read without a pattern. A leading blank makes a text go the long way. */
+/// Short plain numbers are read without a pattern. A leading blank makes a text go the long way.
 class ShortNumericsTest {
   private static String outcome(String text) {
     try {

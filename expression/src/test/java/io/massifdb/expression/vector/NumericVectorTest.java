@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Numbers in vectors, with digits that fit into a long and that do not, and what is no number. */
+/// Numbers in vectors, with digits that fit into a long and that do not, and what is no number.
 class NumericVectorTest {
   private static final List<@Nullable Numeric> NUMBERS =
       Arrays.asList(
@@ -68,7 +68,7 @@ class NumericVectorTest {
     }
   }
 
-  /** Sources without NULLs and large numbers take a loop of their own. */
+  /// Sources without NULLs and large numbers take a loop of their own.
   @Test
   void appendsChosenRowsBehindThoseThatAreThere() {
     for (int size = 4; size <= NUMBERS.size(); size++) {
@@ -102,7 +102,7 @@ class NumericVectorTest {
     }
   }
 
-  /** A product may have one digit more than a number that is read. */
+  /// A product may have one digit more than a number that is read.
   @Test
   void howANumberCameAboutDoesNotShowInItsKey() {
     Vector vector = Vector.create(SqlType.NUMERIC, 2);

@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/** The SQLSTATEs that this driver throws or reacts to. */
+/// The SQLSTATEs that this driver throws or reacts to.
 public final class SqlStates {
   public static final String CANNOT_CONNECT = "08001";
   public static final String CONNECTION_CLOSED = "08003";
@@ -21,7 +21,7 @@ public final class SqlStates {
 
   private SqlStates() {}
 
-  /** The server or the way to it is gone: the physical connection is of no use any more. */
+  /// The server or the way to it is gone: the physical connection is of no use any more.
   public static boolean meansConnectionLost(SQLException e) {
     String state = e.getSQLState();
     return state != null
@@ -29,7 +29,7 @@ public final class SqlStates {
         && !state.equals(COMMIT_OUTCOME_UNKNOWN);
   }
 
-  /** A draining node has ended the idle session, and has run nothing since its last answer. */
+  /// A draining node has ended the idle session, and has run nothing since its last answer.
   public static boolean meansNothingRan(SQLException e) {
     ServerErrorMessage error =
         e instanceof PSQLException fromServer ? fromServer.getServerErrorMessage() : null;
@@ -38,12 +38,12 @@ public final class SqlStates {
         && "massif_drain".equals(error.getRoutine());
   }
 
-  /** The transaction lost against another, and may succeed when it is run again. */
+  /// The transaction lost against another, and may succeed when it is run again.
   public static boolean meansConflict(SQLException e) {
     return SERIALIZATION_FAILURE.equals(e.getSQLState()) || DEADLOCK.equals(e.getSQLState());
   }
 
-  /** Another host may accept the connection that this one refused. */
+  /// Another host may accept the connection that this one refused.
   public static boolean meansTryNextHost(SQLException e) {
     return meansConnectionLost(e) || TOO_MANY_CONNECTIONS.equals(e.getSQLState());
   }

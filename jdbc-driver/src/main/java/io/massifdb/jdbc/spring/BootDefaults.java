@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The properties that follow from an application's URLs. Its own properties win over them. */
+/// The properties that follow from an application's URLs. Its own properties win over them.
 final class BootDefaults {
   private static final List<String> SCHEMA_PROPERTIES =
       List.of(

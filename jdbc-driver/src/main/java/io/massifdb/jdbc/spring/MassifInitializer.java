@@ -10,13 +10,11 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.ClassUtils;
 
-/**
- * Makes {@code spring.datasource.url} enough: Boot derives its defaults from a fixed list of URL
- * prefixes, which lacks ours. Found through {@code META-INF/spring.factories}.
- */
+/// Makes `spring.datasource.url` enough: Boot derives its defaults from a fixed list of URL
+/// prefixes, which lacks ours. Found through `META-INF/spring.factories`.
 public final class MassifInitializer
     implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-  /** For Spring. */
+  /// For Spring.
   public MassifInitializer() {}
 
   @Override

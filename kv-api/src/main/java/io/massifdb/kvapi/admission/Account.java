@@ -2,7 +2,7 @@ package io.massifdb.kvapi.admission;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The processor time of one statement or job, shared by its threads on this node. Thread-safe. */
+/// The processor time of one statement or job, shared by its threads on this node. Thread-safe.
 public final class Account {
   private final boolean background;
   private final AtomicLong usedNanos;

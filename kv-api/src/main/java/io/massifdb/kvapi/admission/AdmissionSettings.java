@@ -2,13 +2,11 @@ package io.massifdb.kvapi.admission;
 
 import java.time.Duration;
 
-/**
- * @param slots how many long tasks may compute at once; one fewer while short statements arrive
- * @param slice how long a task computes before it gives way
- * @param queueLimit a new long statement is refused when this many tasks wait
- * @param stepCost zero in production. Computing takes no time in the simulation, so there each
- *     {@link Work#step} sleeps this long
- */
+/// @param slots how many long tasks may compute at once; one fewer while short statements arrive
+/// @param slice how long a task computes before it gives way
+/// @param queueLimit a new long statement is refused when this many tasks wait
+/// @param stepCost zero in production. Computing takes no time in the simulation, so there each
+///   [Work#step] sleeps this long
 public record AdmissionSettings(int slots, Duration slice, int queueLimit, Duration stepCost) {
   private static final Duration SLICE = Duration.ofMillis(5);
   private static final int QUEUED_PER_SLOT = 128;

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** A clock whose waits free the caller's slot and do not count as processor time. */
+/// A clock whose waits free the caller's slot and do not count as processor time.
 public final class AdmittingClock implements Clock {
   private final Clock clock;
   private final Observer observer;

@@ -2,7 +2,7 @@ package io.massifdb.kvapi.admission;
 
 import io.massifdb.kvapi.seam.Scheduler;
 
-/** A scheduler that runs background jobs under a node's admission control. */
+/// A scheduler that runs background jobs under a node's admission control.
 public final class AdmittingScheduler implements Scheduler {
   private final Scheduler scheduler;
   private final Admission admission;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Bundle {
   private static final ThreadLocal<@Nullable Bundle> CURRENT = new ThreadLocal<>();
 
-  /** Takes the items of a bundle on any thread, and must neither wait nor throw. */
+  /// Takes the items of a bundle on any thread, and must neither wait nor throw.
   public interface Destination<T> {
     void deliver(List<T> items);
   }
@@ -44,7 +44,7 @@ public final class Bundle {
     return CURRENT.get() != null;
   }
 
-  /** Adds the item and leaves. Outside of a bundle the item is delivered at once. */
+  /// Adds the item and leaves. Outside of a bundle the item is delivered at once.
   public static <T> void add(Destination<T> destination, T item) {
     Bundle bundle = CURRENT.get();
     if (bundle == null) {
@@ -60,7 +60,7 @@ public final class Bundle {
     leave();
   }
 
-  /** Lets the other tasks go on without this one. {@link Work#waiting} calls it. */
+  /// Lets the other tasks go on without this one. [Work#waiting] calls it.
   public static void leave() {
     Bundle bundle = CURRENT.get();
     if (bundle != null) {

@@ -4,7 +4,7 @@ package io.massifdb.kvapi.admission;
 ///
 /// @param usedNanos the processor time that its statement has used so far
 public record Priority(boolean background, long usedNanos) {
-  /** A statement that has just begun. */
+  /// A statement that has just begun.
   public static final Priority FRESH = new Priority(false, 0);
 
   public static final Priority BACKGROUND = new Priority(true, 0);

@@ -8,16 +8,14 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * The slots in which long tasks compute, and the tasks that wait for one. While a slot is in use, a
- * timer takes slots back from tasks that block or overrun, and wakes waiting tasks that were
- * stopped. Thread-safe.
- */
+/// The slots in which long tasks compute, and the tasks that wait for one. While a slot is in use,
+/// a timer takes slots back from tasks that block or overrun, and wakes waiting tasks that were
+/// stopped. Thread-safe.
 final class SlotQueue {
-  /** One slot stays unused for this long after short work was seen. */
+  /// One slot stays unused for this long after short work was seen.
   private static final long RESERVE_NANOS = 1_000_000_000;
 
-  /** A task that reaches no checkpoint for this many slices no longer holds up the queue. */
+  /// A task that reaches no checkpoint for this many slices no longer holds up the queue.
   private static final int OVERRUN_SLICES = 20;
 
   /// The timer stops and the extra carriers are removed after this many slices without long work.
@@ -45,7 +43,7 @@ final class SlotQueue {
     private StopSignal stop = StopSignal.NEVER;
     private long grantedNanos;
 
-    /** Granted a slot, but not yet running again. */
+    /// Granted a slot, but not yet running again.
     private volatile boolean waking;
 
     /// The thread sleeps to simulate computing, so it does not count as blocked.
@@ -67,11 +65,9 @@ final class SlotQueue {
     this.reservedUntilNanos = clock.monotonicNanos();
   }
 
-  /**
-   * Gives up the ticket's slot, if it has one, and waits for the next. Returns without a slot when
-   * the thread is interrupted, the signal says stop or the node closes. Throws the signal's refusal
-   * when {@code mayRefuse} is set and the queue is full.
-   */
+  /// Gives up the ticket's slot, if it has one, and waits for the next. Returns without a slot when
+  /// the thread is interrupted, the signal says stop or the node closes. Throws the signal's
+  /// refusal when `mayRefuse` is set and the queue is full.
   void acquire(Ticket ticket, Level level, StopSignal stop, boolean mayRefuse) {
     enqueue(ticket, level, stop, mayRefuse);
     while (ticket.queued && !Thread.currentThread().isInterrupted()) {
@@ -130,7 +126,7 @@ final class SlotQueue {
     }
   }
 
-  /** Takes no lock when the ticket has no slot. */
+  /// Takes no lock when the ticket has no slot.
   void release(Ticket ticket) {
     if (!ticket.holdsSlot) {
       return;
@@ -144,7 +140,7 @@ final class SlotQueue {
     }
   }
 
-  /** Writes only when the flag changes, so that short statements share no hot cache line. */
+  /// Writes only when the flag changes, so that short statements share no hot cache line.
   void noteShortWork() {
     if (!shortWorkSeen) {
       shortWorkSeen = true;

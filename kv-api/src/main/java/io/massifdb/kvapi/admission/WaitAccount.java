@@ -114,7 +114,7 @@ public final class WaitAccount {
     return oracleNanos;
   }
 
-  /** A thread begins to wait; it must pass the result to {@link #end}. */
+  /// A thread begins to wait; it must pass the result to [#end].
   public long begin(WaitEvent event) {
     if (!keeps) {
       return 0;
@@ -188,7 +188,7 @@ public final class WaitAccount {
 
   // ---- current waits
 
-  /** Null while no thread waits. */
+  /// Null while no thread waits.
   public @Nullable WaitEvent event() {
     return EVENTS.stream().filter(event -> threads.get(slot(event)) > 0).findFirst().orElse(null);
   }
@@ -197,7 +197,7 @@ public final class WaitAccount {
     return tables;
   }
 
-  /** How long the present wait for tables has lasted; 0 if there is none. */
+  /// How long the present wait for tables has lasted; 0 if there is none.
   public long tableWaitNanos() {
     return tables == null ? 0 : tablesWaited.getAsLong();
   }

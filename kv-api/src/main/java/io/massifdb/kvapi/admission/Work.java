@@ -3,17 +3,15 @@ package io.massifdb.kvapi.admission;
 import io.massifdb.kvapi.trace.Span;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What one thread does for a statement, a request or a background job. The static methods find it
- * through the calling thread, and do nothing on a thread that runs no admitted work.
- *
- * <p>Confined to its thread, except for what {@link SlotQueue} reads under its lock.
- */
+/// What one thread does for a statement, a request or a background job. The static methods find it
+/// through the calling thread, and do nothing on a thread that runs no admitted work.
+///
+/// Confined to its thread, except for what [SlotQueue] reads under its lock.
 public final class Work implements AutoCloseable {
   private static final ThreadLocal<@Nullable Work> CURRENT = new ThreadLocal<>();
   private static final Scope NOTHING = () -> {};
 
-  /** Checkpoints that follow each other faster than this skip most readings of the clock. */
+  /// Checkpoints that follow each other faster than this skip most readings of the clock.
   private static final long DENSE_NANOS = 20_000;
 
   private static final int SKIPS_MAX = 15;
@@ -47,11 +45,9 @@ public final class Work implements AutoCloseable {
     CURRENT.set(this);
   }
 
-  /**
-   * Gives way to other work when the time slice is used up, and throws when the work is cancelled,
-   * timed out or refused. Call it at least every millisecond or so; a call takes nanoseconds. It
-   * may block, so hold no lock that others need, or use {@link #critical}.
-   */
+  /// Gives way to other work when the time slice is used up, and throws when the work is cancelled,
+  /// timed out or refused. Call it at least every millisecond or so; a call takes nanoseconds. It
+  /// may block, so hold no lock that others need, or use [#critical].
   public static void checkpoint() {
     Work work = CURRENT.get();
     if (work != null) {
@@ -60,7 +56,7 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /** As {@link #checkpoint}, but never throws: for code that must run to its end. */
+  /// As [#checkpoint], but never throws: for code that must run to its end.
   public static void giveWay() {
     Work work = CURRENT.get();
     if (work != null) {
@@ -68,10 +64,8 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /**
-   * A {@link #checkpoint} that takes time in the simulation. The number of calls must follow from
-   * the seed alone, not from what the JVM has cached.
-   */
+  /// A [#checkpoint] that takes time in the simulation. The number of calls must follow from the
+  /// seed alone, not from what the JVM has cached.
   public static void step() {
     Work work = CURRENT.get();
     if (work != null) {
@@ -93,10 +87,8 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /**
-   * Until the scope is closed, checkpoints do not wait: the thread holds a latch or a lock that
-   * more urgent work may need. They still count the time, and still throw.
-   */
+  /// Until the scope is closed, checkpoints do not wait: the thread holds a latch or a lock that
+  /// more urgent work may need. They still count the time, and still throw.
   public static Scope critical() {
     Work work = CURRENT.get();
     if (work == null) {
@@ -106,7 +98,7 @@ public final class Work implements AutoCloseable {
     return () -> work.critical--;
   }
 
-  /** Until the scope is closed, checkpoints obey this signal instead of the work's own. */
+  /// Until the scope is closed, checkpoints obey this signal instead of the work's own.
   public static Scope stoppedOnlyBy(StopSignal signal) {
     Work work = CURRENT.get();
     if (work == null) {
@@ -132,10 +124,8 @@ public final class Work implements AutoCloseable {
     return work::resume;
   }
 
-  /**
-   * Wraps a task that another thread will run for the current work. It shares the work's priority
-   * and gives way like it, but its checkpoints never throw.
-   */
+  /// Wraps a task that another thread will run for the current work. It shares the work's priority
+  /// and gives way like it, but its checkpoints never throw.
   public static Runnable inherit(Runnable task) {
     Work work = CURRENT.get();
     if (work == null) {
@@ -178,7 +168,7 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /** Adds processor time that another node spent for the current work. */
+  /// Adds processor time that another node spent for the current work.
   public static void chargeRemote(long nanos) {
     Work work = CURRENT.get();
     if (work != null) {
@@ -214,10 +204,8 @@ public final class Work implements AutoCloseable {
     }
   }
 
-  /**
-   * The JVM keeps no processor time for virtual threads, so this charges the time since the last
-   * reading. A gap longer than a slice is more likely an unannounced wait and counts as one slice.
-   */
+  /// The JVM keeps no processor time for virtual threads, so this charges the time since the last
+  /// reading. A gap longer than a slice is more likely an unannounced wait and counts as one slice.
   private void charge() {
     long now = admission.nowNanos();
     long gap = Math.min(now - readNanos, admission.sliceNanos());
@@ -229,7 +217,7 @@ public final class Work implements AutoCloseable {
     account.charge(gap);
   }
 
-  /** A statement can be refused once: when it first queues as one that is no longer short. */
+  /// A statement can be refused once: when it first queues as one that is no longer short.
   private void nextSlice(boolean mayThrow) {
     Bundle.leave();
     Level level = Level.of(account.priority(), admission.sliceNanos());

@@ -1,25 +1,23 @@
 package io.massifdb.kvapi.archive;
 
-/**
- * A destination or one of its files cannot be used. The message is for the operator. It holds no
- * secret, and neither does the exception keep a cause that might.
- */
+/// A destination or one of its files cannot be used. The message is for the operator. It holds no
+/// secret, and neither does the exception keep a cause that might.
 public final class ArchiveException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   public enum Kind {
-    /** A URI or a name is malformed. */
+    /// A URI or a name is malformed.
     INVALID,
-    /** The node or the storage denies access. */
+    /// The node or the storage denies access.
     FORBIDDEN,
-    /** A file or a bucket does not exist. */
+    /// A file or a bucket does not exist.
     MISSING,
-    /** The storage failed or did not answer; another attempt may succeed. */
+    /// The storage failed or did not answer; another attempt may succeed.
     UNAVAILABLE,
     FULL,
-    /** A file is not what was written. */
+    /// A file is not what was written.
     DAMAGED,
-    /** The file is sound, but the passphrase is wrong, missing or needless. */
+    /// The file is sound, but the passphrase is wrong, missing or needless.
     WRONG_PASSPHRASE,
     /// This build or this node lacks a required capability.
     UNSUPPORTED

@@ -16,7 +16,7 @@ public final class DestinationUris {
   private static final Pattern PLAIN_VALUE =
       Pattern.compile("(?i)(https?(://|%3A%2F%2F))?[\\w.\\[\\]:-]*(%3A\\d+)?/?");
 
-  /** Where parameters begin, also if the user forgot or mistyped the question mark. */
+  /// Where parameters begin, also if the user forgot or mistyped the question mark.
   private static final Pattern PARAMETERS = Pattern.compile("(?i)[?&#;]|AWS_\\w+=");
 
   private DestinationUris() {}
@@ -48,7 +48,7 @@ public final class DestinationUris {
     return PUBLIC.contains(name) || SECRET.contains(name) ? name + "=" + REDACTED : REDACTED;
   }
 
-  /** A password before the host may itself hold the character that begins the parameters. */
+  /// A password before the host may itself hold the character that begins the parameters.
   private static boolean hidesUser(String place, String uri) {
     return !isPath(uri)
         && place.indexOf(':', scheme(place).length()) >= 0

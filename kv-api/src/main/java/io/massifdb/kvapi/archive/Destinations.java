@@ -1,6 +1,6 @@
 package io.massifdb.kvapi.archive;
 
-/** Opens the destinations that a node may use. Thread-safe. */
+/// Opens the destinations that a node may use. Thread-safe.
 public interface Destinations {
   Destinations NONE =
       _ -> {
@@ -8,10 +8,8 @@ public interface Destinations {
             ArchiveException.Kind.UNSUPPORTED, "this node has no storage for backups");
       };
 
-  /**
-   * Checks the URI, but not whether the storage answers. The result needs no closing.
-   *
-   * @throws ArchiveException if the URI is malformed, or names what this node must not use
-   */
+  /// Checks the URI, but not whether the storage answers. The result needs no closing.
+  ///
+  /// @throws ArchiveException if the URI is malformed, or names what this node must not use
   Destination open(String uri);
 }

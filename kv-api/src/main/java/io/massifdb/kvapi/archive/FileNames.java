@@ -29,7 +29,7 @@ public final class FileNames {
     return check(isFile(name), "file", name);
   }
 
-  /** Also accepts the empty name of the top folder. */
+  /// Also accepts the empty name of the top folder.
   public static String checkFolder(String name) {
     return name.isEmpty() ? name : checkSubfolder(name);
   }

@@ -17,11 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Batches, requests and answers as bytes of {@code massif.kvapi.v1}. Stateless. Arrays handed in
- * are not copied before they are written; decoded arrays are fresh. Bytes that are not a message of
- * this version raise {@link MalformedMessageException}.
- */
+/// Batches, requests and answers as bytes of `massif.kvapi.v1`. Stateless. Arrays handed in are not
+/// copied before they are written; decoded arrays are fresh. Bytes that are not a message of this
+/// version raise [MalformedMessageException].
 public final class BatchCodec {
   private BatchCodec() {}
 

@@ -15,11 +15,11 @@ import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The small parts that requests and answers share. */
+/// The small parts that requests and answers share.
 final class PartsCodec {
   private PartsCodec() {}
 
-  /** No copy: keys and values are immutable by contract. */
+  /// No copy: keys and values are immutable by contract.
   static ByteString bytes(byte[] bytes) {
     return UnsafeByteOperations.unsafeWrap(bytes);
   }

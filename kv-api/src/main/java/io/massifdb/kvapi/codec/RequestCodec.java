@@ -244,8 +244,7 @@ final class RequestCodec {
           new Request.Upkeep.MeasureSpan(PartsCodec.span(request.getMeasureSpan()));
       case MERGING -> UpkeepCodec.of(request.getMerging());
       case CHANGE_VOTERS -> UpkeepCodec.of(request.getChangeVoters());
-      case RELEASE_BORDER ->
-          new Request.Upkeep.Unsplit(PartsCodec.key(request.getReleaseBorder()));
+      case RELEASE_BORDER -> new Request.Upkeep.Unsplit(PartsCodec.key(request.getReleaseBorder()));
       case KIND_NOT_SET -> throw new MalformedMessageException("request of unknown kind");
     };
   }

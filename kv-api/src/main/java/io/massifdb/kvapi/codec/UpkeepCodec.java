@@ -33,8 +33,7 @@ final class UpkeepCodec {
       case Request.Upkeep.KeepHistory keep -> into.setKeepHistory(ChangesCodec.toProto(keep));
       case Request.Upkeep.MeasureSpan measure ->
           into.setMeasureSpan(PartsCodec.span(measure.span()));
-      case Request.Upkeep.Unsplit release ->
-          into.setReleaseBorder(PartsCodec.bytes(release.at()));
+      case Request.Upkeep.Unsplit release -> into.setReleaseBorder(PartsCodec.bytes(release.at()));
       case Request.Upkeep.ChangeVoters change ->
           into.setChangeVoters(
               KvProto.ChangeVoters.newBuilder()

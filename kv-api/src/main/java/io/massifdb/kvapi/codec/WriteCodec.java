@@ -38,7 +38,9 @@ final class WriteCodec {
             .setSequence(delete.sequence());
     set(delete.readAt(), builder::setReadAt);
     set(delete.lockedSince(), builder::setLockedSince);
-    return delete.fate() == null ? builder : builder.setFate(RowOutcomeCodec.outcome(delete.fate()));
+    return delete.fate() == null
+        ? builder
+        : builder.setFate(RowOutcomeCodec.outcome(delete.fate()));
   }
 
   static Request.Delete delete(KvProto.Delete delete) {

@@ -43,7 +43,7 @@ public final class MemoryImage implements Engine.Snapshot {
     return family.id() - 1;
   }
 
-  /** Gives all keys and values of a family in order; the visitor must not change them. */
+  /// Gives all keys and values of a family in order; the visitor must not change them.
   public void forEach(Family family, BiConsumer<byte[], byte[]> visitor) {
     visit(trees[slot(family)], visitor);
   }
@@ -55,7 +55,7 @@ public final class MemoryImage implements Engine.Snapshot {
     }
   }
 
-  /** The bytes of the keys and values in [lower, upper) of {@code DATA}. */
+  /// The bytes of the keys and values in [lower, upper) of `DATA`.
   public long dataBytes(byte[] lower, byte[] upper) {
     long bytes = 0;
     try (EngineIterator it = iterator(Family.DATA, lower, upper)) {

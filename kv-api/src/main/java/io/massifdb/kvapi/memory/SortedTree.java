@@ -3,11 +3,9 @@ package io.massifdb.kvapi.memory;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An immutable sorted map of bytes to bytes: a treap whose priorities are a function of the key, so
- * that its shape depends on its content alone. A change copies one path; every older version stays
- * readable. Null is the empty tree.
- */
+/// An immutable sorted map of bytes to bytes: a treap whose priorities are a function of the key,
+/// so that its shape depends on its content alone. A change copies one path; every older version
+/// stays readable. Null is the empty tree.
 record SortedTree(byte[] key, byte[] value, @Nullable SortedTree left, @Nullable SortedTree right) {
   static @Nullable SortedTree find(@Nullable SortedTree tree, byte[] key) {
     SortedTree node = tree;
@@ -21,7 +19,7 @@ record SortedTree(byte[] key, byte[] value, @Nullable SortedTree left, @Nullable
     return null;
   }
 
-  /** The first entry at or after the key, or after it when {@code strict}. */
+  /// The first entry at or after the key, or after it when `strict`.
   static @Nullable SortedTree ceiling(@Nullable SortedTree tree, byte[] key, boolean strict) {
     SortedTree best = null;
     SortedTree node = tree;
@@ -37,7 +35,7 @@ record SortedTree(byte[] key, byte[] value, @Nullable SortedTree left, @Nullable
     return best;
   }
 
-  /** The last entry at or before the key, or before it when {@code strict}. */
+  /// The last entry at or before the key, or before it when `strict`.
   static @Nullable SortedTree floor(@Nullable SortedTree tree, byte[] key, boolean strict) {
     SortedTree best = null;
     SortedTree node = tree;

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.seam.EngineIterator;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Walks one version of a tree between two bounds. */
+/// Walks one version of a tree between two bounds.
 final class SortedTreeIterator implements EngineIterator {
   private final @Nullable SortedTree tree;
   private final byte[] lower;

@@ -1,4 +1,4 @@
-/** An engine's content on the heap, for the simulation and for embedded databases. */
+/// An engine's content on the heap, for the simulation and for embedded databases.
 @NullMarked
 package io.massifdb.kvapi.memory;
 

@@ -68,7 +68,7 @@ public record Placement(
     return unmet;
   }
 
-  /** Bipartite matching by augmenting paths: requirements may overlap, as a region and its zone. */
+  /// Bipartite matching by augmenting paths: requirements may overlap, as a region and its zone.
   private static boolean assign(
       Requirement place, List<Locality> nodes, @Nullable Requirement[] taken, boolean[] tried) {
     for (int i = 0; i < nodes.size(); i++) {

@@ -20,9 +20,7 @@ public final class SpanPlacements {
     this.byStart = byStart;
   }
 
-  /**
-   * @param starts each placement holds from its key to the next one
-   */
+  /// @param starts each placement holds from its key to the next one
   public static SpanPlacements of(Placement first, Map<Key, Placement> starts) {
     NavigableMap<Key, Placement> byStart = new TreeMap<>(Map.of(Key.MIN, first));
     new TreeMap<>(starts)

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Tells garbage collection which history must be kept. Implemented in `cluster`.
 @FunctionalInterface
 public interface HistoryKeepers {
-  /** Nothing is held, and all tables have the cluster's retention. */
+  /// Nothing is held, and all tables have the cluster's retention.
   HistoryKeepers NONE = (now, _) -> new KeptHistory(now, Retention.UNIFORM, List.of());
 
   /// Blocks.

@@ -13,7 +13,7 @@ import java.util.List;
 public record KeptHistory(Timestamp knownAt, Retention retention, List<Held> holds) {
   public static final KeySpan CATALOG = new KeySpan(Keys.CATALOG_START, Keys.TABLES_START);
 
-  /** Reads of the spans at {@code at} or later must stay possible. */
+  /// Reads of the spans at `at` or later must stay possible.
   public record Held(List<KeySpan> spans, Timestamp at) {}
 
   /// Returns a copy that ignores retention, for use when a disk is full.
@@ -29,7 +29,7 @@ public record KeptHistory(Timestamp knownAt, Retention retention, List<Held> hol
     return longest.compareTo(clusterTtl) > 0 ? longest : clusterTtl;
   }
 
-  /** The highest garbage collection threshold that a range with this span may get. */
+  /// The highest garbage collection threshold that a range with this span may get.
   public Timestamp oldest(KeySpan span, Duration clusterTtl) {
     Timestamp oldest = knownAt.minusMillis(ttl(span, clusterTtl).toMillis());
     for (Held held : holds) {

@@ -9,10 +9,7 @@ import java.util.List;
 
 /// Calls the [RangeService] of any node, and the local one directly. Implemented in `server`.
 public interface RangeClient {
-  /**
-   * A lost connection or timeout is {@link BatchResult.Ambiguous}; refused connections are
-   * Unavailable.
-   */
+  /// A lost connection or timeout is [BatchResult.Ambiguous]; refused connections are Unavailable.
   BatchResult send(NodeId node, BatchRequest request, Duration timeout);
 
   /// Returns a sender for one batch and its retries.
@@ -22,7 +19,7 @@ public interface RangeClient {
 
   /// Sends one batch and its retries. A node never executes two of them at once.
   interface Tries {
-    /** As {@link RangeClient#send}; may outlast the timeout while the batch makes progress. */
+    /// As [RangeClient#send]; may outlast the timeout while the batch makes progress.
     BatchResult send(NodeId node, BatchRequest request, Duration timeout);
 
     /// Sends a batch that another replica of `range` can take over if the node has lost the lease.
@@ -31,7 +28,7 @@ public interface RangeClient {
       return send(node, request, timeout);
     }
 
-    /** The nodes that did not answer when they were last tried, as far as the client knows. */
+    /// The nodes that did not answer when they were last tried, as far as the client knows.
     default List<NodeId> silentNodes() {
       return List.of();
     }

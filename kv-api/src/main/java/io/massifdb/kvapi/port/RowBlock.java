@@ -41,11 +41,9 @@ public final class RowBlock {
     return values;
   }
 
-  /**
-   * The first row at or above the key; {@link #size} when there is none.
-   *
-   * @param from all rows before it are below the key
-   */
+  /// The first row at or above the key; [#size] when there is none.
+  ///
+  /// @param from all rows before it are below the key
   public int ceiling(byte[] key, int from) {
     return search.ceiling(key, from);
   }
@@ -55,7 +53,7 @@ public final class RowBlock {
     return decoded;
   }
 
-  /** Keeps a decoded form for the next scan; it must be safe for all threads. */
+  /// Keeps a decoded form for the next scan; it must be safe for all threads.
   public void keep(Object form) {
     decoded = form;
   }

@@ -4,15 +4,13 @@ import io.massifdb.kvapi.Key;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs opaque scan programs over visible rows beside the data. Implemented in expression. */
+/// Runs opaque scan programs over visible rows beside the data. Implemented in expression.
 public interface ScanEvaluator {
-  /**
-   * Decodes the program once.
-   *
-   * @param rowLimit 0 means no limit
-   * @param rowByRow {@link Evaluation#accept} must tell at once whether a row passed; otherwise it
-   *     may let all pass, and test them later, many at a time
-   */
+  /// Decodes the program once.
+  ///
+  /// @param rowLimit 0 means no limit
+  /// @param rowByRow [Evaluation#accept] must tell at once whether a row passed; otherwise it may
+  ///   let all pass, and test them later, many at a time
   Evaluation begin(byte[] program, long rowLimit, boolean rowByRow);
 
   /// Runs a write program over one row. The result is deterministic on every node.
@@ -22,7 +20,7 @@ public interface ScanEvaluator {
   ///   do
   RowChange change(byte[] program, byte[] key, byte @Nullable [] value);
 
-  /** The keys of the rows that the output of an index scan refers to; none if it cannot tell. */
+  /// The keys of the rows that the output of an index scan refers to; none if it cannot tell.
   default List<Key> rowKeys(byte[] program, byte[] output) {
     return List.of();
   }
@@ -36,23 +34,17 @@ public interface ScanEvaluator {
     public static final RowChange NONE = new RowChange(false, null, new byte[0]);
   }
 
-  /**
-   * The state of one scan; confined to one thread, whose interrupt may end it with a {@link
-   * java.util.concurrent.CancellationException}.
-   */
+  /// The state of one scan; confined to one thread, whose interrupt may end it with a
+  /// [java.util.concurrent.CancellationException].
   interface Evaluation {
-    /**
-     * Offers the next visible row in scan order; true when it passed the filter, or may pass it.
-     *
-     * @throws ProgramFailure when an expression fails on the row
-     */
+    /// Offers the next visible row in scan order; true when it passed the filter, or may pass it.
+    ///
+    /// @throws ProgramFailure when an expression fails on the row
     boolean accept(byte[] key, byte[] value);
 
-    /**
-     * Offers the rows {@code from} to {@code to}, exclusively, of a block.
-     *
-     * @throws ProgramFailure when an expression fails on a row
-     */
+    /// Offers the rows `from` to `to`, exclusively, of a block.
+    ///
+    /// @throws ProgramFailure when an expression fails on a row
     default void accept(RowBlock rows, int from, int to) {
       for (int row = from; row < to; row++) {
         accept(rows.keys()[row], rows.values()[row]);
@@ -62,14 +54,14 @@ public interface ScanEvaluator {
     /// Returns how many rows have passed. Before [#finish], rows not yet tested are not counted.
     long rows();
 
-    /** About how many bytes {@link #finish} would return now. */
+    /// About how many bytes [#finish] would return now.
     long outputBytes();
 
     /// Returns the encoded rows or the program's result. Outputs can be concatenated.
     byte[] finish();
   }
 
-  /** An SQL error raised by a program; {@code error} is decoded by the gateway. */
+  /// An SQL error raised by a program; `error` is decoded by the gateway.
   final class ProgramFailure extends RuntimeException {
     private final byte[] error;
 

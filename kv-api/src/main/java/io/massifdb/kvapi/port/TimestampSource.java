@@ -3,7 +3,7 @@ package io.massifdb.kvapi.port;
 import io.massifdb.kvapi.Timestamp;
 import java.time.Duration;
 
-/** The oracle as its clients see it (R1, R2). */
+/// The oracle as its clients see it (R1, R2).
 public interface TimestampSource {
   /// Returns a unique timestamp that was requested from the oracle after this call began. Blocks.
   ///

@@ -40,7 +40,7 @@ public interface TransactionStatusSource {
   /// Does not block.
   default void inheritLosses() {}
 
-  /** Throws as {@link #noteLoss} does. */
+  /// Throws as [#noteLoss] does.
   default boolean mayHaveLostLocks(NodeId gateway, TransactionId transaction) {
     return false;
   }

@@ -7,7 +7,7 @@ import java.util.Set;
 /// The deadlock detector as lock tables see it. Its state is kept in memory beside the oracle, and
 /// losing it only delays detection.
 public interface WaitsForSink {
-  /** {@code waiter} waits for {@code holder}. Reported again while the wait lasts. */
+  /// `waiter` waits for `holder`. Reported again while the wait lasts.
   record Edge(TransactionId waiter, TransactionId holder) {}
 
   /// Reports edges and returns their waiters that were chosen as deadlock victims. Blocks briefly.

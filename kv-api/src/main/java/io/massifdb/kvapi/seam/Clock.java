@@ -9,24 +9,20 @@ public interface Clock {
   /// Monotonic nanoseconds from an arbitrary origin, including time spent suspended (scenario F18).
   long monotonicNanos();
 
-  /**
-   * Milliseconds since 1970 as this node believes; may jump. Never part of a correctness argument.
-   */
+  /// Milliseconds since 1970 as this node believes; may jump. Never part of a correctness argument.
   long wallMillis();
 
   void sleep(Duration duration) throws InterruptedException;
 
-  /** Runs {@code action} once after {@code delay}, on a thread of the clock: it must not block. */
+  /// Runs `action` once after `delay`, on a thread of the clock: it must not block.
   Timer schedule(Duration delay, Runnable action);
 
-  /**
-   * Waits for the future at most {@code timeout}; true when it is done (normally or not). The
-   * future itself is not changed.
-   */
+  /// Waits for the future at most `timeout`; true when it is done (normally or not). The future
+  /// itself is not changed.
   boolean await(CompletableFuture<?> future, Duration timeout) throws InterruptedException;
 
   interface Timer {
-    /** Has no effect when the action already started. */
+    /// Has no effect when the action already started.
     void cancel();
   }
 

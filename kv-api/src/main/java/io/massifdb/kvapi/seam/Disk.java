@@ -6,35 +6,31 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * Files below one directory, for the Raft log and small metadata. Names are relative, with '/'
- * between parts. What was not synced may be lost, torn or reordered by a crash; a created or
- * renamed file is there after a crash only if its directory was synced.
- */
+/// Files below one directory, for the Raft log and small metadata. Names are relative, with '/'
+/// between parts. What was not synced may be lost, torn or reordered by a crash; a created or
+/// renamed file is there after a crash only if its directory was synced.
 public interface Disk {
-  /**
-   * Creates (or truncates) a file for appending, with {@code preallocateBytes} of zeroes reserved.
-   */
+  /// Creates (or truncates) a file for appending, with `preallocateBytes` of zeroes reserved.
   AppendFile create(String name, long preallocateBytes) throws IOException;
 
-  /** Opens an existing file for positional writes; keeps its content. */
+  /// Opens an existing file for positional writes; keeps its content.
   AppendFile open(String name) throws IOException;
 
   boolean exists(String name) throws IOException;
 
   byte[] read(String name) throws IOException;
 
-  /** Reads up to {@code length} bytes at {@code offset}; shorter at the end of the file. */
+  /// Reads up to `length` bytes at `offset`; shorter at the end of the file.
   byte[] read(String name, long offset, int length) throws IOException;
 
   long size(String name) throws IOException;
 
-  /** Names in a directory, sorted. */
+  /// Names in a directory, sorted.
   List<String> list(String directory) throws IOException;
 
   void delete(String name) throws IOException;
 
-  /** Atomic replacement of {@code to}. */
+  /// Atomic replacement of `to`.
   void rename(String from, String to) throws IOException;
 
   void syncDirectory(String directory) throws IOException;
@@ -51,16 +47,14 @@ public interface Disk {
     return OptionalLong.empty();
   }
 
-  /**
-   * The size of a disk.
-   *
-   * @param availableBytes what this process can still write
-   */
+  /// The size of a disk.
+  ///
+  /// @param availableBytes what this process can still write
   record Space(long capacityBytes, long availableBytes) {}
 
-  /** An open file. Confined to one writer at a time. */
+  /// An open file. Confined to one writer at a time.
   interface AppendFile extends AutoCloseable {
-    /** Writes all remaining bytes at the position. */
+    /// Writes all remaining bytes at the position.
     void write(long position, ByteBuffer bytes) throws IOException;
 
     byte[] read(long position, int length) throws IOException;

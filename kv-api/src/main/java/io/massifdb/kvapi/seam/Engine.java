@@ -8,33 +8,29 @@ import java.util.function.BiConsumer;
 /// Raft log. A crash may lose batches written since the last [#flush], but only the newest ones,
 /// and atomically across the families.
 public interface Engine extends EngineReader, AutoCloseable {
-  /** Applies all operations atomically and in order. */
+  /// Applies all operations atomically and in order.
   void write(WriteBatch batch);
 
-  /** Makes a file for {@link #ingest}, of at least one entry. */
+  /// Makes a file for [#ingest], of at least one entry.
   byte[] buildFile(FileContent content);
 
-  /**
-   * Adds a file that any node's engine has built to {@code DATA}. The file is durable at once, also
-   * if a crash loses batches that were written before it.
-   */
+  /// Adds a file that any node's engine has built to `DATA`. The file is durable at once, also if a
+  /// crash loses batches that were written before it.
   void ingest(byte[] file);
 
   interface FileContent {
-    /** Gives keys and values in strictly ascending key order. */
+    /// Gives keys and values in strictly ascending key order.
     void writeTo(BiConsumer<byte[], byte[]> sink);
   }
 
-  /** A consistent view; close it. */
+  /// A consistent view; close it.
   Snapshot snapshot();
 
-  /** Makes everything written before the call durable, in all families at one point. */
+  /// Makes everything written before the call durable, in all families at one point.
   void flush();
 
-  /**
-   * Begins a flush and does not wait for it. The engine then compacts dense runs of tombstones
-   * away, which iterators have to step over until then.
-   */
+  /// Begins a flush and does not wait for it. The engine then compacts dense runs of tombstones
+  /// away, which iterators have to step over until then.
   default void startFlush() {}
 
   /// Returns the approximate size of [lower, upper) in `DATA`.
@@ -44,10 +40,10 @@ public interface Engine extends EngineReader, AutoCloseable {
   /// already be deleted. This must not make deleted versions visible again.
   default void dropFiles(byte[] lower, byte[] upper) {}
 
-  /** Rewrites the files of versions in [lower, upper) without what was deleted. Blocks. */
+  /// Rewrites the files of versions in [lower, upper) without what was deleted. Blocks.
   default void compact(byte[] lower, byte[] upper) {}
 
-  /** Empty for an engine that keeps no files. */
+  /// Empty for an engine that keeps no files.
   default Optional<EngineStatistics> statistics() {
     return Optional.empty();
   }

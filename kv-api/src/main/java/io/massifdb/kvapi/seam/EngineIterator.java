@@ -1,11 +1,11 @@
 package io.massifdb.kvapi.seam;
 
-/** Usual use: {@code for (it.seek(k); it.isValid(); it.next())}. */
+/// Usual use: `for (it.seek(k); it.isValid(); it.next())`.
 public interface EngineIterator extends AutoCloseable {
-  /** To the first entry at or after {@code key} within the bounds. */
+  /// To the first entry at or after `key` within the bounds.
   void seek(byte[] key);
 
-  /** To the last entry at or before {@code key} within the bounds. */
+  /// To the last entry at or before `key` within the bounds.
   void seekForPrevious(byte[] key);
 
   void seekToFirst();

@@ -1,14 +1,14 @@
 package io.massifdb.kvapi.seam;
 
-/** The column families. Ids are stable: they are part of the replicated write batch format. */
+/// The column families. Ids are stable: they are part of the replicated write batch format.
 public enum Family {
-  /** Versions of rows and index entries: key + inverted timestamp. */
+  /// Versions of rows and index entries: key + inverted timestamp.
   DATA(1),
-  /** Intents: row key -> transaction, anchor, timestamp, values by sequence. */
+  /// Intents: row key -> transaction, anchor, timestamp, values by sequence.
   INTENT(2),
-  /** Unversioned: range states, applied indexes, transaction records, system area, directory. */
+  /// Unversioned: range states, applied indexes, transaction records, system area, directory.
   META(3),
-  /** Superseded versions and deletions that were moved out of DATA, under the same keys. */
+  /// Superseded versions and deletions that were moved out of DATA, under the same keys.
   HISTORY(4);
 
   private static final Family[] BY_ID = {DATA, INTENT, META, HISTORY};

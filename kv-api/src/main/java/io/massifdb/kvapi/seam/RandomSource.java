@@ -5,15 +5,15 @@ package io.massifdb.kvapi.seam;
 public interface RandomSource {
   long nextLong();
 
-  /** Uniform in [0, bound). */
+  /// Uniform in [0, bound).
   int nextInt(int bound);
 
-  /** Uniform in [0, 1). */
+  /// Uniform in [0, 1).
   double nextDouble();
 
-  /** Bytes fit for keys and nonces in production; deterministic in simulation. */
+  /// Bytes fit for keys and nonces in production; deterministic in simulation.
   void nextBytes(byte[] bytes);
 
-  /** An independent source that depends only on this one's seed and {@code name}. */
+  /// An independent source that depends only on this one's seed and `name`.
   RandomSource split(String name);
 }

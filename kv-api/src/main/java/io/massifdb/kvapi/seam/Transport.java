@@ -4,16 +4,14 @@ import io.massifdb.kvapi.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Messages between nodes: length-framed bytes over one connection per pair of nodes and {@link
- * Lane}. Calls have an answer, sends have none and may be lost; both keep their order within a lane
- * and peer.
- */
+/// Messages between nodes: length-framed bytes over one connection per pair of nodes and [Lane].
+/// Calls have an answer, sends have none and may be lost; both keep their order within a lane and
+/// peer.
 public interface Transport extends AutoCloseable {
-  /** No message or answer is larger: such a call fails at once, and such a send is dropped. */
+  /// No message or answer is larger: such a call fails at once, and such a send is dropped.
   int PAYLOAD_BYTES_MAX = (64 << 20) - 64;
 
-  /** The error for a payload above {@link #PAYLOAD_BYTES_MAX}. */
+  /// The error for a payload above [#PAYLOAD_BYTES_MAX].
   static String tooLarge(byte[] payload) {
     return "a message between nodes is too big: size %d, maximum size %d"
         .formatted(payload.length, PAYLOAD_BYTES_MAX);
@@ -21,18 +19,14 @@ public interface Transport extends AutoCloseable {
 
   NodeId self();
 
-  /** Must be called for all channels before traffic starts. */
+  /// Must be called for all channels before traffic starts.
   void register(Channel channel, Handler handler);
 
-  /**
-   * Completes exceptionally with {@link TransportException} on loss, refusal or after {@code
-   * timeout}. A caller that no longer waits cancels the future.
-   */
+  /// Completes exceptionally with [TransportException] on loss, refusal or after `timeout`. A
+  /// caller that no longer waits cancels the future.
   CompletableFuture<byte[]> call(NodeId to, Channel channel, byte[] payload, Duration timeout);
 
-  /**
-   * Fire and forget; never blocks; dropped when the peer cannot be reached or its queue is full.
-   */
+  /// Fire and forget; never blocks; dropped when the peer cannot be reached or its queue is full.
   void send(NodeId to, Channel channel, byte[] payload);
 
   @Override
@@ -55,7 +49,7 @@ public interface Transport extends AutoCloseable {
     WALL_CLOCK(Lane.RAFT),
     /// Polls and cancels KV calls. It shares their lane, so that it never overtakes them.
     KV_CONTROL(Lane.KV),
-    /** Checksums of replicas, and notices of full disks. */
+    /// Checksums of replicas, and notices of full disks.
     REPAIR(Lane.KV);
 
     private final Lane lane;
@@ -69,19 +63,19 @@ public interface Transport extends AutoCloseable {
     }
   }
 
-  /** Connections are per lane, so that bulk data never delays a heartbeat. */
+  /// Connections are per lane, so that bulk data never delays a heartbeat.
   enum Lane {
     RAFT,
     KV,
     BULK
   }
 
-  /** Receives messages on a transport thread: must not block; long work is spawned. */
+  /// Receives messages on a transport thread: must not block; long work is spawned.
   interface Handler {
     void handle(NodeId from, byte[] payload, Reply reply);
   }
 
-  /** Answers a call once; does nothing for a send. */
+  /// Answers a call once; does nothing for a send.
   interface Reply {
     void ok(byte[] payload);
 

@@ -1,6 +1,6 @@
 package io.massifdb.kvapi.seam;
 
-/** A call got no answer. {@code sent}: the peer may have received it. */
+/// A call got no answer. `sent`: the peer may have received it.
 public final class TransportException extends RuntimeException {
   private final boolean sent;
 

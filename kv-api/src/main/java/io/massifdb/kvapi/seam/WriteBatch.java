@@ -7,11 +7,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An ordered list of puts and deletes over the families. Its encoding is RocksDB's own write batch
- * format (8 bytes sequence, 4 bytes little-endian count, then records with column family ids 1 +
- * ordinal), so that followers hand a replicated batch to the engine without decoding it.
- */
+/// An ordered list of puts and deletes over the families. Its encoding is RocksDB's own write batch
+/// format (8 bytes sequence, 4 bytes little-endian count, then records with column family ids 1 +
+/// ordinal), so that followers hand a replicated batch to the engine without decoding it.
 public final class WriteBatch {
   private static final int HEADER_BYTES = 12;
   private static final int FIRST_BYTES = 256;
@@ -143,7 +141,7 @@ public final class WriteBatch {
     }
   }
 
-  /** Calls the visitor for what each operation on a family touches, without the values. */
+  /// Calls the visitor for what each operation on a family touches, without the values.
   public void forEachSpan(Family family, SpanVisitor visitor) {
     int[] position = {HEADER_BYTES};
     while (position[0] < size) {
@@ -168,7 +166,7 @@ public final class WriteBatch {
     }
   }
 
-  /** Calls the visitor for each put and each single delete, without copying keys or values. */
+  /// Calls the visitor for each put and each single delete, without copying keys or values.
   public void forEachEntry(EntryVisitor visitor) {
     int[] position = {HEADER_BYTES};
     while (position[0] < size) {
@@ -184,11 +182,9 @@ public final class WriteBatch {
     }
   }
 
-  /** Receives views into the batch, which it must not change. */
+  /// Receives views into the batch, which it must not change.
   public interface EntryVisitor {
-    /**
-     * @param value null for a delete
-     */
+    /// @param value null for a delete
     void entry(Family family, ByteBuffer key, @Nullable ByteBuffer value);
   }
 

@@ -6,10 +6,8 @@ import java.util.Locale;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The key of a cluster setting. Its owner declares it as a constant and reads the value with {@link
- * ClusterSettings#get} each time it is needed. Bounds are included. Immutable.
- */
+/// The key of a cluster setting. Its owner declares it as a constant and reads the value with
+/// [ClusterSettings#get] each time it is needed. Bounds are included. Immutable.
 public final class ClusterSetting<T extends Comparable<T>> {
   private record Type<T>(String name, Function<String, T> reader, Function<T, String> writer) {}
 
@@ -50,14 +48,14 @@ public final class ClusterSetting<T extends Comparable<T>> {
     return new ClusterSetting<>(name, type, value, min, max, description);
   }
 
-  /** A number of bytes, written as {@code 64MiB}. */
+  /// A number of bytes, written as `64MiB`.
   public static ClusterSetting<Long> bytes(
       String name, long value, long min, long max, String description) {
     Type<Long> type = new Type<>("size", SettingText::readSize, SettingText::writeSize);
     return new ClusterSetting<>(name, type, value, min, max, description);
   }
 
-  /** Written as {@code 1h30m}. */
+  /// Written as `1h30m`.
   public static ClusterSetting<Duration> duration(
       String name, Duration value, Duration min, Duration max, String description) {
     Type<Duration> type =
@@ -65,7 +63,7 @@ public final class ClusterSetting<T extends Comparable<T>> {
     return new ClusterSetting<>(name, type, value, min, max, description);
   }
 
-  /** One of some words in lower case. */
+  /// One of some words in lower case.
   public static ClusterSetting<String> choice(
       String name, String value, List<String> words, String description) {
     Function<String, String> reader =
@@ -105,9 +103,7 @@ public final class ClusterSetting<T extends Comparable<T>> {
     return description;
   }
 
-  /**
-   * @throws IllegalArgumentException if the text is no value of this type, or out of bounds
-   */
+  /// @throws IllegalArgumentException if the text is no value of this type, or out of bounds
   public T parse(String text) {
     return checked(type.reader().apply(text.strip()));
   }

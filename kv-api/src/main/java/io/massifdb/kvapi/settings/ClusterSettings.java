@@ -10,14 +10,12 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
 
-/**
- * The values of the cluster settings as one node knows them. A value that was set for the cluster
- * wins over the node's own (a flag, a test), and that over the default.
- *
- * <p>Nodes learn of a change some seconds apart, and a node that has just started knows none before
- * {@link #isLoaded}. Work that cannot be undone, such as discarding data, must wait for that.
- * Thread-safe; a read takes no lock.
- */
+/// The values of the cluster settings as one node knows them. A value that was set for the cluster
+/// wins over the node's own (a flag, a test), and that over the default.
+///
+/// Nodes learn of a change some seconds apart, and a node that has just started knows none before
+/// [#isLoaded]. Work that cannot be undone, such as discarding data, must wait for that.
+/// Thread-safe; a read takes no lock.
 public final class ClusterSettings {
   public enum Source {
     DEFAULT,
@@ -31,9 +29,7 @@ public final class ClusterSettings {
   private volatile IntSupplier activeVersion = () -> 0;
   private volatile boolean loaded;
 
-  /**
-   * @param settings those that can be set for the cluster
-   */
+  /// @param settings those that can be set for the cluster
   public ClusterSettings(Collection<ClusterSetting<?>> settings) {
     for (ClusterSetting<?> setting : settings) {
       if (known.put(setting.name(), setting) != null) {
@@ -57,7 +53,7 @@ public final class ClusterSettings {
     return (T) (value != null ? value : own.getOrDefault(setting, setting.defaultValue()));
   }
 
-  /** What was set for the cluster, if anything. */
+  /// What was set for the cluster, if anything.
   @SuppressWarnings("unchecked")
   public <T extends Comparable<T>> Optional<T> stored(ClusterSetting<T> setting) {
     return Optional.ofNullable((T) stored.get(setting));
@@ -70,7 +66,7 @@ public final class ClusterSettings {
     return own.containsKey(setting) ? Source.FLAG : Source.DEFAULT;
   }
 
-  /** Replaces the default on this node. The bounds do not apply, so tests can be quick. */
+  /// Replaces the default on this node. The bounds do not apply, so tests can be quick.
   public <T extends Comparable<T>> void override(ClusterSetting<T> setting, T value) {
     if (value.equals(setting.defaultValue())) {
       own.remove(setting);
@@ -79,7 +75,7 @@ public final class ClusterSettings {
     }
   }
 
-  /** Whether this node may store or send the feature, for modules below the cluster's. */
+  /// Whether this node may store or send the feature, for modules below the cluster's.
   public boolean isActive(FormatFeature feature) {
     return activeVersion.getAsInt() >= feature.version();
   }
@@ -88,7 +84,7 @@ public final class ClusterSettings {
     activeVersion = active;
   }
 
-  /** Whether the node has read the stored values since it started. */
+  /// Whether the node has read the stored values since it started.
   public boolean isLoaded() {
     return loaded;
   }

@@ -9,10 +9,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Values of cluster settings and flags as text. Readers throw {@link IllegalArgumentException} with
- * a message for the user.
- */
+/// Values of cluster settings and flags as text. Readers throw [IllegalArgumentException] with a
+/// message for the user.
 public final class SettingText {
   private static final Pattern PART = Pattern.compile("\\G\\h*([0-9]+(?:\\.[0-9]+)?)\\h*([a-z]+)");
   private static final Pattern SIZE =
@@ -23,7 +21,7 @@ public final class SettingText {
 
   private SettingText() {}
 
-  /** Reads {@code 4h}, {@code 1h30m}, {@code 1.5s}, {@code 5min}, and ISO 8601 as {@code PT4H}. */
+  /// Reads `4h`, `1h30m`, `1.5s`, `5min`, and ISO 8601 as `PT4H`.
   public static Duration readDuration(String text) {
     Duration duration;
     try {
@@ -56,7 +54,7 @@ public final class SettingText {
     return text.isEmpty() ? "0s" : text.toString();
   }
 
-  /** Reads bytes, or a size as {@code 64MiB}. All units are powers of 1024. */
+  /// Reads bytes, or a size as `64MiB`. All units are powers of 1024.
   public static long readSize(String text) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (size.matches()) {

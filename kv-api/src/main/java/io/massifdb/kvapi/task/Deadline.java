@@ -3,7 +3,7 @@ package io.massifdb.kvapi.task;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 
-/** The end of a budget on this node's monotonic clock. Thread-safe. */
+/// The end of a budget on this node's monotonic clock. Thread-safe.
 public final class Deadline {
   private final Clock clock;
   private final long budgetNanos;
@@ -25,7 +25,7 @@ public final class Deadline {
     endNanos = clock.monotonicNanos() + budgetNanos;
   }
 
-  /** Zero when it has passed. */
+  /// Zero when it has passed.
   public Duration remaining() {
     return Duration.ofNanos(Math.max(0, endNanos - clock.monotonicNanos()));
   }

@@ -4,11 +4,9 @@ import io.massifdb.kvapi.trace.Tracer.Recording;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One step of a traced statement. A span from {@link #begin}, {@link #child} or {@link #call} is
- * its thread's current one until that thread closes it. Work that is not traced gets {@link #NONE},
- * and allocates nothing.
- */
+/// One step of a traced statement. A span from [#begin], [#child] or [#call] is its thread's
+/// current one until that thread closes it. Work that is not traced gets [#NONE], and allocates
+/// nothing.
 public final class Span implements AutoCloseable {
   public static final Span NONE = new Span(null, new AtomicInteger(), Role.DETACHED);
 
@@ -41,7 +39,7 @@ public final class Span implements AutoCloseable {
     }
   }
 
-  /** The first span of some work on this node; see {@link Tracer#begin}. */
+  /// The first span of some work on this node; see [Tracer#begin].
   public static Span begin(Tracer tracer, String name, @Nullable TraceParent parent) {
     Recording begun = tracer.begin(name, parent);
     if (begun == null) {
@@ -61,12 +59,12 @@ public final class Span implements AutoCloseable {
     return span == null ? NONE : span;
   }
 
-  /** A step within the current span. */
+  /// A step within the current span.
   public static Span child(String name) {
     return current().below(name, false, Role.NESTED);
   }
 
-  /** As {@link #child}, for a call to another node. */
+  /// As [#child], for a call to another node.
   public static Span call(String name) {
     return current().below(name, true, Role.NESTED);
   }
@@ -82,7 +80,7 @@ public final class Span implements AutoCloseable {
         : new Span(recording.child(name, isCall), children, childRole);
   }
 
-  /** Wraps a task that another thread will run within the current span. */
+  /// Wraps a task that another thread will run within the current span.
   public static Runnable inherit(Runnable task) {
     Span span = current();
     if (!span.isRecording()) {
@@ -99,12 +97,12 @@ public final class Span implements AutoCloseable {
     };
   }
 
-  /** Ask before computing attributes. */
+  /// Ask before computing attributes.
   public boolean isRecording() {
     return recording != null;
   }
 
-  /** What another node needs to continue this span; null for {@link #NONE}. */
+  /// What another node needs to continue this span; null for [#NONE].
   public @Nullable TraceParent context() {
     return recording == null ? null : recording.context();
   }
@@ -127,7 +125,7 @@ public final class Span implements AutoCloseable {
     }
   }
 
-  /** The reason must hold no user data. */
+  /// The reason must hold no user data.
   public void fail(String reason) {
     if (recording != null) {
       recording.fail(reason);

@@ -6,18 +6,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A span as another process knows it: the {@code traceparent} of W3C Trace Context. */
+/// A span as another process knows it: the `traceparent` of W3C Trace Context.
 public record TraceParent(long traceHigh, long traceLow, long span, boolean sampled) {
   public static final int BYTES = 3 * Long.BYTES + 1;
 
-  /** Versions after 00 may add fields. */
+  /// Versions after 00 may add fields.
   private static final Pattern TEXT =
       Pattern.compile(
           "(?!ff)([0-9a-f]{2})-([0-9a-f]{16})([0-9a-f]{16})-([0-9a-f]{16})-([0-9a-f]{2})(-.*)?");
 
   private static final HexFormat HEX = HexFormat.of();
 
-  /** Null if the text is not a valid {@code traceparent}. */
+  /// Null if the text is not a valid `traceparent`.
   public static @Nullable TraceParent parse(String text) {
     Matcher parts = TEXT.matcher(text);
     if (!parts.matches() || (parts.group(1).equals("00") && parts.group(6) != null)) {
@@ -32,7 +32,7 @@ public record TraceParent(long traceHigh, long traceLow, long span, boolean samp
     return (parent.traceHigh | parent.traceLow) == 0 || parent.span == 0 ? null : parent;
   }
 
-  /** Reads {@link #BYTES} bytes. */
+  /// Reads [#BYTES] bytes.
   public static TraceParent decode(ByteBuffer in) {
     return new TraceParent(in.getLong(), in.getLong(), in.getLong(), (in.get() & 1) != 0);
   }

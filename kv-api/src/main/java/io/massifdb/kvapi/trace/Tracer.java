@@ -2,7 +2,7 @@ package io.massifdb.kvapi.trace;
 
 import org.jspecify.annotations.Nullable;
 
-/** Decides which work is traced, and records its spans. Thread-safe; never blocks. */
+/// Decides which work is traced, and records its spans. Thread-safe; never blocks.
 public interface Tracer extends AutoCloseable {
   Tracer OFF =
       new Tracer() {
@@ -31,13 +31,11 @@ public interface Tracer extends AutoCloseable {
   @Override
   default void close() {}
 
-  /** A span that has begun. Thread-safe. */
+  /// A span that has begun. Thread-safe.
   interface Recording {
     TraceParent context();
 
-    /**
-     * @param isCall the span stands for a call to another node
-     */
+    /// @param isCall the span stands for a call to another node
     Recording child(String name, boolean isCall);
 
     void rename(String name);

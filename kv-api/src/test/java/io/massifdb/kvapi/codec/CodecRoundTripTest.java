@@ -64,7 +64,7 @@ class CodecRoundTripTest {
         .isInstanceOf(MalformedMessageException.class);
   }
 
-  /** Records with arrays have no useful equals: compared field by field. */
+  /// Records with arrays have no useful equals: compared field by field.
   private static void same(Object expected, Object actual) {
     assertThat(actual).usingRecursiveComparison().withStrictTypeChecking().isEqualTo(expected);
   }

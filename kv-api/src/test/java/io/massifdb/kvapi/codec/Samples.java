@@ -41,7 +41,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Random values of every case, from one seed. */
+/// Random values of every case, from one seed.
 final class Samples {
   private final Random random;
 
@@ -350,6 +350,8 @@ final class Samples {
   }
 
   private RowOutcome fate() {
-    return random.nextBoolean() ? new RowOutcome.Moved(key()) : oneOf(List.of(RowOutcome.Gone.values()));
+    return random.nextBoolean()
+        ? new RowOutcome.Moved(key())
+        : oneOf(List.of(RowOutcome.Gone.values()));
   }
 }

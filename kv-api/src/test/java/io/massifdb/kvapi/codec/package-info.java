@@ -1,4 +1,4 @@
-/** Round trips of every case of the contract. */
+/// Round trips of every case of the contract.
 @NullMarked
 package io.massifdb.kvapi.codec;
 

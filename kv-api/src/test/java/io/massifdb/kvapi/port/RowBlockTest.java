@@ -25,7 +25,7 @@ class RowBlockTest {
     }
   }
 
-  /** Few different bytes give shared prefixes, equal abbreviations and uneven distances. */
+  /// Few different bytes give shared prefixes, equal abbreviations and uneven distances.
   @Test
   void findsWhatComparingEveryKeyFinds() {
     SplittableRandom random = new SplittableRandom(1);

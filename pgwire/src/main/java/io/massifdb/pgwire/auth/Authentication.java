@@ -2,12 +2,10 @@ package io.massifdb.pgwire.auth;
 
 /// How a connection's user was authenticated. The session derives its rights from this alone.
 public sealed interface Authentication {
-  /** The server trusts every user, also one for whom there is no role. */
+  /// The server trusts every user, also one for whom there is no role.
   record Trust() implements Authentication {}
 
-  /**
-   * The client proved that it knows the password behind this stored verifier. The verifier is
-   * salted, so it also tells a role from a later one of the same name.
-   */
+  /// The client proved that it knows the password behind this stored verifier. The verifier is
+  /// salted, so it also tells a role from a later one of the same name.
   record Password(String verifier) implements Authentication {}
 }

@@ -7,7 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
-/** PostgreSQL's older password hash, which arrives with dumps of roles. */
+/// PostgreSQL's older password hash, which arrives with dumps of roles.
 public final class Md5Password {
   private static final String PREFIX = "md5";
   private static final Pattern TEXT = Pattern.compile("md5[0-9a-f]{32}");
@@ -22,7 +22,7 @@ public final class Md5Password {
     return digest(password, user.getBytes(UTF_8));
   }
 
-  /** The content of the password message from a client that knows the password. */
+  /// The content of the password message from a client that knows the password.
   public static byte[] response(String hash, byte[] salt) {
     return (digest(hash.substring(PREFIX.length()), salt) + '\0').getBytes(UTF_8);
   }

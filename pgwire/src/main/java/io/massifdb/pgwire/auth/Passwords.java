@@ -6,21 +6,19 @@ import java.security.MessageDigest;
 import java.text.Normalizer;
 import org.jspecify.annotations.Nullable;
 
-/** Turns passwords into what the catalog stores, and checks them against it. */
+/// Turns passwords into what the catalog stores, and checks them against it.
 public final class Passwords {
   public static final int SALT_BYTES = 16;
 
-  /** A user chooses the iterations of a verifier; the server computes no more than these. */
+  /// A user chooses the iterations of a verifier; the server computes no more than these.
   private static final int ITERATIONS_MAX = 1_000_000;
 
   private Passwords() {}
 
-  /**
-   * The SCRAM verifier of a password. As in PostgreSQL, a text that already is a SCRAM verifier or
-   * an MD5 hash is kept.
-   *
-   * @param salt fresh random bytes
-   */
+  /// The SCRAM verifier of a password. As in PostgreSQL, a text that already is a SCRAM verifier or
+  /// an MD5 hash is kept.
+  ///
+  /// @param salt fresh random bytes
   public static String verifier(String password, byte[] salt) {
     return isMd5(password) || ScramVerifier.parse(password).isPresent()
         ? password
@@ -31,7 +29,7 @@ public final class Passwords {
     return stored != null && Md5Password.isHash(stored);
   }
 
-  /** Whether the text of a PASSWORD clause is the empty password, in clear or hashed. */
+  /// Whether the text of a PASSWORD clause is the empty password, in clear or hashed.
   public static boolean isEmpty(String text, String user) {
     return text.isEmpty()
         || ((isMd5(text) || ScramVerifier.parse(text).isPresent()) && matches(text, user, ""));

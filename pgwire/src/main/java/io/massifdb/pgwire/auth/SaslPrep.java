@@ -4,10 +4,8 @@ import com.ongres.stringprep.Tables;
 import java.text.Normalizer;
 import java.util.Arrays;
 
-/**
- * SASLprep (RFC 4013) as PostgreSQL and libpq apply it: they look for prohibited characters before
- * normalising, and use a password that breaks the rules unchanged.
- */
+/// SASLprep (RFC 4013) as PostgreSQL and libpq apply it: they look for prohibited characters before
+/// normalising, and use a password that breaks the rules unchanged.
 final class SaslPrep {
   private SaslPrep() {}
 

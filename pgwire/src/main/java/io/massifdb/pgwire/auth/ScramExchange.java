@@ -13,11 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The server's side of one SCRAM-SHA-256 exchange, with or without channel binding: client-first,
- * server-first, client-final, server-final. Pure. A user without a verifier goes through the same
- * messages with a mock one and fails at the end.
- */
+/// The server's side of one SCRAM-SHA-256 exchange, with or without channel binding: client-first,
+/// server-first, client-final, server-final. Pure. A user without a verifier goes through the same
+/// messages with a mock one and fails at the end.
 public final class ScramExchange {
   static final String MECHANISM = "SCRAM-SHA-256";
   static final String BOUND_MECHANISM = "SCRAM-SHA-256-PLUS";
@@ -30,14 +28,12 @@ public final class ScramExchange {
   private String serverFirst = "";
   private String nonce = "";
 
-  /** What the attribute {@code c} of the client-final message must be. */
+  /// What the attribute `c` of the client-final message must be.
   private String expectedBinding = "";
 
-  /**
-   * @param known false when the user does not exist or has no password
-   * @param serverNonce printable random text without comma
-   * @param channelBinding null when the connection has none
-   */
+  /// @param known false when the user does not exist or has no password
+  /// @param serverNonce printable random text without comma
+  /// @param channelBinding null when the connection has none
   public ScramExchange(
       ScramVerifier verifier, boolean known, String serverNonce, byte @Nullable [] channelBinding) {
     this.verifier = verifier;
@@ -51,7 +47,7 @@ public final class ScramExchange {
     return channelBinding == null ? List.of(MECHANISM) : List.of(BOUND_MECHANISM, MECHANISM);
   }
 
-  /** Takes the client-first message, gives the server-first message. */
+  /// Takes the client-first message, gives the server-first message.
   public String first(String mechanism, String clientFirst) {
     String[] parts = clientFirst.split(",", 3);
     if (parts.length < 3) {
@@ -92,7 +88,7 @@ public final class ScramExchange {
     return new byte[0];
   }
 
-  /** Takes the client-final message, gives the server-final message if the proof is right. */
+  /// Takes the client-final message, gives the server-final message if the proof is right.
   public Optional<String> last(String clientFinal) {
     Map<Character, String> attributes = attributes(clientFinal);
     int proofAt = clientFinal.lastIndexOf(",p=");

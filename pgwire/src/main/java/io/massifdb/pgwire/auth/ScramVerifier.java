@@ -13,11 +13,9 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * What is stored of a password (RFC 5802, RFC 7677): enough to check it, not enough to log in with.
- * Text form as PostgreSQL's: {@code SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey}, parts in
- * base 64.
- */
+/// What is stored of a password (RFC 5802, RFC 7677): enough to check it, not enough to log in
+/// with. Text form as PostgreSQL's: `SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`, parts in
+/// base 64.
 public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
   static final int ITERATIONS = 4096;
   private static final int KEY_BYTES = 32;
@@ -29,7 +27,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
     return derive(SaslPrep.prepare(password), salt, ITERATIONS);
   }
 
-  /** Stands in for the verifier of a user who has none; no password matches it. */
+  /// Stands in for the verifier of a user who has none; no password matches it.
   public static ScramVerifier mock(byte[] salt) {
     return new ScramVerifier(ITERATIONS, salt, new byte[KEY_BYTES], new byte[KEY_BYTES]);
   }
@@ -41,7 +39,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
         iterations, salt, sha256(clientKey), hmac(salted, "Server Key".getBytes(UTF_8)));
   }
 
-  /** Empty unless every part is well-formed. */
+  /// Empty unless every part is well-formed.
   public static Optional<ScramVerifier> parse(String text) {
     Matcher matcher = TEXT.matcher(text);
     if (!matcher.matches()) {
@@ -62,7 +60,7 @@ public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[
     }
   }
 
-  /** Whether this was derived from the prepared password. */
+  /// Whether this was derived from the prepared password.
   boolean isOf(String prepared) {
     return MessageDigest.isEqual(derive(prepared, salt, iterations).storedKey, storedKey);
   }

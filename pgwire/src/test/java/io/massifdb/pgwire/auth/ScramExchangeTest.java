@@ -9,7 +9,7 @@ import java.util.Base64;
 import org.junit.jupiter.api.Test;
 
 class ScramExchangeTest {
-  /** The example of RFC 7677, section 3. */
+  /// The example of RFC 7677, section 3.
   private static final byte[] SALT = Base64.getDecoder().decode("W22ZaJ0SNY7soEsUEjb6gQ==");
 
   private static final String CLIENT_FIRST = "n,,n=user,r=rOprNGfwEbeRWgbNEkqO";
@@ -71,7 +71,7 @@ class ScramExchangeTest {
         .hasMessage("SCRAM channel binding check failed");
   }
 
-  /** The examples of RFC 4013, and passwords that break its rules and stay as they are. */
+  /// The examples of RFC 4013, and passwords that break its rules and stay as they are.
   @Test
   void passwordsArePreparedAsPostgresDoes() {
     assertThat(SaslPrep.prepare("I\u00adX")).isEqualTo("IX");

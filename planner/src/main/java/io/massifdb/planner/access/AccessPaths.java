@@ -270,7 +270,8 @@ public final class AccessPaths {
       return best;
     }
     double all = estimator.spanRows(read.table().primary(), SpanTemplate.ALL);
-    double share = CardinalityEstimator.combinedSelectivity(Each.map(two, path -> path.entries() / all));
+    double share =
+        CardinalityEstimator.combinedSelectivity(Each.map(two, path -> path.entries() / all));
     return combinedOr(best, read, SetOperation.Kind.INTERSECT, two, all * share);
   }
 

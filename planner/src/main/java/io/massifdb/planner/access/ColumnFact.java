@@ -146,7 +146,6 @@ record ColumnFact(int column, ColumnSpan span, boolean exact, Expression conjunc
         : new ColumnFact(column.index(), span, false, call);
   }
 
-
   /// Returns the column inside `operand` if `bound` can bound an index on it, else null.
   private static @Nullable Column column(Expression operand, Expression bound) {
     if (ExpressionTree.hasColumns(bound) || ExpressionTree.isVolatile(bound)) {

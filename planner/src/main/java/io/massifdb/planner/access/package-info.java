@@ -1,4 +1,4 @@
-/** Chooses the index and the spans by which a table is read. Start at {@link AccessPaths}. */
+/// Chooses the index and the spans by which a table is read. Start at [AccessPaths].
 @NullMarked
 package io.massifdb.planner.access;
 

@@ -1,4 +1,4 @@
-/** The planner's own logical nodes, and the questions about algebra that rules share. */
+/// The planner's own logical nodes, and the questions about algebra that rules share.
 @NullMarked
 package io.massifdb.planner.algebra;
 

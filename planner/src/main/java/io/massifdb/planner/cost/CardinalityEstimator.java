@@ -113,7 +113,9 @@ public final class CardinalityEstimator {
                   / (append.single() ? Math.max(1, append.inputs().size()) : 1));
       case Apply apply ->
           rows(apply.left())
-              * (apply.kind().outputsBothSides() ? Math.max(1, rows(apply.right())) : UNKNOWN_SHARE);
+              * (apply.kind().outputsBothSides()
+                  ? Math.max(1, rows(apply.right()))
+                  : UNKNOWN_SHARE);
       case SetOperation operation when operation.kind() == SetOperation.Kind.INTERSECT ->
           operation.inputs().stream().mapToDouble(this::rows).min().orElseThrow();
       case SetOperation operation when operation.kind() == SetOperation.Kind.EXCEPT ->
@@ -123,7 +125,6 @@ public final class CardinalityEstimator {
           plan.children().isEmpty() ? 100 : plan.children().stream().mapToDouble(this::rows).sum();
     };
   }
-
 
   double rowsWithoutLimit(IndexScan scan) {
     double entries = spanRows(scan.index(), scan.spans());
@@ -184,7 +185,6 @@ public final class CardinalityEstimator {
             ? origins.column(join.left(), column)
             : origins.column(join.right(), column - width);
   }
-
 
   /// Returns the number of index entries in the spans.
   public double spanRows(IndexLayout index, SpanTemplate spans) {
@@ -288,7 +288,6 @@ public final class CardinalityEstimator {
     return Math.min(rows, Peeking.count(limit, UNKNOWN_LIMIT));
   }
 
-
   private double groups(Aggregate aggregate) {
     if (aggregate.input() instanceof PartialAggregate partial) {
       return groups(partial);
@@ -330,7 +329,6 @@ public final class CardinalityEstimator {
     }
     return Math.clamp(groups, 1, Math.max(1, rows));
   }
-
 
   private double joinRows(HashJoin join) {
     return joinRows(join, join.kind(), join.leftKeys(), join.rightKeys(), join.condition());

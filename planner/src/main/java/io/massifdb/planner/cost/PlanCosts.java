@@ -151,7 +151,9 @@ public final class PlanCosts {
   private Cost apply(Apply apply) {
     Cost right = of(apply.right());
     double run =
-        apply.kind().outputsBothSides() ? right.total() : right.until(CAUTION / rows(apply.right()));
+        apply.kind().outputsBothSides()
+            ? right.total()
+            : right.until(CAUTION / rows(apply.right()));
     return of(apply.left()).plus(right.startup(), rows(apply.left()) * run - right.startup());
   }
 

@@ -209,7 +209,6 @@ public final class Selectivity {
     return Math.min(statistics(operand) == null ? LIST_MAX : 1, span(operand, values));
   }
 
-
   /// Returns the share of an index's entries that match one span per leading key column.
   ///
   /// @param types the types of the key columns

@@ -1,4 +1,4 @@
-/** Estimates rows ({@link CardinalityEstimator}) and the cost of joins ({@link JoinCosts}). */
+/// Estimates rows ([CardinalityEstimator]) and the cost of joins ([JoinCosts]).
 @NullMarked
 package io.massifdb.planner.cost;
 

@@ -1,4 +1,4 @@
-/** Rules that replace sub-queries by joins, or by evaluation for each outer row. */
+/// Rules that replace sub-queries by joins, or by evaluation for each outer row.
 @NullMarked
 package io.massifdb.planner.decorrelate;
 

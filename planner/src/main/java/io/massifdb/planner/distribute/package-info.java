@@ -1,4 +1,4 @@
-/** Moves filters, joins and aggregation from the gateway to the nodes that hold the data. */
+/// Moves filters, joins and aggregation from the gateway to the nodes that hold the data.
 @NullMarked
 package io.massifdb.planner.distribute;
 

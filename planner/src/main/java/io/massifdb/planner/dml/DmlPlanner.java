@@ -155,7 +155,6 @@ public final class DmlPlanner {
     return table.columns().size() + (key.isEmpty() ? 0 : key.getFirst());
   }
 
-
   private PhysicalPlan oldRows(BoundQuery query, TableDescriptor descriptor, TableLayout table) {
     List<Integer> ids = descriptor.publicColumns().stream().map(ColumnDescriptor::id).toList();
     return oldRows(queries.plan(query), table, ids, query.columns().size() - ids.size());
@@ -224,7 +223,6 @@ public final class DmlPlanner {
         null,
         Locking.TO_WRITE);
   }
-
 
   /// The output of RETURNING; empty without the clause.
   private record Returning(List<OutputColumn> columns, @Nullable List<Expression> expressions) {}
@@ -313,7 +311,6 @@ public final class DmlPlanner {
   private static boolean updates(@Nullable ConflictClause clause) {
     return clause != null && clause.update() != null;
   }
-
 
   private @Nullable Conflict conflict(
       @Nullable ConflictClause clause, TableDescriptor descriptor, TableLayout table) {

@@ -1,4 +1,4 @@
-/** Plans INSERT, UPDATE, DELETE and MERGE, with their conflicts and foreign keys. */
+/// Plans INSERT, UPDATE, DELETE and MERGE, with their conflicts and foreign keys.
 @NullMarked
 package io.massifdb.planner.dml;
 

@@ -31,7 +31,7 @@ final class OrderAnalysis {
   private boolean orderMatters;
 
   /// @param perRow the effect of the calls that a node makes when it is asked for another row
-  ///   @param total also includes the calls that it makes before its first row
+  /// @param total also includes the calls that it makes before its first row
   private record Effects(Effect perRow, Effect total) {
     static final Effects NONE = new Effects(Effect.NONE, Effect.NONE);
   }

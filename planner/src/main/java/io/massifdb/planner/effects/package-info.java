@@ -1,6 +1,4 @@
-/**
- * Decides which nodes of a plan work row by row, so that side effects come in PostgreSQL's order.
- */
+/// Decides which nodes of a plan work row by row, so that side effects come in PostgreSQL's order.
 @NullMarked
 package io.massifdb.planner.effects;
 

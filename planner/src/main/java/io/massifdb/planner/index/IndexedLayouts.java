@@ -46,7 +46,8 @@ public final class IndexedLayouts {
       // A rewrite hides the indexes while it fills the column.
       boolean forAllRows =
           stored
-              && (table.indexes().isEmpty() || !OlderNodes.allSupport(FormatFeature.COMPUTED_INDEX_KEYS));
+              && (table.indexes().isEmpty()
+                  || !OlderNodes.allSupport(FormatFeature.COMPUTED_INDEX_KEYS));
       expressions.add(
           new IndexExpression(
               layout.ordinal(column.id()),

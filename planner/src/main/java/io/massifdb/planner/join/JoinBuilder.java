@@ -107,7 +107,8 @@ public final class JoinBuilder {
   /// Plans a semi join as an inner join driven by the distinct keys of its right side, so that they
   /// can probe an index of the left side. Returns null unless the conditions are equalities with
   /// columns.
-  private @Nullable Piece drivenByRight(Piece left, Piece right, Conditions conditions, double rows) {
+  private @Nullable Piece drivenByRight(
+      Piece left, Piece right, Conditions conditions, double rows) {
     if (!conditions.rest().isEmpty()
         || !Each.all(conditions.equalities(), it -> it.right() instanceof Expression.Column)) {
       return null;
@@ -457,7 +458,6 @@ public final class JoinBuilder {
     }
     return new Piece(new PhysicalPlan.Values(columns, List.of()), positions, 0);
   }
-
 
   /// @param always whether to look up even if a join in memory is cheaper for all rows
   private @Nullable Piece lookup(

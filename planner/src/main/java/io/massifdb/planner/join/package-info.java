@@ -1,4 +1,4 @@
-/** Chooses the order ({@link JoinOrder}) and the algorithms ({@link JoinBuilder}) of joins. */
+/// Chooses the order ([JoinOrder]) and the algorithms ([JoinBuilder]) of joins.
 @NullMarked
 package io.massifdb.planner.join;
 

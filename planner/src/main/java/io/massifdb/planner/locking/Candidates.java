@@ -31,7 +31,7 @@ import org.apache.calcite.rex.RexShuttle;
 /// row that changed before it was locked.
 ///
 /// @param rows finds the rows without locking them, and also delivers the columns of the pins
-///   @param shown the indexes of the part's own columns in `rows` @param retest the same part over
+/// @param shown the indexes of the part's own columns in `rows` @param retest the same part over
 ///   one row of each table
 record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<PinnedRow> pins) {
   /// The context of a part.

@@ -1,4 +1,4 @@
-/** Keys and estimates of logical nodes, behind Calcite's {@code RelMetadataQuery}. */
+/// Keys and estimates of logical nodes, behind Calcite's `RelMetadataQuery`.
 @NullMarked
 package io.massifdb.planner.metadata;
 

@@ -1,4 +1,4 @@
-/** Runs the rules in named phases. {@link Phases} lists them. */
+/// Runs the rules in named phases. [Phases] lists them.
 @NullMarked
 package io.massifdb.planner.phase;
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// estimate.
 ///
 /// @param keys empty if any rows will do @param limit references no columns; nor does the offset
-///   @param count the estimated number of rows that will be requested, including skipped ones
+/// @param count the estimated number of rows that will be requested, including skipped ones
 public record FirstRows(
     List<Key> keys, @Nullable Expression limit, @Nullable Expression offset, double count) {
   public record Key(Expression value, boolean descending, boolean nullsFirst) {

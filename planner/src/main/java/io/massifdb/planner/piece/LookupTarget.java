@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// A table read that a join could replace by key lookups.
 ///
 /// @param ordinals maps each column, numbered as in the enclosing node, to its ordinal in the table
-///   @param scanCost the cost of the full read
+/// @param scanCost the cost of the full read
 public record LookupTarget(TableRead read, SortedMap<Integer, Integer> ordinals, double scanCost) {
   public LookupTarget {
     ordinals = Collections.unmodifiableSortedMap(new TreeMap<>(ordinals));

@@ -7,8 +7,9 @@ import org.jspecify.annotations.Nullable;
 /// The `ON CONFLICT` clause of an INSERT.
 ///
 /// @param arbiters ids of the indexes whose conflicts are handled; empty means all, unless
-///   `meetsDeferrableKey` @param meetsDeferrableKey whether a deferrable key follows the arbiters.
-///   Such a key cannot tell yet whether a row conflicts, so a row that passes the arbiters fails
+///   `meetsDeferrableKey`
+/// @param meetsDeferrableKey whether a deferrable key follows the arbiters. Such a key cannot tell
+///   yet whether a row conflicts, so a row that passes the arbiters fails
 public record Conflict(List<Integer> arbiters, boolean meetsDeferrableKey, Action action) {
   /// The correlation by which a [Query] sees `old table row ++ excluded table row`.
   public static final int ROW = -1;

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// A table whose rows [PhysicalPlan.LockRows] locks.
 ///
 /// @param storedIn computes, over the input, the id of the table or partition that holds the row
-///   @param stores keyed by that id @param condition selects, over the input, the rows to lock;
-///   null for all @param outerRow the number of the [Retest.OuterRow] that takes the newest version
-///   @param optional whether an outer join continues without a deleted row
+/// @param stores keyed by that id @param condition selects, over the input, the rows to lock; null
+///   for all @param outerRow the number of the [Retest.OuterRow] that takes the newest version
+/// @param optional whether an outer join continues without a deleted row
 public record LockedTable(
     String name,
     Locking locking,

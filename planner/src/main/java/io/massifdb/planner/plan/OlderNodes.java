@@ -30,7 +30,8 @@ public final class OlderNodes {
   }
 
   static boolean allow(Expression expression) {
-    return allSupport(NEWEST) || !ExpressionTree.any(expression, node -> !allSupport(feature(node)));
+    return allSupport(NEWEST)
+        || !ExpressionTree.any(expression, node -> !allSupport(feature(node)));
   }
 
   /// Whether the plan that is being made may send rows of these types to other nodes.

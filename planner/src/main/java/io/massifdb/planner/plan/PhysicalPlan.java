@@ -429,7 +429,9 @@ public sealed interface PhysicalPlan {
 
     /// Whether the first entry of a key is enough to decide an input row.
     public boolean needsOnePartner() {
-      return !kind.outputsBothSides() && condition == null && entries.locking().equals(Locking.NONE);
+      return !kind.outputsBothSides()
+          && condition == null
+          && entries.locking().equals(Locking.NONE);
     }
   }
 

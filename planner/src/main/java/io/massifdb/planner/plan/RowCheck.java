@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// A condition over a new table row, which must not be false.
 ///
 /// @param name the name of the constraint or view; for a policy or a routed row, the error message
-///   @param query null unless the condition has subqueries; then the query decides, and `condition`
+/// @param query null unless the condition has subqueries; then the query decides, and `condition`
 ///   is the constant false
 public record RowCheck(String name, Expression condition, CheckKind kind, @Nullable Query query) {
   /// Reads new rows as the stored rows [#ROWS], and delivers those that fail.

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /// The work that a write must do besides storing rows and enforcing foreign keys.
 ///
 /// @param triggers the triggers that may fire, in name order @param rowType the type of OLD and NEW
-///   @param ofView whether nothing is stored, and INSTEAD OF triggers do the work @param keys the
+/// @param ofView whether nothing is stored, and INSTEAD OF triggers do the work @param keys the
 ///   deferrable keys whose values may change
 public record WriteDuties(
     List<PlannedTrigger> triggers, SqlType rowType, boolean ofView, List<DeferrableKey> keys) {

@@ -1,4 +1,4 @@
-/** Rules over joins, sorts and projections, and {@link RewriteRule}, the base of all ours. */
+/// Rules over joins, sorts and projections, and [RewriteRule], the base of all ours.
 @NullMarked
 package io.massifdb.planner.rule;
 

@@ -9,7 +9,7 @@ import java.util.List;
 /// @param nullFraction the share of rows that are NULL @param distinct the number of distinct
 ///   non-NULL values @param correlation between the values and the order of the primary key, -1 to
 ///   1 @param common the most common values, most frequent first; all values if there are few
-///   @param bounds ascending bounds of an equi-depth histogram of the other values; empty if there
+/// @param bounds ascending bounds of an equi-depth histogram of the other values; empty if there
 ///   are none
 public record ColumnStatistics(
     double nullFraction,

@@ -346,7 +346,6 @@ final class RelTranslator implements JoinInput.Translator {
         ExpressionTree.conjuncts(ConstantFolder.fold(rex.translate(condition, types))));
   }
 
-
   private Piece project(
       Project project,
       SortedSet<Integer> asked,
@@ -539,7 +538,6 @@ final class RelTranslator implements JoinInput.Translator {
         seed.rows() * 10);
   }
 
-
   private Piece sort(
       org.apache.calcite.rel.core.Sort sort,
       SortedSet<Integer> needed,
@@ -593,7 +591,6 @@ final class RelTranslator implements JoinInput.Translator {
   private Expression count(RexNode node) {
     return ConstantFolder.fold(Calls.castKind(rex.translate(node, List.of()), SqlType.INT8));
   }
-
 
   private static Piece values(Values values) {
     List<SqlType> types = RelTypes.types(values);

@@ -1,4 +1,4 @@
-/** Translates Calcite's algebra and expressions into plan nodes. Start at {@link RelTranslator}. */
+/// Translates Calcite's algebra and expressions into plan nodes. Start at [RelTranslator].
 @NullMarked
 package io.massifdb.planner.translate;
 

@@ -7,14 +7,14 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a leader commits is durable at a majority at that moment. */
+/// What a leader commits is durable at a majority at that moment.
 public final class CommitDurability {
   private final Durable durable;
   private final Map<Long, Seen> lastSeen = new HashMap<>();
 
-  /** Tells what the disks hold. */
+  /// Tells what the disks hold.
   public interface Durable {
-    /** Whether the member's disk has the entry, or had it compacted, or was lost altogether. */
+    /// Whether the member's disk has the entry, or had it compacted, or was lost altogether.
     boolean holds(long member, long index, long term);
   }
 
@@ -24,7 +24,7 @@ public final class CommitDurability {
     this.durable = durable;
   }
 
-  /** Looks at a member. */
+  /// Looks at a member.
   public void check(RaftNode node) {
     if (node.role() != Role.LEADER) {
       lastSeen.remove(node.id());
@@ -42,7 +42,7 @@ public final class CommitDurability {
     }
   }
 
-  /** The entries may have been counted before or after a change that was applied just now. */
+  /// The entries may have been counted before or after a change that was applied just now.
   private boolean holds(RaftNode node, @Nullable Seen counted) {
     long index = node.commitIndex();
     long term = node.termOf(index);

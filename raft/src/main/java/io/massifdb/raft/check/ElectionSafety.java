@@ -5,11 +5,11 @@ import io.massifdb.raft.Role;
 import java.util.HashMap;
 import java.util.Map;
 
-/** At most one leader is elected in a term. */
+/// At most one leader is elected in a term.
 public final class ElectionSafety {
   private final Map<Long, Long> leaderByTerm = new HashMap<>();
 
-  /** Looks at a member. */
+  /// Looks at a member.
   public void check(RaftNode node) {
     if (node.role() != Role.LEADER) {
       return;

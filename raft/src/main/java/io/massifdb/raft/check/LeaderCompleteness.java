@@ -6,14 +6,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** An entry that was committed in a term is in the log of every leader of a later term. */
+/// An entry that was committed in a term is in the log of every leader of a later term.
 public final class LeaderCompleteness {
-  /** The term of each committed entry, and the lowest term in which it was seen committed. */
+  /// The term of each committed entry, and the lowest term in which it was seen committed.
   private final TreeMap<Long, Committed> committed = new TreeMap<>();
 
   private final Map<Long, Long> seenUpTo = new HashMap<>();
 
-  /** The leaders whose logs were looked at as a whole; a leader's log only grows. */
+  /// The leaders whose logs were looked at as a whole; a leader's log only grows.
   private final Map<Long, Leader> leaders = new HashMap<>();
 
   private record Committed(long term, long knownInTerm) {}
@@ -24,7 +24,7 @@ public final class LeaderCompleteness {
     }
   }
 
-  /** Looks at a member. */
+  /// Looks at a member.
   public void check(RaftNode node) {
     recordCommits(node);
     if (node.role() != Role.LEADER) {
@@ -39,7 +39,7 @@ public final class LeaderCompleteness {
     }
   }
 
-  /** A member is not there any more. */
+  /// A member is not there any more.
   public void stopped(long id) {
     leaders.remove(id);
     seenUpTo.remove(id);

@@ -6,20 +6,18 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * If two logs have an entry of the same index and term, they are equal up to there. That is to say:
- * whatever log an entry is found in, the same entry stands before it. Each entry is looked at once
- * per log that it gets into.
- */
+/// If two logs have an entry of the same index and term, they are equal up to there. That is to
+/// say: whatever log an entry is found in, the same entry stands before it. Each entry is looked at
+/// once per log that it gets into.
 public final class LogMatching {
   private final Map<Position, Long> termBefore = new HashMap<>();
 
-  /** The terms of each member's log as last seen, by index. */
+  /// The terms of each member's log as last seen, by index.
   private final Map<Long, TreeMap<Long, Long>> seen = new HashMap<>();
 
   private record Position(long index, long term) {}
 
-  /** Looks at a member; entries that were there before are not looked at again. */
+  /// Looks at a member; entries that were there before are not looked at again.
   public void check(RaftNode node) {
     TreeMap<Long, Long> known = seen.computeIfAbsent(node.id(), _ -> new TreeMap<>());
     long first = node.firstIndex();
@@ -52,7 +50,7 @@ public final class LogMatching {
     }
   }
 
-  /** The member's log may have changed without being looked at. */
+  /// The member's log may have changed without being looked at.
   public void restarted(long id) {
     seen.remove(id);
   }

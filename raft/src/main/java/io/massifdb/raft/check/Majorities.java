@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/**
- * Who decides in a configuration, counted in the plainest way: what watches the core must not use
- * the arithmetic of the core.
- */
+/// Who decides in a configuration, counted in the plainest way: what watches the core must not use
+/// the arithmetic of the core.
 final class Majorities {
   private Majorities() {}
 
@@ -20,7 +18,7 @@ final class Majorities {
     return voters.isEmpty() || voters.stream().filter(agrees::test).count() * 2 > voters.size();
   }
 
-  /** Whether two groups of nodes without a common one could decide, one in each configuration. */
+  /// Whether two groups of nodes without a common one could decide, one in each configuration.
   static boolean canDecideApart(ConfigurationState one, ConfigurationState other) {
     TreeSet<Long> union = new TreeSet<>(one.voters());
     union.addAll(one.votersOutgoing());

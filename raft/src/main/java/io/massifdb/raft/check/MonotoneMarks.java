@@ -4,16 +4,14 @@ import io.massifdb.raft.RaftNode;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Term, commit index and applied index of a member never fall, apart from what a restart may lose;
- * and nothing is applied that is not committed. What is committed stays in the log.
- */
+/// Term, commit index and applied index of a member never fall, apart from what a restart may lose;
+/// and nothing is applied that is not committed. What is committed stays in the log.
 public final class MonotoneMarks {
   private final Map<Long, Marks> last = new HashMap<>();
 
   private record Marks(long term, long commit, long applied) {}
 
-  /** Looks at a member. */
+  /// Looks at a member.
   public void check(RaftNode node) {
     Marks now = new Marks(node.term(), node.commitIndex(), node.appliedIndex());
     Marks before = last.put(node.id(), now);
@@ -29,7 +27,7 @@ public final class MonotoneMarks {
     }
   }
 
-  /** The member begins again from what it has stored; what was not durable is lost. */
+  /// The member begins again from what it has stored; what was not durable is lost.
   public void restarted(long id) {
     last.computeIfPresent(id, (_, _) -> new Marks(0, 0, 0));
   }

@@ -7,15 +7,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * A member votes for at most one candidate in a term, whatever crashes it goes through, and who
- * leads was elected by a majority. To be told of every vote that leaves a member.
- */
+/// A member votes for at most one candidate in a term, whatever crashes it goes through, and who
+/// leads was elected by a majority. To be told of every vote that leaves a member.
 public final class VoteSafety {
   private final Map<Long, Map<Long, Long>> candidateByVoterByTerm = new HashMap<>();
   private final Set<Long> elected = new HashSet<>();
 
-  /** A vote is on its way. */
+  /// A vote is on its way.
   public void granted(long voter, long term, long candidate) {
     Long other = votes(term).putIfAbsent(voter, candidate);
     if (other != null && other != candidate) {
@@ -24,7 +22,7 @@ public final class VoteSafety {
     }
   }
 
-  /** Looks at a member, before the configuration can have changed since it became what it is. */
+  /// Looks at a member, before the configuration can have changed since it became what it is.
   public void check(RaftNode node) {
     if (node.role() != Role.LEADER || !elected.add(node.term())) {
       return;

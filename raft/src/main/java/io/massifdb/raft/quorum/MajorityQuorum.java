@@ -5,17 +5,15 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.function.LongUnaryOperator;
 
-/**
- * A set of voters that decides by majority. The empty set agrees with everything: so a joint quorum
- * with one empty half behaves like the other half. Immutable.
- */
+/// A set of voters that decides by majority. The empty set agrees with everything: so a joint
+/// quorum with one empty half behaves like the other half. Immutable.
 public final class MajorityQuorum {
-  /** What the empty set has committed: every index. */
+  /// What the empty set has committed: every index.
   public static final long EVERY_INDEX = Long.MAX_VALUE;
 
   private final long[] voters;
 
-  /** The quorum of these voters, given without duplicates. */
+  /// The quorum of these voters, given without duplicates.
   public MajorityQuorum(Collection<Long> voters) {
     this.voters = voters.stream().mapToLong(Long::longValue).sorted().toArray();
   }
@@ -24,11 +22,9 @@ public final class MajorityQuorum {
     return voters.length;
   }
 
-  /**
-   * The largest index that a majority has acknowledged.
-   *
-   * @param acknowledged the index a voter acknowledged; 0 if nothing is known of it
-   */
+  /// The largest index that a majority has acknowledged.
+  ///
+  /// @param acknowledged the index a voter acknowledged; 0 if nothing is known of it
   public long committedIndex(LongUnaryOperator acknowledged) {
     int count = voters.length;
     if (count == 0) {
@@ -43,7 +39,7 @@ public final class MajorityQuorum {
     return indexes[count - (count / 2 + 1)];
   }
 
-  /** How the election stands, given the votes that have come in; others' votes do not count. */
+  /// How the election stands, given the votes that have come in; others' votes do not count.
   public VoteResult voteResult(Map<Long, Boolean> votes) {
     if (voters.length == 0) {
       return VoteResult.WON;

@@ -13,7 +13,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The arithmetic of majorities against definitions that are too slow and plainly right. */
+/// The arithmetic of majorities against definitions that are too slow and plainly right.
 class QuorumModelTest {
   @Property(tries = 500)
   void committedIsTheHighestIndexThatBothMajoritiesHave(
@@ -46,7 +46,7 @@ class QuorumModelTest {
     return voters.isEmpty() || having > voters.size() / 2;
   }
 
-  /** An election is decided when every way in which the missing votes may fall ends alike. */
+  /// An election is decided when every way in which the missing votes may fall ends alike.
   @Property(tries = 300)
   void electionIsDecidedWhenMissingVotesCannotChangeIt(
       @ForAll("ids") Set<Long> incoming,

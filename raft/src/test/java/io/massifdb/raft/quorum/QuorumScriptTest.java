@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** etcd's scripts for the arithmetic of majorities. */
+/// etcd's scripts for the arithmetic of majorities.
 class QuorumScriptTest {
   @TestFactory
   Stream<DynamicTest> quorums() {
@@ -53,7 +53,7 @@ class QuorumScriptTest {
     };
   }
 
-  /** Values stand in the order of the voters' first occurrence; an underscore means none. */
+  /// Values stand in the order of the voters' first occurrence; an underscore means none.
   private static Map<Long, String> assign(
       List<Long> incoming, List<Long> outgoing, List<String> values) {
     List<Long> order = new ArrayList<>(incoming);
@@ -67,7 +67,7 @@ class QuorumScriptTest {
     return assigned;
   }
 
-  /** A bar per voter, as long as the number of voters with a lower index. */
+  /// A bar per voter, as long as the number of voters with a lower index.
   private static String describe(SortedSet<Long> voters, Map<Long, Long> indexes) {
     int count = voters.size();
     if (count == 0) {

@@ -10,11 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-/**
- * Strikes at the moments that matter: a vote is on its way, a leader is elected, a change of the
- * members is applied for the first time, a member comes back. Faults at random times hit the short
- * gaps after these too seldom.
- */
+/// Strikes at the moments that matter: a vote is on its way, a leader is elected, a change of the
+/// members is applied for the first time, a member comes back. Faults at random times hit the short
+/// gaps after these too seldom.
 final class Ambush {
   private final Simulation world;
   private final Random random;
@@ -39,7 +37,7 @@ final class Ambush {
     return !ended && probability > 0 && random.nextDouble() < probability;
   }
 
-  /** About as long as a message or a write takes. */
+  /// About as long as a message or a write takes.
   private long soon() {
     return random.nextLong(
         1 + 2 * world.weather.links().delayMicros() + 2 * world.weather.disks().latencyMicros());
@@ -55,7 +53,7 @@ final class Ambush {
         });
   }
 
-  /** Something may have happened in a member. */
+  /// Something may have happened in a member.
   void looksAt(Host host, RaftNode raft) {
     if (raft.role() != Role.LEADER) {
       return;
@@ -99,7 +97,7 @@ final class Ambush {
     });
   }
 
-  /** Those that believe to lead are asked to read what they cannot know. */
+  /// Those that believe to lead are asked to read what they cannot know.
   private void committed(Host leader) {
     for (Host other : world.leaders()) {
       if (other != leader) {
@@ -121,7 +119,7 @@ final class Ambush {
     }
   }
 
-  /** A member has begun to write: half of it may get to the disk. */
+  /// A member has begun to write: half of it may get to the disk.
   void writes(Host host) {
     if (strikes() && random.nextInt(200) == 0) {
       world.coverage.hit("ambush at a write");
@@ -129,7 +127,7 @@ final class Ambush {
     }
   }
 
-  /** A message leaves a member. */
+  /// A message leaves a member.
   void sent(Host sender, Message message) {
     if (message instanceof Message.VoteResponse vote && !vote.rejected() && strikes()) {
       world.coverage.hit("ambush at a vote");
@@ -137,7 +135,7 @@ final class Ambush {
     }
   }
 
-  /** A member is back; it may have forgotten something. */
+  /// A member is back; it may have forgotten something.
   void started(Host host) {
     if (world.timeline.now() > 0 && strikes() && random.nextBoolean()) {
       world.coverage.hit("ambush at a start");
@@ -149,7 +147,7 @@ final class Ambush {
     }
   }
 
-  /** A member has applied a change: those who know of it are cut off from those who do not. */
+  /// A member has applied a change: those who know of it are cut off from those who do not.
   void changed(Host host, ConfigurationState before, ConfigurationState after) {
     if (host.machine.state().index() < changed) {
       return; // not the first one
@@ -186,7 +184,7 @@ final class Ambush {
     }
   }
 
-  /** A leader that has removed itself is cut off, and asked to read when others may go on. */
+  /// A leader that has removed itself is cut off, and asked to read when others may go on.
   private void removed(Host leader) {
     world.coverage.hit("ambush at a removed leader");
     soon(() -> world.links.isolate(leader.id));

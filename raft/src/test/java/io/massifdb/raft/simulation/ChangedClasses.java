@@ -27,7 +27,7 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/** A world of its own in which the classes of the core and of the simulation have a bug. */
+/// A world of its own in which the classes of the core and of the simulation have a bug.
 final class ChangedClasses extends ClassLoader {
   private static final String PACKAGE = "io.massifdb.raft.";
 
@@ -38,10 +38,8 @@ final class ChangedClasses extends ClassLoader {
     this.changed = changed;
   }
 
-  /**
-   * What fails in the run of a seed in a world with the bug, see {@link SeedRun}; or whether the
-   * bug's own test fails there, whatever the seed.
-   */
+  /// What fails in the run of a seed in a world with the bug, see [SeedRun]; or whether the bug's
+  /// own test fails there, whatever the seed.
   @SuppressWarnings("unchecked")
   static LongFunction<String> with(InjectedBug bug) {
     Map<Path, String> sources = new TreeMap<>();

@@ -4,12 +4,10 @@ import io.massifdb.raft.Entry;
 import io.massifdb.raft.EntryType;
 import java.nio.ByteBuffer;
 
-/**
- * What a client proposes, under its name and a number of its own: until it is answered the client
- * proposes it again and again, perhaps at another member, and yet it may take effect only once.
- *
- * @param client 0 for proposals that are made once and forgotten
- */
+/// What a client proposes, under its name and a number of its own: until it is answered the client
+/// proposes it again and again, perhaps at another member, and yet it may take effect only once.
+///
+/// @param client 0 for proposals that are made once and forgotten
 record Command(int client, long number) {
   static final int CLIENTS = 3;
   private static final int HEADER_BYTES = 1 + Long.BYTES;

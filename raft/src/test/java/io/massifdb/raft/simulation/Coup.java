@@ -8,10 +8,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/**
- * Somebody else comes to lead before the leader knows: it is cut off, deaf, asleep, or hears late,
- * and the others stand for election as soon as they may. Meanwhile it is asked to read.
- */
+/// Somebody else comes to lead before the leader knows: it is cut off, deaf, asleep, or hears late,
+/// and the others stand for election as soon as they may. Meanwhile it is asked to read.
 final class Coup {
   private final Simulation world;
   private final Random random;
@@ -46,7 +44,7 @@ final class Coup {
     usurp(leader);
   }
 
-  /** It asks another one to take over, and does not hear that it has. */
+  /// It asks another one to take over, and does not hear that it has.
   private void handOver(Host leader) {
     ConfigurationState members = leader.running().configuration();
     List<Long> voters = new ArrayList<>(members.voters());

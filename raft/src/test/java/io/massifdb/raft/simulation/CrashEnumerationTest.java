@@ -8,10 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The same calm run again and again, with a crash of one member at its first call of the disk, then
- * at its second one, and so on: not left to chance.
- */
+/// The same calm run again and again, with a crash of one member at its first call of the disk,
+/// then at its second one, and so on: not left to chance.
 @Tag("slow")
 class CrashEnumerationTest {
   private static final long SEED = 11;

@@ -2,9 +2,9 @@ package io.massifdb.raft.simulation;
 
 import java.util.Random;
 
-/** Counts the calls of a member's disks, each of which may be its last act before a crash. */
+/// Counts the calls of a member's disks, each of which may be its last act before a crash.
 final class DiskCalls {
-  /** Thrown out of a call: the process is gone. */
+  /// Thrown out of a call: the process is gone.
   static final class Crash extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -24,7 +24,7 @@ final class DiskCalls {
     this.weather = weather;
   }
 
-  /** To be made at the beginning of each call, and at the end of those that make things durable. */
+  /// To be made at the beginning of each call, and at the end of those that make things durable.
   void call(String name) {
     count++;
     if (count == crashAt || (!safe && isCrashing(name))) {
@@ -45,7 +45,7 @@ final class DiskCalls {
     crashAt = call;
   }
 
-  /** No more random crashes. */
+  /// No more random crashes.
   void heal() {
     safe = true;
   }

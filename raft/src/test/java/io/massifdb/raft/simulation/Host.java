@@ -20,17 +20,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A process that runs a member as {@link RaftNode} demands it, and may be paused, crash at any call
- * of its disk and be started again.
- */
+/// A process that runs a member as [RaftNode] demands it, and may be paused, crash at any call of
+/// its disk and be started again.
 final class Host {
-  /** What became of the member. */
+  /// What became of the member.
   enum Fate {
     RUNNING,
-    /** Crashed; may be started again. */
+    /// Crashed; may be started again.
     DOWN,
-    /** Its disk is gone or damaged, or it was removed: it never comes back under its id. */
+    /// Its disk is gone or damaged, or it was removed: it never comes back under its id.
     GONE
   }
 
@@ -40,7 +38,7 @@ final class Host {
   final Machine machine;
   private final Simulation world;
 
-  /** Ticks and what the own threads have to say; a write that is under way does not hold it up. */
+  /// Ticks and what the own threads have to say; a write that is under way does not hold it up.
   private final Deque<Consumer<RaftNode>> urgent = new ArrayDeque<>();
 
   private final Deque<Consumer<RaftNode>> inbox = new ArrayDeque<>();
@@ -56,7 +54,7 @@ final class Host {
   private long writesStallUntil;
   private long applicationStallsUntil;
 
-  /** Proposals of this node that are not applied, by their index. */
+  /// Proposals of this node that are not applied, by their index.
   private final SortedMap<Long, Awaited> awaited = new TreeMap<>();
 
   private record Awaited(long term, Runnable whenApplied) {}
@@ -78,7 +76,7 @@ final class Host {
     return fate;
   }
 
-  /** Null while it does not run. */
+  /// Null while it does not run.
   @Nullable RaftNode raft() {
     return raft;
   }
@@ -87,7 +85,7 @@ final class Host {
     return log;
   }
 
-  /** Whether nothing stands between the node and the present. */
+  /// Whether nothing stands between the node and the present.
   boolean isCurrent() {
     return raft != null && !paused && urgent.isEmpty();
   }
@@ -100,7 +98,7 @@ final class Host {
     return writing;
   }
 
-  /** Whether nothing is under way in here: what it has is on its disk. */
+  /// Whether nothing is under way in here: what it has is on its disk.
   boolean isQuiet() {
     return raft == null || (!writing && !applying && urgent.isEmpty() && inbox.isEmpty());
   }
@@ -137,7 +135,7 @@ final class Host {
     });
   }
 
-  /** The machine took over a snapshot and the log does not know of it yet. */
+  /// The machine took over a snapshot and the log does not know of it yet.
   private void restartLogAt(Snapshot state) {
     if (log.lastIndex() >= state.index() && log.firstIndex() > state.index() + 1) {
       throw new AssertionError("log of " + id + " compacted beyond its state machine");
@@ -172,13 +170,13 @@ final class Host {
     world.oracle.crashed(id);
   }
 
-  /** For good. */
+  /// For good.
   void destroy() {
     crash();
     fate = Fate.GONE;
   }
 
-  /** Its disk is empty from now on: it may not come back as the member it was. */
+  /// Its disk is empty from now on: it may not come back as the member it was.
   void loseDisk() {
     crash();
     disk.wipe();
@@ -191,17 +189,17 @@ final class Host {
     world.oracle.paused(id);
   }
 
-  /** A proposal was appended here: its client is answered when it is applied. */
+  /// A proposal was appended here: its client is answered when it is applied.
   void awaitApplied(long index, long term, Runnable whenApplied) {
     awaited.put(index, new Awaited(term, whenApplied));
   }
 
-  /** Its disk takes its time. */
+  /// Its disk takes its time.
   void stallWrites(long micros) {
     writesStallUntil = world.timeline.now() + micros;
   }
 
-  /** Its state machine is busy. */
+  /// Its state machine is busy.
   void stallApplication(long micros) {
     applicationStallsUntil = world.timeline.now() + micros;
   }
@@ -256,7 +254,7 @@ final class Host {
     }
   }
 
-  /** Something that this process will see done, unless it crashes before. */
+  /// Something that this process will see done, unless it crashes before.
   private void later(long delay, Runnable action) {
     long made = incarnation;
     world.timeline.after(
@@ -291,7 +289,7 @@ final class Host {
     }
   }
 
-  /** Between {@link RaftNode#ready} and {@link RaftNode#advance}. */
+  /// Between [RaftNode#ready] and [RaftNode#advance].
   private boolean isBlocked() {
     return writing && !world.weather.async();
   }
@@ -360,7 +358,7 @@ final class Host {
     }
   }
 
-  /** Everything that waits is written together and made durable by one sync. */
+  /// Everything that waits is written together and made durable by one sync.
   private void startWriting() {
     if (writing || appendWork.isEmpty()) {
       return;
@@ -460,7 +458,7 @@ final class Host {
     }
   }
 
-  /** Forgets the log, but for some entries, up to what the durable state machine makes useless. */
+  /// Forgets the log, but for some entries, up to what the durable state machine makes useless.
   void compact(int kept) {
     if (raft == null || writing) {
       return;

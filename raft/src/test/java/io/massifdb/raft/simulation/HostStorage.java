@@ -6,7 +6,7 @@ import io.massifdb.raft.Snapshot;
 import java.util.List;
 import java.util.Optional;
 
-/** What a node reads of its host: the log as written, members and snapshots as applied. */
+/// What a node reads of its host: the log as written, members and snapshots as applied.
 record HostStorage(Host host) implements LogStorage {
   @Override
   public InitialState initialState() {

@@ -10,16 +10,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * A mistake that somebody could make, as a change of source text: the code under test carries no
- * switches for it. The changed file is compiled in memory and takes the place of the right one.
- *
- * @param name short, unique
- * @param item of the checklist, see docs/raft/checklist.md
- * @param what the mistake in words
- * @param open whether no campaign has found it so far
- * @param test the test that finds it, {@code Class#method}, where the simulation practically cannot
- */
+/// A mistake that somebody could make, as a change of source text: the code under test carries no
+/// switches for it. The changed file is compiled in memory and takes the place of the right one.
+///
+/// @param name short, unique
+/// @param item of the checklist, see docs/raft/checklist.md
+/// @param what the mistake in words
+/// @param open whether no campaign has found it so far
+/// @param test the test that finds it, `Class#method`, where the simulation practically cannot
 record InjectedBug(
     String name, String item, String what, boolean open, String test, List<Edit> edits) {
   private static final Path LIST = Path.of("src/test/resources/injected-bugs.txt");
@@ -28,7 +26,7 @@ record InjectedBug(
           Path.of("src/main/java/io/massifdb/raft"),
           Path.of("src/test/java/io/massifdb/raft/simulation"));
 
-  /** What is found in the file, once, however the lines are broken, becomes something else. */
+  /// What is found in the file, once, however the lines are broken, becomes something else.
   record Edit(String file, String found, String replacement) {
     Path path() {
       return ROOTS.stream()
@@ -54,7 +52,7 @@ record InjectedBug(
     }
   }
 
-  /** The bugs of the list, whose format its first lines tell. */
+  /// The bugs of the list, whose format its first lines tell.
   static List<InjectedBug> all() {
     try {
       List<InjectedBug> bugs = new ArrayList<>();

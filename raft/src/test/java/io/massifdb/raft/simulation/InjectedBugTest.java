@@ -19,16 +19,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The test of the test: bugs put into the code must be found. Those that a few seeds find, always;
- * with {@code -Dmassif.raft.bugs=NAMES} all whose names match that regular expression, whose rows
- * of the table in docs/raft/injected-bugs.md are written anew.
- */
+/// The test of the test: bugs put into the code must be found. Those that a few seeds find, always;
+/// with `-Dmassif.raft.bugs=NAMES` all whose names match that regular expression, whose rows of the
+/// table in docs/raft/injected-bugs.md are written anew.
 class InjectedBugTest {
   private static final Path TABLE = Path.of("../docs/raft/injected-bugs.md");
   private static final String CHOICE = System.getProperty("massif.raft.bugs", "");
 
-  /** Which bugs CI looks for, by the median of the table, and for how long. */
+  /// Which bugs CI looks for, by the median of the table, and for how long.
   private static final int SAMPLE_MEDIAN = 10;
 
   private static final int SAMPLE_SEEDS = 100;
@@ -36,7 +34,7 @@ class InjectedBugTest {
   private static final int SEEDS_MAX = Integer.getInteger("massif.raft.bugs.seeds", 1000);
   private static final long FIRST_SEED = 100_000;
 
-  /** How long a campaign took, and what noticed in the end. */
+  /// How long a campaign took, and what noticed in the end.
   private record Found(int seeds, String by) {}
 
   static Stream<InjectedBug> sample() throws IOException {
@@ -53,7 +51,7 @@ class InjectedBugTest {
         .isLessThanOrEqualTo(SAMPLE_SEEDS);
   }
 
-  /** A change of the code must not leave a bug behind that is none any more. */
+  /// A change of the code must not leave a bug behind that is none any more.
   @Test
   void everyBugStillFitsTheSource() throws IOException {
     List<InjectedBug> bugs = InjectedBug.all();
@@ -137,7 +135,7 @@ class InjectedBugTest {
     return found.seeds > SEEDS_MAX ? "more than " + SEEDS_MAX : String.valueOf(found.seeds);
   }
 
-  /** Seeds to detection of several campaigns, sorted. */
+  /// Seeds to detection of several campaigns, sorted.
   private static List<Found> campaigns(InjectedBug bug) {
     LongFunction<String> run = ChangedClasses.with(bug);
     List<Found> found = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
-/** Cuts and clogs links, for a while. */
+/// Cuts and clogs links, for a while.
 final class LinkFaults {
   private final Simulation world;
   private final Random random;
@@ -18,7 +18,7 @@ final class LinkFaults {
     random = world.random;
   }
 
-  /** Nothing begins any more; what has begun ends. */
+  /// Nothing begins any more; what has begun ends.
   void end() {
     ended = true;
   }
@@ -33,7 +33,7 @@ final class LinkFaults {
     return others;
   }
 
-  /** As long as a human would take, or just about as long as an election. */
+  /// As long as a human would take, or just about as long as an election.
   private long duration() {
     return random.nextBoolean()
         ? random.nextLong(500_000)
@@ -57,14 +57,14 @@ final class LinkFaults {
     }
   }
 
-  /** Two sides and one member that hears both. */
+  /// Two sides and one member that hears both.
   private void bridge(List<Long> ids) {
     world.coverage.hit("bridge");
     int middle = ids.size() / 2;
     cut(ids.subList(0, middle), ids.subList(Math.min(middle + 1, ids.size()), ids.size()));
   }
 
-  /** Each member hears its neighbours only. */
+  /// Each member hears its neighbours only.
   private void ring(List<Long> ids) {
     world.coverage.hit("ring");
     for (int i = 0; i < ids.size(); i++) {
@@ -78,16 +78,14 @@ final class LinkFaults {
     cut(List.of(id), others(id));
   }
 
-  /** Neither hears nor is heard. */
+  /// Neither hears nor is heard.
   void cutOff(long id, long micros) {
     world.coverage.hit("partition");
     cut(List.of(id), others(id), true, true, micros);
   }
 
-  /**
-   * The leader hears but a part of the voters, which crash for a moment just when the others may
-   * stand for election.
-   */
+  /// The leader hears but a part of the voters, which crash for a moment just when the others may
+  /// stand for election.
   void forgetfulBridge(Host leader) {
     if (ended) {
       return;
@@ -120,13 +118,13 @@ final class LinkFaults {
     cut(side, rest, inwards, outwards, duration());
   }
 
-  /** Both ways. */
+  /// Both ways.
   void separate(Collection<Long> side, Collection<Long> rest) {
     world.coverage.hit("partition");
     cut(side, rest, true, true, duration());
   }
 
-  /** What others send does not arrive, what it sends does. */
+  /// What others send does not arrive, what it sends does.
   void deafen(long id) {
     world.coverage.hit("one-way partition");
     cut(List.of(id), others(id), true, false, duration());
@@ -165,7 +163,7 @@ final class LinkFaults {
     }
   }
 
-  /** Stops links one after the other and lets them go in another order. */
+  /// Stops links one after the other and lets them go in another order.
   void clog() {
     int count = 1 + random.nextInt(4);
     for (int i = 0; i < count; i++) {
@@ -184,10 +182,8 @@ final class LinkFaults {
     }
   }
 
-  /**
-   * The leader asks the others something and is then cut off; their answers come when it may have
-   * been replaced, and just after somebody has asked it to read.
-   */
+  /// The leader asks the others something and is then cut off; their answers come when it may have
+  /// been replaced, and just after somebody has asked it to read.
   void holdBackAnswers(Host leader) {
     if (ended) {
       return;

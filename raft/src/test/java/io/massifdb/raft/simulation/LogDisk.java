@@ -10,25 +10,23 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The log file of a member: records in the order of writing. Some of them are durable, the rest may
- * be lost or torn one by one in a crash. Every record says how many before it were durable when it
- * was written; that is how damage of what was durable is told from a torn end.
- */
+/// The log file of a member: records in the order of writing. Some of them are durable, the rest
+/// may be lost or torn one by one in a crash. Every record says how many before it were durable
+/// when it was written; that is how damage of what was durable is told from a torn end.
 final class LogDisk {
-  /** What a record says. */
+  /// What a record says.
   sealed interface Content {
     record Hard(HardState state) implements Content {}
 
     record Append(Entry entry) implements Content {}
 
-    /** The state machine has taken over a snapshot: the log begins after it. */
+    /// The state machine has taken over a snapshot: the log begins after it.
     record Reset(long index, long term) implements Content {}
 
     record Compact(long index) implements Content {}
   }
 
-  /** The damage hit what was durable: this member can vouch for nothing any more. */
+  /// The damage hit what was durable: this member can vouch for nothing any more.
   static final class Corruption extends Exception {
     private static final long serialVersionUID = 1;
   }
@@ -48,14 +46,14 @@ final class LogDisk {
   private final List<Written> records = new ArrayList<>();
   private int durable;
 
-  /** What a crash now would leave at least. */
+  /// What a crash now would leave at least.
   private MemoryLogStorage durableLog = new MemoryLogStorage();
 
   LogDisk(DiskCalls calls) {
     this.calls = calls;
   }
 
-  /** What a first member of a group begins with. */
+  /// What a first member of a group begins with.
   void format(Snapshot initial) {
     records.add(new Written(new Content.Reset(initial.index(), initial.term()), 0));
     HardState state = new HardState(initial.term(), 0, initial.index());
@@ -64,9 +62,8 @@ final class LogDisk {
     records.forEach(each -> replay(each.content, durableLog));
   }
 
-  /**
-   * Writes, without sync. Entries come before the hard state, whose commit index may speak of them.
-   */
+  /// Writes, without sync. Entries come before the hard state, whose commit index may speak of
+  /// them.
   void write(@Nullable HardState state, List<Entry> entries) {
     for (Entry entry : entries) {
       write(new Content.Append(entry));
@@ -102,7 +99,7 @@ final class LogDisk {
     return durableLog;
   }
 
-  /** Whether an entry is durable, or so far back that it was compacted. */
+  /// Whether an entry is durable, or so far back that it was compacted.
   boolean holds(long index, long term) {
     return index < durableLog.firstIndex() || durableLog.term(index) == term;
   }
@@ -113,7 +110,7 @@ final class LogDisk {
     durableLog = new MemoryLogStorage();
   }
 
-  /** Of what is not durable each record is there or not, or torn. */
+  /// Of what is not durable each record is there or not, or torn.
   void crash(Random random) {
     for (int i = durable; i < records.size(); i++) {
       records.get(i).damaged = random.nextInt(3) == 0;
@@ -123,11 +120,9 @@ final class LogDisk {
     }
   }
 
-  /**
-   * Flips bits in a durable record, provided that something durable and later tells of it.
-   *
-   * @return false if there is no such record
-   */
+  /// Flips bits in a durable record, provided that something durable and later tells of it.
+  ///
+  /// @return false if there is no such record
   boolean damage(Random random) {
     int provable = durable == 0 ? 0 : records.get(durable - 1).durableBefore;
     if (provable == 0) {
@@ -137,14 +132,14 @@ final class LogDisk {
     return true;
   }
 
-  /** A write went astray: what was to be written is missing, and something else is overwritten. */
+  /// A write went astray: what was to be written is missing, and something else is overwritten.
   boolean misdirect(Random random) {
     boolean missing = damage(random);
     boolean overwritten = damage(random);
     return missing && overwritten;
   }
 
-  /** Reads the file at start: cuts a torn end, refuses any other damage. */
+  /// Reads the file at start: cuts a torn end, refuses any other damage.
   MemoryLogStorage recover(Coverage coverage) throws Corruption {
     int knownDurable = 0;
     int sound = records.size();

@@ -7,14 +7,12 @@ import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.util.Arrays;
 
-/**
- * The replicated state machine: a hash over all that took effect, and of each client the number of
- * its last command, so that one that was proposed twice takes effect once. Beside it, in the same
- * atomic write, are kept the index and the members it stands at. It reaches its disk only at
- * checkpoints.
- */
+/// The replicated state machine: a hash over all that took effect, and of each client the number of
+/// its last command, so that one that was proposed twice takes effect once. Beside it, in the same
+/// atomic write, are kept the index and the members it stands at. It reaches its disk only at
+/// checkpoints.
 final class Machine {
-  /** Of the state before any command. */
+  /// Of the state before any command.
   static final int STATE_BYTES = (1 + Command.CLIENTS) * Long.BYTES;
 
   private final DiskCalls calls;
@@ -35,7 +33,7 @@ final class Machine {
     return durable.index();
   }
 
-  /** Returns whether the entry took effect. */
+  /// Returns whether the entry took effect.
   @SuppressWarnings("ReferenceEquality") // the same array means that nothing was done
   boolean apply(Entry entry, ConfigurationState configuration) {
     byte[] before = state.data();
@@ -65,7 +63,7 @@ final class Machine {
     durable = state;
   }
 
-  /** Replaces everything, durably at once. */
+  /// Replaces everything, durably at once.
   void install(Snapshot snapshot) {
     calls.call("install");
     state = snapshot;

@@ -13,11 +13,9 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Changes the members, and destroys disks. Of the disks at most one at a time is bad among the
- * members, and only where the rest is a quorum everywhere: the group must survive that, whereas
- * nothing survives more. A member whose disk went bad is replaced by another one with a new id.
- */
+/// Changes the members, and destroys disks. Of the disks at most one at a time is bad among the
+/// members, and only where the rest is a quorum everywhere: the group must survive that, whereas
+/// nothing survives more. A member whose disk went bad is replaced by another one with a new id.
 final class MembershipNemesis {
   private static final int HOSTS_MAX = 10;
 
@@ -86,7 +84,7 @@ final class MembershipNemesis {
     return new Step(StepType.REMOVE, node);
   }
 
-  /** Other voters, of which few may have been it before. */
+  /// Other voters, of which few may have been it before.
   private List<Step> replacement(ConfigurationState now) {
     List<Long> ids = new ArrayList<>(usable().stream().map(host -> host.id).toList());
     while (ids.size() < 5 && world.hosts().size() < HOSTS_MAX) {
@@ -136,7 +134,7 @@ final class MembershipNemesis {
         types[random.nextInt(types.length)], usable.get(random.nextInt(usable.size())).id);
   }
 
-  /** Whether the sound members would be a quorum after the change. */
+  /// Whether the sound members would be a quorum after the change.
   private boolean leavesQuorum(ConfigurationState now, List<Step> steps) {
     List<Long> voters = new ArrayList<>(now.voters());
     for (Step step : steps) {
@@ -159,7 +157,7 @@ final class MembershipNemesis {
     return sound > voters.size() / 2;
   }
 
-  /** Some of those that are no members any more are stopped, the others go on and may disturb. */
+  /// Some of those that are no members any more are stopped, the others go on and may disturb.
   private void retireRemoved() {
     for (Host host : world.running()) {
       RaftNode raft = host.running();
@@ -172,7 +170,7 @@ final class MembershipNemesis {
     }
   }
 
-  /** A disk is lost, or a bit of it flips, which the member notices when it starts again. */
+  /// A disk is lost, or a bit of it flips, which the member notices when it starts again.
   void damage() {
     List<Host> sound = usable();
     Host victim = sound.get(random.nextInt(sound.size()));

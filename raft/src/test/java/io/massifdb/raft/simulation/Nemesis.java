@@ -4,7 +4,7 @@ import io.massifdb.raft.RaftNode;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Does to the group what its {@link Weather} says, at random times. */
+/// Does to the group what its [Weather] says, at random times.
 final class Nemesis {
   private final Simulation world;
   private final Random random;
@@ -38,7 +38,7 @@ final class Nemesis {
     repeat(30, this::checkpoint);
   }
 
-  /** Leaves something behind that the second phase has to clear up. */
+  /// Leaves something behind that the second phase has to clear up.
   void strikeLast() {
     Host host = victim();
     if (host == null) {
@@ -134,7 +134,7 @@ final class Nemesis {
     }
   }
 
-  /** A member is away while the others forget what it needs, and has not applied what it has. */
+  /// A member is away while the others forget what it needs, and has not applied what it has.
   private void leaveBehind() {
     Host host = world.anyRunning();
     if (host == null) {

@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
-/**
- * Carries messages, each direction between two members for itself: late, lost, doubled, out of
- * order, held back while a link is clogged, or not at all while it is cut.
- */
+/// Carries messages, each direction between two members for itself: late, lost, doubled, out of
+/// order, held back while a link is clogged, or not at all while it is cut.
 final class Network {
   private static final long SNAPSHOT_GIVEN_UP = 200_000;
 
@@ -23,10 +21,10 @@ final class Network {
   private boolean reliable;
   private boolean silent;
 
-  /** Links whose next snapshot is lost. */
+  /// Links whose next snapshot is lost.
   private final Set<Link> losingSnapshot = new HashSet<>();
 
-  /** Messages that were sent in an earlier epoch do not arrive any more. */
+  /// Messages that were sent in an earlier epoch do not arrive any more.
   private long epoch;
 
   private record Link(long from, long to) {}
@@ -70,7 +68,7 @@ final class Network {
     }
   }
 
-  /** The first snapshot on each link will not arrive, even when all is well otherwise. */
+  /// The first snapshot on each link will not arrive, even when all is well otherwise.
   void loseSnapshotsOnce() {
     for (Host from : world.running()) {
       for (Host to : world.running()) {
@@ -132,7 +130,7 @@ final class Network {
     }
   }
 
-  /** Whoever sends a snapshot learns after a while that it has not arrived. */
+  /// Whoever sends a snapshot learns after a while that it has not arrived.
   private void lost(Host sender, Message message) {
     if (message instanceof Message.InstallSnapshot) {
       world.coverage.hit("snapshot lost");
@@ -161,13 +159,13 @@ final class Network {
     held.forEach(arrival -> world.timeline.after(random.nextInt(100), arrival));
   }
 
-  /** What is under way is lost, and whatever is sent until the network is healed. */
+  /// What is under way is lost, and whatever is sent until the network is healed.
   void silence() {
     silent = true;
     epoch++;
   }
 
-  /** From now on everything arrives, once and soon. */
+  /// From now on everything arrives, once and soon.
   void heal() {
     silent = false;
     reliable = true;

@@ -15,9 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Sees everything and throws as soon as a promise is broken: those of Raft, and those to clients.
- */
+/// Sees everything and throws as soon as a promise is broken: those of Raft, and those to clients.
 final class Oracle {
   final GroupInvariants invariants = new GroupInvariants();
   private final VoteSafety votes = new VoteSafety();
@@ -25,16 +23,16 @@ final class Oracle {
   private final CommitDurability durability = new CommitDurability(this::isDurable);
   private final Simulation world;
 
-  /** What no read that begins from now on may miss. */
+  /// What no read that begins from now on may miss.
   private long highestCommit;
 
-  /** Reads under way: the least index that each must answer with. */
+  /// Reads under way: the least index that each must answer with.
   private final Map<Long, Long> reads = new HashMap<>();
 
-  /** What the state machine must be at each index. */
+  /// What the state machine must be at each index.
   private final Map<Long, Snapshot> states = new HashMap<>();
 
-  /** Where each client's commands took effect. */
+  /// Where each client's commands took effect.
   private final Map<Command, Long> effects = new HashMap<>();
 
   private long readsAnswered;
@@ -51,7 +49,7 @@ final class Oracle {
     sees(state);
   }
 
-  /** What was stored as committed is known to be so from the beginning. */
+  /// What was stored as committed is known to be so from the beginning.
   void began(RaftNode raft, HardState stored) {
     if (raft.commitIndex() < stored.commit()) {
       throw new AssertionError(
@@ -78,7 +76,7 @@ final class Oracle {
     mix(raft.id() + 31 * (raft.term() + 31 * (raft.commitIndex() + 31 * raft.lastIndex())));
   }
 
-  /** A message leaves a member. */
+  /// A message leaves a member.
   void sent(Host sender, Message message) {
     Promises.check(sender, message);
     if (message instanceof Message.VoteResponse vote && !vote.rejected()) {
@@ -118,7 +116,7 @@ final class Oracle {
     sees(snapshot);
   }
 
-  /** All state machines must be the same at the same index, however they came there. */
+  /// All state machines must be the same at the same index, however they came there.
   private void sees(Snapshot state) {
     Snapshot other = states.putIfAbsent(state.index(), state);
     if (other != null && !other.equals(state)) {
@@ -144,7 +142,7 @@ final class Oracle {
     }
   }
 
-  /** The index and term of a proposal that its leader has applied are committed for ever. */
+  /// The index and term of a proposal that its leader has applied are committed for ever.
   void acknowledged(long index, long term) {
     Entry entry = invariants.appliedEntries().entry(index);
     if (entry == null || entry.term() != term) {

@@ -4,7 +4,7 @@ import io.massifdb.raft.RaftNode;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/** Crashes, stops and slows down members, and makes them stand for election. */
+/// Crashes, stops and slows down members, and makes them stand for election.
 final class ProcessFaults {
   private final Simulation world;
   private final Random random;
@@ -22,7 +22,7 @@ final class ProcessFaults {
     }
   }
 
-  /** It is back before anybody has noticed. */
+  /// It is back before anybody has noticed.
   void crashShortly(Host host) {
     world.coverage.hit("crash");
     host.crash();
@@ -51,7 +51,7 @@ final class ProcessFaults {
     }
   }
 
-  /** One part of a process is stuck, or its clock jumps. */
+  /// One part of a process is stuck, or its clock jumps.
   void stall(Host host) {
     long micros = random.nextLong(500_000);
     switch (random.nextInt(3)) {
@@ -75,7 +75,7 @@ final class ProcessFaults {
     }
   }
 
-  /** It stands for election although there may be a leader, which the others forget. */
+  /// It stands for election although there may be a leader, which the others forget.
   void campaign(Host candidate) {
     for (Host host : world.running()) {
       host.input(RaftNode::forgetLeader);
@@ -83,12 +83,12 @@ final class ProcessFaults {
     candidate.input(RaftNode::campaign);
   }
 
-  /** It stands for election if it may. */
+  /// It stands for election if it may.
   void standSoon(Host host, long micros) {
     world.timeline.after(random.nextLong(micros), () -> host.input(RaftNode::campaign));
   }
 
-  /** Several at once, for the same term as likely as not, while voters come and go. */
+  /// Several at once, for the same term as likely as not, while voters come and go.
   void rivals() {
     world.coverage.hit("rival candidates");
     if (random.nextBoolean()) {

@@ -4,11 +4,11 @@ import io.massifdb.raft.HardState;
 import io.massifdb.raft.MemoryLogStorage;
 import io.massifdb.raft.Message;
 
-/** What a member says to others of its log and its vote, its disk must be able to say, too. */
+/// What a member says to others of its log and its vote, its disk must be able to say, too.
 final class Promises {
   private Promises() {}
 
-  /** A message leaves a member. */
+  /// A message leaves a member.
   static void check(Host sender, Message message) {
     MemoryLogStorage durable = sender.disk.durableLog();
     switch (message) {
@@ -37,7 +37,7 @@ final class Promises {
     }
   }
 
-  /** It may be a better one by now, when another candidate of the term has won. */
+  /// It may be a better one by now, when another candidate of the term has won.
   private static boolean isAsGood(MemoryLogStorage log, Message.VoteRequest request) {
     long lastTerm = log.term(log.lastIndex());
     return lastTerm > request.lastTerm()
@@ -57,7 +57,7 @@ final class Promises {
     return log.initialState().hardState();
   }
 
-  /** Entries of a term may be durable without the hard state that came with them. */
+  /// Entries of a term may be durable without the hard state that came with them.
   private static long term(MemoryLogStorage log) {
     return Math.max(hardState(log).term(), log.term(log.lastIndex()));
   }

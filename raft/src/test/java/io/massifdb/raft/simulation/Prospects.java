@@ -14,11 +14,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/**
- * Whether hosts, left to themselves, must get on: they hold a majority of each configuration that
- * one of them may be elected in, and of each one that the changes in its log may lead to. To be
- * asked when nothing is under way in hosts or between them, so that the logs tell everything.
- */
+/// Whether hosts, left to themselves, must get on: they hold a majority of each configuration that
+/// one of them may be elected in, and of each one that the changes in its log may lead to. To be
+/// asked when nothing is under way in hosts or between them, so that the logs tell everything.
 final class Prospects {
   private static final Comparator<Host> BY_LOG =
       Comparator.<Host>comparingLong(host -> host.log().term(host.log().lastIndex()))
@@ -30,7 +28,7 @@ final class Prospects {
     this.hosts = hosts;
   }
 
-  /** The voters on both sides of a transition. */
+  /// The voters on both sides of a transition.
   private record Voters(Collection<Long> incoming, Collection<Long> outgoing) {
     static Voters of(ConfigurationState members) {
       return new Voters(members.voters(), members.votersOutgoing());
@@ -75,10 +73,8 @@ final class Prospects {
     return host.machine.state().configuration().isVoter(host.id);
   }
 
-  /**
-   * A member that will not be elected refuses its vote to those that have less in their logs. If it
-   * was removed it can tell them so, but if it is to become a voter it does not know yet.
-   */
+  /// A member that will not be elected refuses its vote to those that have less in their logs. If
+  /// it was removed it can tell them so, but if it is to become a voter it does not know yet.
   private static boolean blocks(Host host, Host best) {
     return !isElectable(host) && BY_LOG.compare(host, best) > 0 && applied(host) < applied(best);
   }
@@ -87,7 +83,7 @@ final class Prospects {
     return host.machine.state().index();
   }
 
-  /** Whether the member may come to have a say, as far as the host knows. */
+  /// Whether the member may come to have a say, as far as the host knows.
   static boolean involves(Host host, long id) {
     return reachable(host).stream().anyMatch(voters -> voters.contain(id));
   }
@@ -101,7 +97,7 @@ final class Prospects {
     return voters.isEmpty() || here * 2 > voters.size();
   }
 
-  /** The configuration in force and all that the host's log may lead to. */
+  /// The configuration in force and all that the host's log may lead to.
   private static List<Voters> reachable(Host host) {
     List<Voters> reachable = new ArrayList<>();
     Voters last = Voters.of(host.machine.state().configuration());

@@ -9,12 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The second phase. The network falls silent, and of the members that are sound a core is chosen
- * that must get on by itself (see {@link Prospects}), often the smallest one; the others are gone
- * for good. Then the core is healed. It must elect a leader, leave a joint configuration, bring all
- * its members up to a new entry, answer a read of each, and go on taking proposals.
- */
+/// The second phase. The network falls silent, and of the members that are sound a core is chosen
+/// that must get on by itself (see [Prospects]), often the smallest one; the others are gone for
+/// good. Then the core is healed. It must elect a leader, leave a joint configuration, bring all
+/// its members up to a new entry, answer a read of each, and go on taking proposals.
 final class Recovery {
   private static final int TURNS_MAX = 400;
   private static final int PROPOSALS = 40;
@@ -59,7 +57,7 @@ final class Recovery {
     world.coverage.hit("recovered");
   }
 
-  /** Until the logs on the disks tell everything. */
+  /// Until the logs on the disks tell everything.
   private void fallSilent() {
     world.network.silence();
     if (world.random.nextInt(4) == 0) {
@@ -80,7 +78,7 @@ final class Recovery {
         world.hosts().stream().filter(host -> host.fate() != Host.Fate.GONE).toList());
   }
 
-  /** Returns false if not even all sound members can be trusted to get on. */
+  /// Returns false if not even all sound members can be trusted to get on.
   private boolean chooseCore() {
     List<Host> core = sound();
     if (!new Prospects(core).areGood()) {
@@ -135,11 +133,9 @@ final class Recovery {
     stopRemoved();
   }
 
-  /**
-   * What a host must do by itself: stop a leader that was removed and did not step down, as soon as
-   * the others know; and without pre-vote and check-quorum any removed member, which might disturb
-   * for ever.
-   */
+  /// What a host must do by itself: stop a leader that was removed and did not step down, as soon
+  /// as the others know; and without pre-vote and check-quorum any removed member, which might
+  /// disturb for ever.
   private void stopRemoved() {
     Host leader = world.leader();
     Weather.Settings settings = world.weather.settings();
@@ -160,7 +156,7 @@ final class Recovery {
     }
   }
 
-  /** Neither a member where most is applied, nor anybody whose vote could still matter. */
+  /// Neither a member where most is applied, nor anybody whose vote could still matter.
   private boolean isRemoved(Host host) {
     List<Host> running = world.running();
     Host ahead = Collections.max(running, Comparator.comparingLong(Prospects::applied));
@@ -189,7 +185,7 @@ final class Recovery {
     return raft != null && raft.appliedIndex() >= index;
   }
 
-  /** Neither windows nor limits may have lost anything for good. */
+  /// Neither windows nor limits may have lost anything for good.
   private void takeProposals() {
     int[] applied = {0};
     long last = 0;

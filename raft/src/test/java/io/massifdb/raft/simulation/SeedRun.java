@@ -3,10 +3,8 @@ package io.massifdb.raft.simulation;
 import java.util.Arrays;
 import java.util.function.LongFunction;
 
-/**
- * Runs a seed and tells what failed, or nothing; reached by name where the code under it was
- * changed.
- */
+/// Runs a seed and tells what failed, or nothing; reached by name where the code under it was
+/// changed.
 public final class SeedRun implements LongFunction<String> {
   @Override
   public String apply(long seed) {
@@ -18,7 +16,7 @@ public final class SeedRun implements LongFunction<String> {
     }
   }
 
-  /** The method of ours that noticed. */
+  /// The method of ours that noticed.
   private static String place(Throwable failure) {
     return Arrays.stream(failure.getStackTrace())
         .filter(frame -> frame.getClassName().startsWith("io.massifdb.raft."))

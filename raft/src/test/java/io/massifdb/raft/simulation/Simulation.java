@@ -15,11 +15,9 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One run. First everything that the {@link Weather} of the seed has happens to the group, and its
- * promises must hold (<em>safety</em>); then a core of members, enough to decide, is healed, and it
- * must get on (<em>liveness</em>, see {@link Recovery}).
- */
+/// One run. First everything that the [Weather] of the seed has happens to the group, and its
+/// promises must hold (*safety*); then a core of members, enough to decide, is healed, and it must
+/// get on (*liveness*, see [Recovery]).
 final class Simulation {
   private static final long SAFETY_MICROS = 2_000_000;
 
@@ -65,7 +63,7 @@ final class Simulation {
     }
   }
 
-  /** Runs all of it. */
+  /// Runs all of it.
   void run() {
     hosts.values().forEach(Host::start);
     Workload workload = new Workload(this);
@@ -108,7 +106,7 @@ final class Simulation {
     return noise == 0 ? period : (long) (period * (1 + noise * (2 * random.nextDouble() - 1)));
   }
 
-  /** From now on all clocks run at the same speed. */
+  /// From now on all clocks run at the same speed.
   void rightClocks() {
     rightClocks = true;
   }
@@ -121,7 +119,7 @@ final class Simulation {
     return hosts.values();
   }
 
-  /** A running host, null if there is none. */
+  /// A running host, null if there is none.
   @Nullable Host anyRunning() {
     List<Host> running = running();
     return running.isEmpty() ? null : running.get(random.nextInt(running.size()));
@@ -137,7 +135,7 @@ final class Simulation {
     return running;
   }
 
-  /** The leader of the highest term, as far as one sees from outside. */
+  /// The leader of the highest term, as far as one sees from outside.
   @Nullable Host leader() {
     Host leader = null;
     for (Host host : leaders()) {
@@ -148,7 +146,7 @@ final class Simulation {
     return leader;
   }
 
-  /** All that believe to lead. */
+  /// All that believe to lead.
   List<Host> leaders() {
     return running().stream().filter(host -> host.running().role() == Role.LEADER).toList();
   }
@@ -175,7 +173,7 @@ final class Simulation {
 
   // Clients
 
-  /** Asks a host where to read; the answer, if there is one, is checked. */
+  /// Asks a host where to read; the answer, if there is one, is checked.
   void read(Host host) {
     long context = nextContext++;
     oracle.readStarted(context);
@@ -183,14 +181,14 @@ final class Simulation {
     host.input(raft -> raft.readIndex(bytes));
   }
 
-  /** Proposes something that nobody asks for again. */
+  /// Proposes something that nobody asks for again.
   void propose(Host host) {
     byte[] payload = new byte[random.nextInt(random.nextInt(10) == 0 ? 200 : 20)];
     random.nextBytes(payload);
     propose(host, new Command(0, 0).encode(payload), () -> {});
   }
 
-  /** Proposes at a host; if it leads, the answer is checked when the host has applied it. */
+  /// Proposes at a host; if it leads, the answer is checked when the host has applied it.
   void propose(Host host, byte[] data, Runnable whenApplied) {
     host.input(raft -> {
       if (raft.propose(data) instanceof ProposalAnswer.Appended appended) {

@@ -7,15 +7,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Runs of a whole group under faults. One seed is one run, and a failure names the command that
- * repeats it. {@code -Dmassif.raft.seeds=20000} runs more of them, {@code -Dmassif.raft.seed=N}
- * begins elsewhere (and runs that one alone if no number is given).
- */
+/// Runs of a whole group under faults. One seed is one run, and a failure names the command that
+/// repeats it. `-Dmassif.raft.seeds=20000` runs more of them, `-Dmassif.raft.seed=N` begins
+/// elsewhere (and runs that one alone if no number is given).
 class SimulationTest {
   private static final int SEEDS = 300;
 
-  /** What a campaign of this size must have met; otherwise it has become blunt. */
+  /// What a campaign of this size must have met; otherwise it has become blunt.
   private static final List<String> SITUATIONS =
       List.of(
           "ambush at a change",

@@ -2,7 +2,7 @@ package io.massifdb.raft.simulation;
 
 import java.util.PriorityQueue;
 
-/** Virtual time in microseconds: events happen in the order of their time, then of their making. */
+/// Virtual time in microseconds: events happen in the order of their time, then of their making.
 final class Timeline {
   private final PriorityQueue<Event> events = new PriorityQueue<>();
   private long now;

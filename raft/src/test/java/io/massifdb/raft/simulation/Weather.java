@@ -5,13 +5,11 @@ import io.massifdb.raft.ReadOnlyMode;
 import java.util.List;
 import java.util.Random;
 
-/**
- * What a run is like, drawn from its seed before it begins: settings of the members, and how often
- * each fault happens. Most faults are absent from most runs, because faults of one kind hide those
- * of another (nothing gets far enough to break).
- *
- * @param ambush probability that something strikes at a moment that matters, see {@link Ambush}
- */
+/// What a run is like, drawn from its seed before it begins: settings of the members, and how often
+/// each fault happens. Most faults are absent from most runs, because faults of one kind hide those
+/// of another (nothing gets far enough to break).
+///
+/// @param ambush probability that something strikes at a moment that matters, see [Ambush]
 record Weather(
     Climate climate,
     int voters,
@@ -24,12 +22,10 @@ record Weather(
 
   static final long TICK_MICROS = 10_000;
 
-  /**
-   * How the members are configured.
-   *
-   * @param mixed whether those settings that members need not agree on are drawn anew at each
-   *     start, as in the middle of an upgrade
-   */
+  /// How the members are configured.
+  ///
+  /// @param mixed whether those settings that members need not agree on are drawn anew at each
+  ///   start, as in the middle of an upgrade
   record Settings(
       boolean async,
       boolean preVote,
@@ -40,7 +36,7 @@ record Weather(
       Limits limits,
       boolean mixed) {}
 
-  /** Sizes at which a member stops, small ones as a rule. */
+  /// Sizes at which a member stops, small ones as a rule.
   record Limits(
       long bytesPerMessage,
       int inflightMessages,
@@ -57,39 +53,33 @@ record Weather(
     }
   }
 
-  /**
-   * Time as the members see it.
-   *
-   * @param drift how far the speed of clocks may be from the right one, as a part of it
-   * @param noise how far a single tick may be from its time, as a part of the interval
-   * @param steps whether clocks jump
-   * @param tickEverything whether ticks that were missed in a pause are made up for
-   */
+  /// Time as the members see it.
+  ///
+  /// @param drift how far the speed of clocks may be from the right one, as a part of it
+  /// @param noise how far a single tick may be from its time, as a part of the interval
+  /// @param steps whether clocks jump
+  /// @param tickEverything whether ticks that were missed in a pause are made up for
   record Clocks(double drift, double noise, boolean steps, boolean tickEverything) {}
 
-  /**
-   * The network.
-   *
-   * @param loss probability that a message is lost
-   * @param duplication probability that it arrives twice
-   * @param reordering probability that it is delayed by much more than others
-   * @param delayMicros mean of ordinary delays
-   * @param capacity how many messages a link holds; more are lost
-   */
+  /// The network.
+  ///
+  /// @param loss probability that a message is lost
+  /// @param duplication probability that it arrives twice
+  /// @param reordering probability that it is delayed by much more than others
+  /// @param delayMicros mean of ordinary delays
+  /// @param capacity how many messages a link holds; more are lost
   record Links(
       double loss, double duplication, double reordering, long delayMicros, int capacity) {}
 
-  /**
-   * Disks, and the processes that use them.
-   *
-   * @param latencyMicros mean time of a write with sync
-   * @param restartMicros how long a crashed member is away at most
-   * @param crashAtCall probability of a crash at a call of the disk
-   * @param crashingCall the only call it is for, or all of them if empty
-   */
+  /// Disks, and the processes that use them.
+  ///
+  /// @param latencyMicros mean time of a write with sync
+  /// @param restartMicros how long a crashed member is away at most
+  /// @param crashAtCall probability of a crash at a call of the disk
+  /// @param crashingCall the only call it is for, or all of them if empty
   record Disks(long latencyMicros, long restartMicros, double crashAtCall, String crashingCall) {}
 
-  /** How many of each happen per virtual second, on average. */
+  /// How many of each happen per virtual second, on average.
   record Frequencies(
       double crash,
       double crashOfAll,
@@ -150,7 +140,7 @@ record Weather(
         random.nextInt(4) == 0);
   }
 
-  /** Leases rest on clocks of about the same speed, and on ticks that are made up for. */
+  /// Leases rest on clocks of about the same speed, and on ticks that are made up for.
   private static Clocks clocks(boolean lease, Random random) {
     return new Clocks(
         random.nextDouble() * (lease ? 0.04 : 0.4),
@@ -205,7 +195,7 @@ record Weather(
         logs > 1 ? random.nextDouble() * 6 : sometimes(random, 4));
   }
 
-  /** No faults, but changes of the members, transfers, and compaction. */
+  /// No faults, but changes of the members, transfers, and compaction.
   static Weather calm(boolean async) {
     return new Weather(
         Climate.MIXED,
@@ -226,7 +216,7 @@ record Weather(
         new Frequencies(0, 0, 0, 0, 0, 4, 15, 30, 0, 0, 0, 0, 0, 0));
   }
 
-  /** Half of the time nothing, else up to the maximum, small values more often. */
+  /// Half of the time nothing, else up to the maximum, small values more often.
   private static double sometimes(Random random, double max) {
     double drawn = random.nextDouble() * random.nextDouble() * max;
     return random.nextBoolean() ? 0 : drawn;
@@ -240,7 +230,7 @@ record Weather(
     return settings.readOnlyMode == ReadOnlyMode.LEASE;
   }
 
-  /** The least time in which a silent leader is replaced. */
+  /// The least time in which a silent leader is replaced.
   long electionMicros() {
     return settings.electionTicks * TICK_MICROS;
   }

@@ -4,10 +4,8 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Clients: proposals and reads, mostly at the leader or at one that was it, sometimes anywhere.
- * Some propose one command after the other, each again and again until it is answered.
- */
+/// Clients: proposals and reads, mostly at the leader or at one that was it, sometimes anywhere.
+/// Some propose one command after the other, each again and again until it is answered.
 final class Workload {
   private final Simulation world;
   private final Random random;

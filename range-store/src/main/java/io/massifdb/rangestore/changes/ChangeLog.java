@@ -26,7 +26,7 @@ public final class ChangeLog {
   private final LongSupplier bytesMax;
   private long bytes;
 
-  /** Every version above it is listed. */
+  /// Every version above it is listed.
   private Timestamp floor = Timestamp.ZERO;
 
   private volatile boolean closed;
@@ -57,7 +57,7 @@ public final class ChangeLog {
     }
   }
 
-  /** Versions at or below {@code at} may exist that are not listed. */
+  /// Versions at or below `at` may exist that are not listed.
   public void missesUpTo(Timestamp at) {
     lock.lock();
     try {
@@ -67,10 +67,8 @@ public final class ChangeLog {
     }
   }
 
-  /**
-   * The first keys of the spans that may have versions above {@code from}, ascending; null if the
-   * log does not reach so far back.
-   */
+  /// The first keys of the spans that may have versions above `from`, ascending; null if the log
+  /// does not reach so far back.
   public @Nullable List<Key> keysAfter(Timestamp from, KeySpans spans, int countMax) {
     List<Entry> recent = entriesAfter(from);
     if (recent == null) {

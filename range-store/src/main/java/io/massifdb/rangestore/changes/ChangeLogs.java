@@ -7,10 +7,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
-/**
- * The change logs of a store. They share its memory equally, and one that nobody reads is closed.
- * While there is none, nothing runs. Thread-safe.
- */
+/// The change logs of a store. They share its memory equally, and one that nobody reads is closed.
+/// While there is none, nothing runs. Thread-safe.
 public final class ChangeLogs {
   private static final Duration IDLE_MAX = Duration.ofMinutes(2);
   private static final Duration ROUND = Duration.ofSeconds(10);
@@ -32,7 +30,7 @@ public final class ChangeLogs {
     return log;
   }
 
-  /** Keeps the log open. */
+  /// Keeps the log open.
   public void noteRead(ChangeLog log) {
     readNanos.replace(log, clock.monotonicNanos());
   }

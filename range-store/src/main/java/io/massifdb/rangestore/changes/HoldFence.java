@@ -14,7 +14,7 @@ public final class HoldFence {
     fence = new AtomicReference<>(mark);
   }
 
-  /** A hold on the range may have been written at any time up to {@code to}. */
+  /// A hold on the range may have been written at any time up to `to`.
   public void raise(Timestamp to) {
     fence.accumulateAndGet(to, Timestamp::max);
   }

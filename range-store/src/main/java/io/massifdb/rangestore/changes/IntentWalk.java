@@ -35,10 +35,8 @@ public final class IntentWalk {
   /// @param keys the keys of its intents, except those in skipped runs
   public record Found(Intent intent, List<Key> keys) {}
 
-  /**
-   * @param watchedBeforeLatch {@link QuietIntents#watched} before the caller latched the spans
-   * @param hasEnded the intents of such a transaction are never skipped
-   */
+  /// @param watchedBeforeLatch [QuietIntents#watched] before the caller latched the spans
+  /// @param hasEnded the intents of such a transaction are never skipped
   public IntentWalk(
       MvccReader reader,
       Timestamp upTo,
@@ -55,7 +53,7 @@ public final class IntentWalk {
     runLength = Math.max(2, page / 4);
   }
 
-  /** Returns the leading part of the spans that it has covered. */
+  /// Returns the leading part of the spans that it has covered.
   public KeySpans over(KeySpans spans) {
     for (KeySpan span : spans.all()) {
       walk(span);

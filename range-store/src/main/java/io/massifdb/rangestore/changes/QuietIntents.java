@@ -32,7 +32,7 @@ public final class QuietIntents {
   /// @param number the sequence number of the watch
   public record Run(KeySpan span, Intent intent, long number, boolean trusted) {}
 
-  /** The number of the last watch that has begun. */
+  /// The number of the last watch that has begun.
   public long watched() {
     return watched.get();
   }
@@ -52,7 +52,7 @@ public final class QuietIntents {
     });
   }
 
-  /** Does nothing if the run was touched meanwhile. */
+  /// Does nothing if the run was touched meanwhile.
   public void trust(Run run) {
     change(() ->
         runs.replace(
@@ -79,7 +79,7 @@ public final class QuietIntents {
     }
   }
 
-  /** The first run that lies wholly in the span. */
+  /// The first run that lies wholly in the span.
   public @Nullable Run firstIn(KeySpan span) {
     lock.lock();
     try {

@@ -34,7 +34,7 @@ public record StoreHistory(
         keepers, clusterTtl, new ChangeLogs(clock, () -> settings.get(LOG_BYTES)), new LongAdder());
   }
 
-  /** May a range with this span get this garbage collection threshold? */
+  /// May a range with this span get this garbage collection threshold?
   public boolean allows(KeptHistory kept, KeySpan span, Timestamp threshold) {
     return !threshold.isAfter(kept.oldest(span, clusterTtl.get()));
   }

@@ -43,7 +43,7 @@ public final class ReplicaChecks {
     this.replicas = replicas;
   }
 
-  /** False if the store has no replica of the range. Does not block. */
+  /// False if the store has no replica of the range. Does not block.
   public boolean prepare(RangeId range, long marker, long bytesPerSecond) {
     Replica replica = replicas.apply(range);
     if (replica == null || closed) {
@@ -59,7 +59,7 @@ public final class ReplicaChecks {
     return true;
   }
 
-  /** False if this store does not hold the lease. May block shortly. */
+  /// False if this store does not hold the lease. May block shortly.
   public boolean mark(RangeId range, long marker) {
     Replica replica = replicas.apply(range);
     return replica != null && replica.proposeMarker(marker, MARKER_PATIENCE);

@@ -1,7 +1,5 @@
-/**
- * Computes the checksums by which the replicas of a range are compared. Read {@link
- * io.massifdb.rangestore.check.ReplicaChecks} first.
- */
+/// Computes the checksums by which the replicas of a range are compared. Read
+/// [io.massifdb.rangestore.check.ReplicaChecks] first.
 @NullMarked
 package io.massifdb.rangestore.check;
 

@@ -49,13 +49,13 @@ public final class ConcurrencyControl {
       this.held = held;
     }
 
-    /** May be called from any thread; never blocks for long. */
+    /// May be called from any thread; never blocks for long.
     public void release() {
       complete(() -> wakeLatches(latches.release(held)));
     }
   }
 
-  /** A place in the queue of a key. */
+  /// A place in the queue of a key.
   public final class LockWait {
     private final LockTable.Waiter waiter;
     private final CompletableFuture<Void> granted;
@@ -70,7 +70,7 @@ public final class ConcurrencyControl {
       return clock.await(granted, timeout);
     }
 
-    /** Ends the wait; a lock that was granted meanwhile stays. */
+    /// Ends the wait; a lock that was granted meanwhile stays.
     public void cancel() {
       complete(() -> {
         lockWaits.remove(waiter);
@@ -78,7 +78,7 @@ public final class ConcurrencyControl {
       });
     }
 
-    /** Null when the wait is over. */
+    /// Null when the wait is over.
     public @Nullable QueuePlace place() {
       mutex.lock();
       try {
@@ -88,7 +88,7 @@ public final class ConcurrencyControl {
       }
     }
 
-    /** The transactions that hold the key and must end first. */
+    /// The transactions that hold the key and must end first.
     public List<TransactionId> holders() {
       mutex.lock();
       try {
@@ -169,7 +169,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** The first of the keys at which the transaction would have to wait for a lock, or null. */
+  /// The first of the keys at which the transaction would have to wait for a lock, or null.
   public @Nullable Key firstBlocked(
       TransactionId transaction, List<Key> keys, LockStrength strength) {
     mutex.lock();
@@ -188,7 +188,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** The first of the keys that only others hold, or wait for, with a speculative lock; or null. */
+  /// The first of the keys that only others hold, or wait for, with a speculative lock; or null.
   public @Nullable Key firstSpeculatedOn(TransactionId transaction, List<Key> keys) {
     mutex.lock();
     try {
@@ -295,7 +295,7 @@ public final class ConcurrencyControl {
     }
   }
 
-  /** Drops the locks of the transaction, and wakes those who wait for its intents. */
+  /// Drops the locks of the transaction, and wakes those who wait for its intents.
   public void committed(TransactionId transaction) {
     complete(() -> wakeWaiters(locks.committed(transaction)));
   }

@@ -31,7 +31,7 @@ public final class ContentionNotes {
     return all;
   }
 
-  /** How a wait ended; {@code refused} is null when the request goes on. */
+  /// How a wait ended; `refused` is null when the request goes on.
   public static Contention.Kind kind(Answer.@Nullable Refused refused) {
     if (refused == null) {
       return Contention.Kind.WAITED;

@@ -19,7 +19,7 @@ public final class FinishedTransactions {
   private final Queue<TransactionId> oldestFirst = new ConcurrentLinkedQueue<>();
   private final int entriesMax;
 
-  /** {@code committedAt} is null for an aborted transaction. */
+  /// `committedAt` is null for an aborted transaction.
   public record Outcome(@Nullable Timestamp committedAt) {}
 
   public FinishedTransactions(int entriesMax) {
@@ -37,7 +37,7 @@ public final class FinishedTransactions {
     }
   }
 
-  /** Null if the transaction is alive or this store does not know. */
+  /// Null if the transaction is alive or this store does not know.
   public @Nullable Outcome find(TransactionId transaction) {
     return fates.get(transaction);
   }

@@ -33,7 +33,7 @@ final class LatchTable {
     }
   }
 
-  /** Compared by identity: one entry of the table. */
+  /// Compared by identity: one entry of the table.
   private static final class Held {
     final Latches owner;
     final LatchSpan span;

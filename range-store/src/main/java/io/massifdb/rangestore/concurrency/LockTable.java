@@ -84,7 +84,7 @@ final class LockTable {
       @Nullable Holding holding,
       @Nullable Intent intent) {}
 
-  /** A place in the queue of a key. */
+  /// A place in the queue of a key.
   static final class Waiter {
     final Claim claim;
     private boolean granted;
@@ -114,7 +114,7 @@ final class LockTable {
       speculating.remove(holder);
     }
 
-    /** Whether the transaction holds more than KEY_SHARED. */
+    /// Whether the transaction holds more than KEY_SHARED.
     boolean locksValue(TransactionId transaction) {
       Holder own = locks.get(transaction);
       return own != null
@@ -169,7 +169,7 @@ final class LockTable {
     return waiter;
   }
 
-  /** Leaves the queue without the lock. */
+  /// Leaves the queue without the lock.
   List<Waiter> cancel(Waiter waiter) {
     Queue queue = queues.get(waiter.claim.key());
     if (queue == null || !queue.waiters.remove(waiter)) {
@@ -206,7 +206,7 @@ final class LockTable {
     return blockers(queue, new Claim(claim.transaction(), claim.key(), ahead, NOBODY), 0);
   }
 
-  /** Null when the waiter waits no more. */
+  /// Null when the waiter waits no more.
   @Nullable QueuePlace placeOf(Waiter waiter) {
     Queue queue = queues.get(waiter.claim.key());
     int position = queue == null ? -1 : queue.waiters.indexOf(waiter);
@@ -248,7 +248,7 @@ final class LockTable {
     return found;
   }
 
-  /** Whether others hold or want a speculative lock, and the transaction has none on the value. */
+  /// Whether others hold or want a speculative lock, and the transaction has none on the value.
   boolean isSpeculatedOn(TransactionId transaction, Key key) {
     Queue queue = queues.get(key);
     if (queue == null || queue.locksValue(transaction)) {
@@ -282,7 +282,7 @@ final class LockTable {
     return grant(queue, key); // its own transaction may be waiting
   }
 
-  /** A transaction with many locks drops those that its intents replace and nobody waits for. */
+  /// A transaction with many locks drops those that its intents replace and nobody waits for.
   void intentsWritten(TransactionId transaction, List<Key> keys) {
     TreeSet<Key> held = keysOf.get(transaction);
     if (held == null || !budget.areMany(held.size())) {

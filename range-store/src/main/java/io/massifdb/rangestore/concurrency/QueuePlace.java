@@ -10,6 +10,6 @@ import java.util.List;
 /// @param ahead the number of waiters before it
 /// @param inCycle a holder waits for the waiter in this range, directly or through others
 public record QueuePlace(List<Holder> holders, int ahead, boolean inCycle) {
-  /** A lock, or an intent, which counts as an exclusive one. */
+  /// A lock, or an intent, which counts as an exclusive one.
   public record Holder(TransactionId transaction, LockStrength strength, boolean intent) {}
 }

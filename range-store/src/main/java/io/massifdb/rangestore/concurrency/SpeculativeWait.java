@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// An instance serves one wait. Confined to the request's thread.
 public final class SpeculativeWait {
-  /** How long the first in the queue waits for the same holders. */
+  /// How long the first in the queue waits for the same holders.
   private static final long PATIENCE_NANOS = Duration.ofMillis(250).toNanos();
 
   /// The longer limit for the key of a whole table. Its holder may have to wait out a cycle with a

@@ -24,7 +24,7 @@ public final class TransactionPusher {
     this.sender = sender;
   }
 
-  /** Null while the transaction has not ended, or its state is not known. */
+  /// Null while the transaction has not ended, or its state is not known.
   public static @Nullable Outcome outcomeOf(@Nullable RecordState state) {
     return switch (state) {
       case RecordState.Committed committed -> new Outcome(committed.at());

@@ -7,14 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * A span in which every row is deleted and no version is newer than {@code since}.
- *
- * @param rows the hull of the deleted rows that scans saw; it decides only which parts are worth
- *     keeping
- */
+/// A span in which every row is deleted and no version is newer than `since`.
+///
+/// @param rows the hull of the deleted rows that scans saw; it decides only which parts are worth
+///   keeping
 record DeadSpan(KeySpan keys, Timestamp since, KeySpan rows, Weight weight) {
-  /** The objects of one span and its node in the map, without the bytes of the keys. */
+  /// The objects of one span and its node in the map, without the bytes of the keys.
   private static final int OVERHEAD_BYTES = 300;
 
   /// The iterator steps that a span saves. When a write cuts the span, their distribution is
@@ -40,7 +38,7 @@ record DeadSpan(KeySpan keys, Timestamp since, KeySpan rows, Weight weight) {
     }
   }
 
-  /** The parts outside {@code cut} that hold deleted rows. */
+  /// The parts outside `cut` that hold deleted rows.
   List<DeadSpan> without(KeySpan cut) {
     if (!keys.overlaps(cut)) {
       return List.of(this);

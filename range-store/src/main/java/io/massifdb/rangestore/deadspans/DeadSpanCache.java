@@ -38,28 +38,26 @@ public final class DeadSpanCache {
   private final List<NavigableMap<Key, DeadSpan>> tiers = new ArrayList<>();
   private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
-  /** Guards all changes of the tiers and of the watches' state. */
+  /// Guards all changes of the tiers and of the watches' state.
   private final ReentrantLock lock = new ReentrantLock();
 
   private final AtomicLong bytes = new AtomicLong();
 
-  /**
-   * @param stepsMin a span is kept when it saves at least this many iterator steps
-   */
+  /// @param stepsMin a span is kept when it saves at least this many iterator steps
   public DeadSpanCache(long bytesMax, int stepsMin) {
     this.bytesMax = bytesMax;
     this.stepsMin = stepsMin;
     TIER_LAG_MILLIS.forEach(_ -> tiers.add(new ConcurrentSkipListMap<>()));
   }
 
-  /** Call before the scan opens its iterator or takes its snapshot. */
+  /// Call before the scan opens its iterator or takes its snapshot.
   public Watch watch(KeySpan span) {
     Watch watch = new Watch(span);
     watches.add(watch);
     return watch;
   }
 
-  /** True when no write needs to be reported now. */
+  /// True when no write needs to be reported now.
   public boolean isUnused() {
     // The order matters, because a scan adds its spans before it closes its watch.
     return watches.isEmpty() && bytes.get() == 0;
@@ -159,7 +157,7 @@ public final class DeadSpanCache {
     }
   }
 
-  /** A scan that may add spans, and the hull of what was written in its span since it began. */
+  /// A scan that may add spans, and the hull of what was written in its span since it began.
   public final class Watch implements AutoCloseable {
     private final KeySpan span;
     private @Nullable KeySpan changed;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A position is a boundary between keys. Going forward, the keys at or above it are still to be
 /// read; in reverse, those below it. Confined to one thread.
 public final class DeadSpanTracker {
-  /** What a lookup and a seek cost, in iterator steps. */
+  /// What a lookup and a seek cost, in iterator steps.
   private static final int SEEK_STEPS = 8;
 
   private final DeadSpanCache cache;
@@ -31,7 +31,7 @@ public final class DeadSpanTracker {
 
   private @Nullable Key lastLive;
 
-  /** No dead span begins before this position; null when none is ahead. */
+  /// No dead span begins before this position; null when none is ahead.
   private @Nullable Key nextSpan;
 
   private Timestamp newestSkipped = Timestamp.ZERO;
@@ -57,12 +57,12 @@ public final class DeadSpanTracker {
     nextSpan = cache.bytes() == 0 ? null : edge;
   }
 
-  /** False when {@link #skip} will never move again. */
+  /// False when [#skip] will never move again.
   public boolean hasSpansAhead() {
     return nextSpan != null;
   }
 
-  /** False when {@link #skip} would not move from the position. */
+  /// False when [#skip] would not move from the position.
   public boolean maySkip(Key position) {
     return nextSpan != null && !precedes(position, nextSpan);
   }
@@ -208,7 +208,7 @@ public final class DeadSpanTracker {
     return reverse ? keys.start() : keys.end();
   }
 
-  /** Deleted rows and cached spans with no live row between them. */
+  /// Deleted rows and cached spans with no live row between them.
   private static final class Run {
     private final Key start;
     private KeySpan rows;

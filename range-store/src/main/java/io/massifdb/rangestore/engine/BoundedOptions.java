@@ -21,7 +21,7 @@ final class BoundedOptions implements AutoCloseable {
   private final DirectSlice upper;
   private final int capacity;
 
-  /** For {@link IteratorCalls}. */
+  /// For [IteratorCalls].
   private final ByteBuffer cell = ByteBuffer.allocateDirect(16).order(ByteOrder.nativeOrder());
 
   private final long cellAddress = MemorySegment.ofBuffer(cell).address();

@@ -87,7 +87,7 @@ public final class EngineFolder {
     }
   }
 
-  /** The folders of old files. */
+  /// The folders of old files.
   public List<Path> kept() throws IOException {
     return Folders.list(data).stream()
         .filter(entry -> String.valueOf(entry.getFileName()).startsWith(KEPT))

@@ -10,19 +10,17 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.IndexType;
 
-/** How each family is laid out on disk. */
+/// How each family is laid out on disk.
 final class FamilyOptions {
   private static final int DATA_BLOCK_BYTES = 16 << 10;
   private static final int SMALL_BLOCK_BYTES = 4 << 10;
   private static final double BLOOM_BITS_PER_KEY = 10;
 
-  /** An ingested file waits in level 0 until the files that it overlaps are rewritten. */
+  /// An ingested file waits in level 0 until the files that it overlaps are rewritten.
   private static final int DATA_FILE_BYTES = 8 << 20;
 
-  /**
-   * Until the last level is this large, every compaction of level 0 rewrites all of it. RocksDB's
-   * default of 256 MiB can hold tens of millions of compressed versions.
-   */
+  /// Until the last level is this large, every compaction of level 0 rewrites all of it. RocksDB's
+  /// default of 256 MiB can hold tens of millions of compressed versions.
   private static final int DATA_BASE_LEVEL_BYTES = 32 << 20;
 
   /// The limit is high, because a stall stops all ranges, and each flush adds a file to every
@@ -54,13 +52,13 @@ final class FamilyOptions {
     };
   }
 
-  /** The default family holds one key, the marker of {@link DurableFlush}. */
+  /// The default family holds one key, the marker of [DurableFlush].
   static ColumnFamilyOptions ofDefault(Cache cache) {
     return options(new ColumnFamilyOptions(), cache, SMALL_BLOCK_BYTES)
         .setWriteBufferSize(64 << 10);
   }
 
-  /** RocksDB compacts each file in which half of some run of entries are tombstones. */
+  /// RocksDB compacts each file in which half of some run of entries are tombstones.
   private static ColumnFamilyOptions compactingTombstones() {
     Properties properties = new Properties();
     // The Java API has a setter for this on Options only.

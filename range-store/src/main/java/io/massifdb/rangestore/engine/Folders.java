@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Durable operations on the folders of a store that is not open. */
+/// Durable operations on the folders of a store that is not open.
 public final class Folders {
   private Folders() {}
 
@@ -24,7 +24,7 @@ public final class Folders {
     }
   }
 
-  /** Copies the files of a folder. SST files never change, so the copy links to them. */
+  /// Copies the files of a folder. SST files never change, so the copy links to them.
   public static void copy(Path from, Path to) throws IOException {
     Files.createDirectories(to);
     for (Path file : list(from)) {

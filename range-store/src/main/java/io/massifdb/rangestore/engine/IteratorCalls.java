@@ -18,7 +18,8 @@ import java.lang.invoke.MethodHandles;
 /// A `rocksdb_iterator_t` is a struct with one pointer to the iterator, so eight bytes that hold
 /// the Java object's handle can stand in for it. If a function is missing, [#AVAILABLE] is false
 /// and callers use the Java interface.
-@SuppressWarnings("restricted") // native calls are restricted; the node starts with native access enabled
+@SuppressWarnings(
+    "restricted") // native calls are restricted; the node starts with native access enabled
 final class IteratorCalls {
   private static final SymbolLookup LIBRARY = SymbolLookup.loaderLookup();
 

@@ -61,7 +61,7 @@ public final class RocksEngine implements Engine {
   private final ReadOptions readOptions = new ReadOptions();
   private final ConcurrentLinkedDeque<BoundedOptions> pool = new ConcurrentLinkedDeque<>();
 
-  /** Calls in progress, iterators and snapshots. */
+  /// Calls in progress, iterators and snapshots.
   private final AtomicInteger users = new AtomicInteger();
 
   private volatile boolean closed;
@@ -84,7 +84,7 @@ public final class RocksEngine implements Engine {
     this.durableFlush = keep(natives, new DurableFlush(database, opened));
   }
 
-  /** Opens or creates; throws {@link EngineFailure} with a message for the operator. */
+  /// Opens or creates; throws [EngineFailure] with a message for the operator.
   public static RocksEngine open(Path directory, RocksSettings settings) {
     return open(directory, settings, false);
   }
@@ -161,7 +161,7 @@ public final class RocksEngine implements Engine {
         .setParanoidChecks(true);
   }
 
-  /** In the order of the ids; the default family (0) holds only the marker of flushes. */
+  /// In the order of the ids; the default family (0) holds only the marker of flushes.
   private static List<ColumnFamilyDescriptor> descriptors(
       RocksSettings settings, Cache cache, List<AutoCloseable> natives) {
     List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
@@ -228,7 +228,7 @@ public final class RocksEngine implements Engine {
     return failure;
   }
 
-  /** Whether a call, an iterator or a snapshot would keep {@link #close} from closing the files. */
+  /// Whether a call, an iterator or a snapshot would keep [#close] from closing the files.
   public boolean isInUse() {
     return users.get() > 0;
   }

@@ -19,7 +19,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 import org.rocksdb.Status;
 
-/** Builds SST files and hands them to RocksDB, through a folder of temporary files. Thread-safe. */
+/// Builds SST files and hands them to RocksDB, through a folder of temporary files. Thread-safe.
 final class SstFiles implements AutoCloseable {
   private final Path folder;
   private final AtomicLong names = new AtomicLong();
@@ -27,7 +27,7 @@ final class SstFiles implements AutoCloseable {
   private final IngestExternalFileOptions ingestion = new IngestExternalFileOptions();
   private final Options options;
 
-  /** Removes the files that a crash left in the folder. */
+  /// Removes the files that a crash left in the folder.
   SstFiles(Path folder, DBOptions database, ColumnFamilyOptions family) {
     this.folder = folder;
     // The writer would use the bottommost compression, which is several times as costly for a bulk
@@ -85,10 +85,8 @@ final class SstFiles implements AutoCloseable {
     }
   }
 
-  /**
-   * RocksDB first flushes the keys that the file overlaps. Its wait for that flush can end with an
-   * earlier one (see {@link DurableFlush}); it then notices, changes nothing and asks for a retry.
-   */
+  /// RocksDB first flushes the keys that the file overlaps. Its wait for that flush can end with an
+  /// earlier one (see [DurableFlush]); it then notices, changes nothing and asks for a retry.
   private boolean tryToIngest(RocksDB database, ColumnFamilyHandle family, Path path)
       throws RocksDBException {
     try {

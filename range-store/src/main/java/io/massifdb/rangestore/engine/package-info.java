@@ -1,7 +1,5 @@
-/**
- * The production storage engine: {@link io.massifdb.rangestore.engine.RocksEngine}, RocksDB behind
- * the {@link io.massifdb.kvapi.seam.Engine} seam. Nothing else in the product touches RocksDB.
- */
+/// The production storage engine: [io.massifdb.rangestore.engine.RocksEngine], RocksDB behind the
+/// [io.massifdb.kvapi.seam.Engine] seam. Nothing else in the product touches RocksDB.
 @NullMarked
 package io.massifdb.rangestore.engine;
 

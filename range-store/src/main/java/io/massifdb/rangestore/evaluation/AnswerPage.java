@@ -3,10 +3,8 @@ package io.massifdb.rangestore.evaluation;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.KeyValue;
 
-/**
- * Bounds the bytes in the answers to one batch, and the rows that its scans look at. Confined to
- * one thread.
- */
+/// Bounds the bytes in the answers to one batch, and the rows that its scans look at. Confined to
+/// one thread.
 public final class AnswerPage {
   private static final long BYTES_MAX = 4 << 20;
 

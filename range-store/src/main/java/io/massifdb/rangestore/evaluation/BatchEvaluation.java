@@ -85,7 +85,7 @@ public final class BatchEvaluation {
     void releaseLatches();
   }
 
-  /** A lock that the answer of request {@code index} needs. */
+  /// A lock that the answer of request `index` needs.
   public record WantedLock(
       Key key,
       LockStrength strength,
@@ -125,7 +125,11 @@ public final class BatchEvaluation {
 
     static Conflict ofWrite(Map<Key, Intent> intents) {
       return new Conflict(
-          intents, Timestamp.ZERO, WaitPolicy.WAIT, LockStrength.NO_KEY_EXCLUSIVE, AccessKind.WRITE);
+          intents,
+          Timestamp.ZERO,
+          WaitPolicy.WAIT,
+          LockStrength.NO_KEY_EXCLUSIVE,
+          AccessKind.WRITE);
     }
 
     static Conflict ofRefresh(Map<Key, Intent> intents, Timestamp to) {

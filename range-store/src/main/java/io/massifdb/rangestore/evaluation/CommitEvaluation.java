@@ -125,7 +125,7 @@ final class CommitEvaluation {
     return commitInPlace(fresh);
   }
 
-  /** Larger reads are left to the gateway, which refreshes them page by page. */
+  /// Larger reads are left to the gateway, which refreshes them page by page.
   private boolean fitOnePage(List<KeySpan> reads) {
     return reads.stream()
         .allMatch(span -> span.equals(turn.page.spendOnRefresh(turn.reader, span)));

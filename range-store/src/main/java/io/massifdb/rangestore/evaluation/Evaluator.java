@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// timestamp cache and record liveness. A batch is atomic: if one request fails, nothing is
 /// written.
 public final class Evaluator {
-  /** From this many requests on, a batch looks its versions up with one iterator. */
+  /// From this many requests on, a batch looks its versions up with one iterator.
   private static final int PROBED_MIN = 8;
 
-  /** A command repeats the intents that it extends, and must fit into a message. */
+  /// A command repeats the intents that it extends, and must fit into a message.
   private static final long REWRITTEN_BYTES_MAX = 32 << 20;
 
   private final ReadEvaluation reads;

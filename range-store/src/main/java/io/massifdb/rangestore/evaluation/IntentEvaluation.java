@@ -14,10 +14,8 @@ import io.massifdb.rangestore.mvcc.Version;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Resolves and trims the intents of a span. One batch does one page, and answers {@link
- * Answer.Partial} for the rest.
- */
+/// Resolves and trims the intents of a span. One batch does one page, and answers [Answer.Partial]
+/// for the rest.
 public final class IntentEvaluation {
   private IntentEvaluation() {}
 
@@ -67,7 +65,8 @@ public final class IntentEvaluation {
 
   /// Before a write, resolves a foreign intent whose commit was announced, in the writer's own
   /// command. Returns the new version, or null if the intent stays.
-  static @Nullable Version resolveAnnounced(BatchEvaluation turn, Key key, @Nullable Intent intent) {
+  static @Nullable Version resolveAnnounced(
+      BatchEvaluation turn, Key key, @Nullable Intent intent) {
     if (intent == null
         || intent.isOf(turn.own())
         || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {

@@ -51,7 +51,7 @@ public final class KnownTransactions {
     store.finished().add(transaction, fate);
   }
 
-  /** Null while the transaction is not known to have ended. */
+  /// Null while the transaction is not known to have ended.
   public @Nullable Outcome outcome(TransactionId transaction) {
     return fates.computeIfAbsent(transaction, store.finished()::find);
   }
@@ -68,7 +68,7 @@ public final class KnownTransactions {
     return fate == null ? Timestamp.ZERO : Objects.requireNonNull(fate.committedAt());
   }
 
-  /** Whether the commit was announced after this evaluation had looked. */
+  /// Whether the commit was announced after this evaluation had looked.
   public boolean hasMissedAnnouncement(Intent intent) {
     return announcedAt(intent) == null
         && !intent.timestamp().isAfter(lookUpAnnouncement(intent.transaction()));
@@ -78,7 +78,7 @@ public final class KnownTransactions {
     announced.clear();
   }
 
-  /** The version that an intent stands for if its commit was announced; else null. */
+  /// The version that an intent stands for if its commit was announced; else null.
   public @Nullable Version announcedVersion(@Nullable Intent intent) {
     Timestamp at = intent == null ? null : announcedAt(intent);
     Intent.Provisional last = intent == null ? null : intent.newest();
@@ -99,7 +99,7 @@ public final class KnownTransactions {
     return awaited.contains(key);
   }
 
-  /** Leave this row out (SKIP LOCKED met a live intent). */
+  /// Leave this row out (SKIP LOCKED met a live intent).
   public void skip(Key key) {
     skipped.add(key);
   }
@@ -115,7 +115,7 @@ public final class KnownTransactions {
     return skipped.contains(key);
   }
 
-  /** Is it the intent of another transaction that has not ended, as far as the store knows? */
+  /// Is it the intent of another transaction that has not ended, as far as the store knows?
   boolean isLive(Intent intent, @Nullable TransactionId reader) {
     if (intent.isOf(reader) || announcedAt(intent) != null) {
       return false;
@@ -127,7 +127,7 @@ public final class KnownTransactions {
     return false;
   }
 
-  /** Must a read of another transaction at {@code at} wait for the intent, or push it? */
+  /// Must a read of another transaction at `at` wait for the intent, or push it?
   boolean hides(Intent intent, Timestamp at, @Nullable TransactionId reader) {
     if (intent.timestamp().isAfter(at) || !isLive(intent, reader)) {
       return false;

@@ -12,7 +12,7 @@ import io.massifdb.rangestore.mvcc.LocalKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which latches a batch takes: everything that its evaluation reads or writes. */
+/// Which latches a batch takes: everything that its evaluation reads or writes.
 public final class LatchSpans {
   private LatchSpans() {}
 

@@ -14,7 +14,7 @@ record PlannedWrite(
     byte @Nullable [] value,
     Placement placement,
     byte @Nullable [] output) {
-  /** A write whose value the sender knows. */
+  /// A write whose value the sender knows.
   PlannedWrite(int index, Key key, int sequence, byte @Nullable [] value, Placement placement) {
     this(index, key, sequence, value, placement, null);
   }

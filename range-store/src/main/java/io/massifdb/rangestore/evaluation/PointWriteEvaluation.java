@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// later one, then finds the floor at or above its B and is refused, because the row may have
 /// changed.
 final class PointWriteEvaluation {
-  /** A larger row or output is left to the gateway, which enforces the limit on rows. */
+  /// A larger row or output is left to the gateway, which enforces the limit on rows.
   private static final long RESULT_BYTES_MAX = 3_400_000;
 
   private final ScanEvaluator programs;
@@ -104,7 +104,8 @@ final class PointWriteEvaluation {
 
   /// Returns the answer if other transactions are changing the key but the snapshot has no row left
   /// to change, and otherwise null.
-  private @Nullable Answer missed(BatchEvaluation turn, Request.PointWrite write, @Nullable Intent intent) {
+  private @Nullable Answer missed(
+      BatchEvaluation turn, Request.PointWrite write, @Nullable Intent intent) {
     Key key = write.key();
     Timestamp at = turn.readTimestamp();
     Version newest = turn.reader.newest(key);
@@ -118,7 +119,8 @@ final class PointWriteEvaluation {
       return null;
     }
     if (intent != null && turn.attempt.hides(intent, at, turn.own())) {
-      return turn.conflict(BatchEvaluation.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
+      return turn.conflict(
+          BatchEvaluation.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
     }
     // The intent may have turned out to be committed just now.
     boolean matched = wouldWrite(write, valueAt(turn, key, intent));
@@ -161,7 +163,8 @@ final class PointWriteEvaluation {
   }
 
   /// Returns an answer that ends the request before the program runs, or null.
-  private @Nullable Answer ended(BatchEvaluation turn, Request.PointWrite write, @Nullable Version newest) {
+  private @Nullable Answer ended(
+      BatchEvaluation turn, Request.PointWrite write, @Nullable Version newest) {
     Timestamp begin = turn.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
       Timestamp committed = turn.reader.ownVersion(write.key(), turn.own());

@@ -90,14 +90,16 @@ public final class ReadEvaluation {
     } else if (locks && get.condition().locks(present)) {
       TransactionId newer =
           newerWriter(turn, newest, intent, admitsUpdates(turn, key, get.lock(), follows));
-      turn.wishes.add(new BatchEvaluation.WantedLock(key, get.lock(), get.waitPolicy(), index, newer, false));
+      turn.wishes.add(
+          new BatchEvaluation.WantedLock(key, get.lock(), get.waitPolicy(), index, newer, false));
     }
     return value;
   }
 
   /// KEY_SHARED tolerates newer updates, unless it follows rows and had to wait: that update may
   /// have changed a unique key.
-  private static boolean admitsUpdates(BatchEvaluation turn, Key key, LockStrength lock, boolean follows) {
+  private static boolean admitsUpdates(
+      BatchEvaluation turn, Key key, LockStrength lock, boolean follows) {
     return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
   }
 
@@ -165,7 +167,8 @@ public final class ReadEvaluation {
       return tooOld(turn, at);
     }
     List<DepartedRow> departures = new ArrayList<>();
-    boolean outdated = locks && requestRowLocks(turn, scan, index, output.matchedKeys(), departures);
+    boolean outdated =
+        locks && requestRowLocks(turn, scan, index, output.matchedKeys(), departures);
     try {
       // Rows are computed in batches, so the last batch may fail only here.
       Answer answer = output.answer(outcome.resume());
@@ -214,7 +217,11 @@ public final class ReadEvaluation {
   /// Requests the locks of a scan. Returns true if the scan follows rows and one of them has
   /// changed.
   private static boolean requestRowLocks(
-      BatchEvaluation turn, Request.Scan scan, int index, List<Key> rows, List<DepartedRow> departures) {
+      BatchEvaluation turn,
+      Request.Scan scan,
+      int index,
+      List<Key> rows,
+      List<DepartedRow> departures) {
     boolean follows = scan.followsRows();
     boolean changed = false;
     for (Key key : rows) {
@@ -259,10 +266,8 @@ public final class ReadEvaluation {
     }
   }
 
-  /**
-   * Background work reads a table once, and would only fill the heap. A scan that skips rows must
-   * look at each of them.
-   */
+  /// Background work reads a table once, and would only fill the heap. A scan that skips rows must
+  /// look at each of them.
   private boolean usesRowCache(Request.Scan scan) {
     Priority priority = Work.priority();
     return !cache.isOff()
@@ -297,7 +302,8 @@ public final class ReadEvaluation {
         : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
   }
 
-  private static BatchEvaluation.@Nullable Conflict conflict(BatchEvaluation turn, Request.Get get, Intent intent) {
+  private static BatchEvaluation.@Nullable Conflict conflict(
+      BatchEvaluation turn, Request.Get get, Intent intent) {
     boolean passes =
         !get.condition().locks(false) && !isPresent(turn.reader, get.key(), turn.readTimestamp());
     LockStrength lock = passes ? LockStrength.NONE : get.lock();
@@ -307,7 +313,8 @@ public final class ReadEvaluation {
         : null;
   }
 
-  private BatchEvaluation.Conflict conflict(BatchEvaluation turn, Request.Scan scan, Map<Key, Intent> intents) {
+  private BatchEvaluation.Conflict conflict(
+      BatchEvaluation turn, Request.Scan scan, Map<Key, Intent> intents) {
     // The first intent decides how to wait, since the scan may reach its limit before the others.
     Map.Entry<Key, Intent> first = intents.entrySet().iterator().next();
     LockStrength lock = lockAt(turn, scan, first.getKey(), first.getValue());
@@ -342,7 +349,10 @@ public final class ReadEvaluation {
   }
 
   private static @Nullable TransactionId newerWriter(
-      BatchEvaluation turn, @Nullable Version newest, @Nullable Intent intent, boolean admitsUpdates) {
+      BatchEvaluation turn,
+      @Nullable Version newest,
+      @Nullable Intent intent,
+      boolean admitsUpdates) {
     TransactionId newer =
         newest != null
                 && newest.timestamp().isAfter(turn.readTimestamp())
@@ -369,7 +379,7 @@ public final class ReadEvaluation {
         Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
   }
 
-  /** Validates one page of the span. */
+  /// Validates one page of the span.
   @Nullable Answer refresh(BatchEvaluation turn, Request.Refresh refresh) {
     if (refresh.ofLock()) {
       return Objects.requireNonNullElse(turn.refuseLostLock(refresh), new Answer.Done());
@@ -382,7 +392,8 @@ public final class ReadEvaluation {
     Answer refused = validate(turn, page, refresh.from(), refresh.to());
     BatchEvaluation.Conflict met = turn.conflict();
     if (met != null && refresh.patient()) {
-      return turn.conflict(BatchEvaluation.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
+      return turn.conflict(
+          BatchEvaluation.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
     }
     if (refused != null || turn.conflict() != null) {
       return refused;
@@ -393,7 +404,8 @@ public final class ReadEvaluation {
 
   /// Returns a refusal if a read of the span at `from` is not valid at `to`. Returns null if it is
   /// valid, or if a conflict was recorded.
-  static @Nullable Answer validate(BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
+  static @Nullable Answer validate(
+      BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
     boolean changed =
         foreign.size() == 1 && turn.attempt.committedAt(foreign.values().iterator().next()) != null;

@@ -46,7 +46,10 @@ public final class RecordEvaluation {
   }
 
   private static RecordState pending(
-      BatchEvaluation turn, Request.PushTransaction push, Key recordKey, TransactionRecord.Pending pending) {
+      BatchEvaluation turn,
+      Request.PushTransaction push,
+      Key recordKey,
+      TransactionRecord.Pending pending) {
     // A transaction that flushed writes may still return results while its heartbeats are trusted
     // (scenario F28), so only its gateway's report that it has ended counts. A finishing one reads
     // no more.
@@ -70,7 +73,8 @@ public final class RecordEvaluation {
 
   /// A transaction without a record is alive until it has been silent for the timeout since the
   /// first inquiry (scenario F10).
-  private static RecordState absent(BatchEvaluation turn, Request.PushTransaction push, Key recordKey) {
+  private static RecordState absent(
+      BatchEvaluation turn, Request.PushTransaction push, Key recordKey) {
     RecordState trace = trace(turn, push.anchor(), push.pushee());
     if (trace != null) {
       return trace;
@@ -83,7 +87,8 @@ public final class RecordEvaluation {
 
   /// For a transaction without a record, returns Committed if the anchor has its version, Unknown
   /// if it is too old to tell, and otherwise null.
-  private static @Nullable RecordState trace(BatchEvaluation turn, Key anchor, TransactionId transaction) {
+  private static @Nullable RecordState trace(
+      BatchEvaluation turn, Key anchor, TransactionId transaction) {
     Timestamp committed = turn.reader.ownVersion(anchor, transaction);
     if (committed != null) {
       return new RecordState.Committed(committed);
@@ -140,7 +145,8 @@ public final class RecordEvaluation {
 
   /// The record is not created yet, or was removed. An ABORTED record is removed only when it can
   /// never be created again, which a returning coordinator must learn (scenario F28).
-  private static Answer absentHeartbeat(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
+  private static Answer absentHeartbeat(
+      BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
     return switch (trace(turn, heartbeat.anchor(), heartbeat.transaction())) {
       case RecordState.Committed(Timestamp at) -> new Answer.AlreadyCommitted(at);
       case RecordState.Unknown _ -> new Answer.Aborted();

@@ -50,7 +50,7 @@ public abstract sealed class ScanOutput implements MvccScan.Rows {
 
   public abstract Answer answer(@Nullable Key resume);
 
-  /** The rows that passed, when they are to be locked. */
+  /// The rows that passed, when they are to be locked.
   List<Key> matchedKeys() {
     return matched;
   }

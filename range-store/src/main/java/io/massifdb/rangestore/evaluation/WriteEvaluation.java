@@ -102,7 +102,8 @@ public final class WriteEvaluation {
 
   /// Returns the intent and, if its transaction has ended, its intents at the keys of the batch's
   /// later writes. Resolving them together keeps a large batch from starting over for each.
-  private static Map<Key, Intent> blockingIntents(BatchEvaluation turn, int index, Key key, Intent intent) {
+  private static Map<Key, Intent> blockingIntents(
+      BatchEvaluation turn, int index, Key key, Intent intent) {
     Map<Key, Intent> found = new LinkedHashMap<>();
     found.put(key, intent);
     if (turn.attempt.outcome(intent.transaction()) == null) {
@@ -174,7 +175,8 @@ public final class WriteEvaluation {
     return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
   }
 
-  static Placement place(BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+  static Placement place(
+      BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
     Timestamp at = turn.readTimestamp();
     boolean fits =
         (newest == null || newest.timestamp().isBefore(at))
@@ -185,7 +187,8 @@ public final class WriteEvaluation {
   }
 
   /// Writes intents, at S where possible and otherwise at F.
-  static void writeIntents(BatchEvaluation turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
+  static void writeIntents(
+      BatchEvaluation turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
     for (PlannedWrite write : writes) {
       answers[write.index()] =
           switch (write.placement()) {
@@ -199,7 +202,8 @@ public final class WriteEvaluation {
     }
   }
 
-  private static Timestamp writeIntent(BatchEvaluation turn, PlannedWrite write, Key anchor, Timestamp at) {
+  private static Timestamp writeIntent(
+      BatchEvaluation turn, PlannedWrite write, Key anchor, Timestamp at) {
     Intent.Provisional value = new Intent.Provisional(write.sequence(), write.value());
     Intent own = write.ownIntent();
     Intent intent =
@@ -216,7 +220,7 @@ public final class WriteEvaluation {
     return intent.timestamp();
   }
 
-  /** Commits the writes in place, without intents (one phase). */
+  /// Commits the writes in place, without intents (one phase).
   static void commit(BatchEvaluation turn, List<PlannedWrite> writes, Timestamp at) {
     for (PlannedWrite write : writes) {
       turn.writer.version(write.key(), at, turn.own(), write.value());

@@ -24,7 +24,7 @@ public final class ClosingTracker {
     this.promised = promised;
   }
 
-  /** An evaluation in progress. */
+  /// An evaluation in progress.
   public final class Hold {
     private final Timestamp bound;
     private final Timestamp held;
@@ -35,12 +35,12 @@ public final class ClosingTracker {
       this.held = held;
     }
 
-    /** The evaluation writes strictly above this. */
+    /// The evaluation writes strictly above this.
     public Timestamp bound() {
       return bound;
     }
 
-    /** Idempotent. */
+    /// Idempotent.
     public void end() {
       lock.lock();
       try {

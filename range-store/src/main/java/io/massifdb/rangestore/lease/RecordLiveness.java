@@ -35,7 +35,7 @@ public final class RecordLiveness {
     }
   }
 
-  /** Has the coordinator been silent for the timeout? The first inquiry starts the count. */
+  /// Has the coordinator been silent for the timeout? The first inquiry starts the count.
   public boolean isSilent(Key record) {
     lock.lock();
     try {
@@ -52,7 +52,7 @@ public final class RecordLiveness {
     }
   }
 
-  /** Has the coordinator been silent for half the timeout, so that it has missed heartbeats? */
+  /// Has the coordinator been silent for half the timeout, so that it has missed heartbeats?
   public boolean isOverdue(Key record) {
     lock.lock();
     try {

@@ -32,7 +32,7 @@ public final class TimestampCache {
     this.lowWater = lowWater;
   }
 
-  /** A read timestamp and its only reader, if there is one. */
+  /// A read timestamp and its only reader, if there is one.
   private record Mark(Timestamp at, @Nullable TransactionId owner) {
     static final Mark NONE = new Mark(Timestamp.ZERO, null);
 
@@ -136,7 +136,7 @@ public final class TimestampCache {
     return step == null ? Mark.NONE : step.getValue();
   }
 
-  /** Raises the low-water mark to the median and drops what it covers. */
+  /// Raises the low-water mark to the median and drops what it covers.
   private void evict() {
     List<Timestamp> all = new ArrayList<>(points.size() + steps.size());
     points.values().forEach(mark -> all.add(mark.at()));

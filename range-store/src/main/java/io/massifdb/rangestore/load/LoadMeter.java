@@ -45,14 +45,14 @@ public final class LoadMeter {
   private final ReentrantLock lock = new ReentrantLock();
   private final @Nullable Key[] sample = new @Nullable Key[SAMPLE_KEYS];
 
-  /** Not guarded: a lost update only delays a sample. */
+  /// Not guarded: a lost update only delays a sample.
   private int untilSample;
 
   private int sampled;
   private long sinceNanos;
   private RangeLoad load = RangeLoad.NONE;
 
-  /** How much of the average rests on measurements; less than 1 for a while after a restart. */
+  /// How much of the average rests on measurements; less than 1 for a while after a restart.
   private double weight = 1;
 
   private @Nullable Long busyNanos;

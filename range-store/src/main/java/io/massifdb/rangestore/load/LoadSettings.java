@@ -3,7 +3,7 @@ package io.massifdb.rangestore.load;
 import io.massifdb.kvapi.settings.ClusterSetting;
 import java.time.Duration;
 
-/** The cluster settings by which ranges are split by load, and kept apart afterwards. */
+/// The cluster settings by which ranges are split by load, and kept apart afterwards.
 public final class LoadSettings {
   public static final ClusterSetting<Long> SPLIT_LOAD =
       ClusterSetting.integer(

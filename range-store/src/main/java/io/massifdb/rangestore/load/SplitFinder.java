@@ -39,9 +39,7 @@ public final class SplitFinder {
   private @Nullable Key candidate;
   private @Nullable Key confirmed;
 
-  /**
-   * @param rowFrom the first stored row at or after a key, since a scan may start inside a row
-   */
+  /// @param rowFrom the first stored row at or after a key, since a scan may start inside a row
   public SplitFinder(Function<Key, @Nullable Key> rowFrom) {
     this.rowFrom = rowFrom;
   }

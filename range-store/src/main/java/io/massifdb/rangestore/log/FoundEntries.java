@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The entries of one group while the log is replayed, by index. Entries copied forward may come
- * before their neighbours, so there may be holes until the end.
- */
+/// The entries of one group while the log is replayed, by index. Entries copied forward may come
+/// before their neighbours, so there may be holes until the end.
 final class FoundEntries {
   private final List<@Nullable FoundEntry> entries = new ArrayList<>();
   private long base;
@@ -53,7 +51,7 @@ final class FoundEntries {
     base = index;
   }
 
-  /** The first index that is missing, 0 if none is. */
+  /// The first index that is missing, 0 if none is.
   long firstMissing() {
     int hole = entries.indexOf(null);
     return hole < 0 ? 0 : base + 1 + hole;

@@ -54,7 +54,7 @@ public final class GroupLog {
     return store.locked(this::last);
   }
 
-  /** The term of an entry from {@code firstIndex - 1} on, else {@link LogStorage#UNKNOWN_TERM}. */
+  /// The term of an entry from `firstIndex - 1` on, else [LogStorage#UNKNOWN_TERM].
   public long term(long index) {
     return store.locked(() -> termOf(index));
   }
@@ -68,10 +68,8 @@ public final class GroupLog {
     return store.locked(() -> bytes);
   }
 
-  /**
-   * Whether an installation of the snapshot at this index and term began and the log was not reset
-   * since.
-   */
+  /// Whether an installation of the snapshot at this index and term began and the log was not reset
+  /// since.
   public boolean installing(long index, long term) {
     return store.locked(() -> installIndex == index && installTerm == term && index > 0);
   }
@@ -93,7 +91,7 @@ public final class GroupLog {
     return slots.get((int) (index - baseIndex - 1));
   }
 
-  /** The slots from low to high (exclusive) up to the limit, at least one; empty if truncated. */
+  /// The slots from low to high (exclusive) up to the limit, at least one; empty if truncated.
   List<Slot> slots(long low, long high, long bytesMax) {
     List<Slot> found = new ArrayList<>();
     long size = 0;

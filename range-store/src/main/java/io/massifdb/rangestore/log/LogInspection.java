@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Reads the log of a stopped store for a human, and changes nothing. */
+/// Reads the log of a stopped store for a human, and changes nothing.
 public final class LogInspection {
   /// Receives segments and records in log order.
   public interface Listener {
@@ -31,11 +31,9 @@ public final class LogInspection {
     this.directory = directory;
   }
 
-  /**
-   * Reads everything that is readable.
-   *
-   * @return descriptions of all damage; empty for a log that a store would open
-   */
+  /// Reads everything that is readable.
+  ///
+  /// @return descriptions of all damage; empty for a log that a store would open
   public List<String> run(Listener listener) throws IOException {
     List<String> damage = new ArrayList<>();
     for (String file : disk.list(directory)) {

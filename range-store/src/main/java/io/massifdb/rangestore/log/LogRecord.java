@@ -24,16 +24,16 @@ sealed interface LogRecord {
   /// A live entry copied from a segment that will be deleted. It replaces no other entries.
   record Rewrite(long range, Entry entry) implements LogRecord {}
 
-  /** Term, vote and commit index. */
+  /// Term, vote and commit index.
   record Hard(long range, HardState state) implements LogRecord {}
 
-  /** The entries up to the index are not needed any more. */
+  /// The entries up to the index are not needed any more.
   record Truncate(long range, long index, long term) implements LogRecord {}
 
   /// A snapshot that is durable in the engine has replaced the whole log.
   record Reset(long range, long index, long term) implements LogRecord {}
 
-  /** From here on the engine may hold the snapshot although the log was not reset yet. */
+  /// From here on the engine may hold the snapshot although the log was not reset yet.
   record BeginInstall(long range, long index, long term) implements LogRecord {}
 
   /// Creates a replica's log, or repeats its state at the start of a segment.

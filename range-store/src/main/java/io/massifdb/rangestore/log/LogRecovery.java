@@ -50,7 +50,7 @@ final class LogRecovery {
 
   final List<Segment> segments = new ArrayList<>();
 
-  /** Files of the log's end that were never synced. */
+  /// Files of the log's end that were never synced.
   final List<String> unsynced = new ArrayList<>();
 
   long lastBatch;
@@ -70,7 +70,7 @@ final class LogRecovery {
     this.cacheBytes = cacheBytes;
   }
 
-  /** Reads everything, changes nothing. */
+  /// Reads everything, changes nothing.
   void run() throws IOException {
     List<Long> numbers = new ArrayList<>();
     for (String name : disk.list(directory)) {

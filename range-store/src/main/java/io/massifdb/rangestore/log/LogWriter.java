@@ -66,7 +66,7 @@ final class LogWriter {
     }
   }
 
-  /** Whether a batch of that many bytes should begin a new segment. */
+  /// Whether a batch of that many bytes should begin a new segment.
   boolean isFull(int bytes) {
     return active().end + bytes > settings.segmentBytes() && active().end > SegmentHeader.BYTES;
   }
@@ -141,7 +141,7 @@ final class LogWriter {
     return file;
   }
 
-  /** The oldest segment, if it should be emptied by copying what is live. */
+  /// The oldest segment, if it should be emptied by copying what is live.
   @Nullable Segment segmentToCopyForward() {
     Segment oldest = segments.getFirst();
     boolean few = oldest.liveBytes > 0 && oldest.liveBytes < settings.segmentBytes() / 4;

@@ -95,7 +95,7 @@ public final class RaftLogStore implements AutoCloseable {
     return new RaftLogStore(disk, directory, settings, scheduler, failure, found);
   }
 
-  /** Runs on the writer's thread, after the callbacks of each sync. */
+  /// Runs on the writer's thread, after the callbacks of each sync.
   public void afterEachSync(Runnable action) {
     afterEachSync = action;
   }
@@ -130,7 +130,7 @@ public final class RaftLogStore implements AutoCloseable {
     return locked(() -> List.copyOf(groups.values()));
   }
 
-  /** The highest replica id that was destroyed in this store, 0 if none. */
+  /// The highest replica id that was destroyed in this store, 0 if none.
   public long destroyedReplica(RangeId range) {
     return locked(() -> destroyed.getOrDefault(range.value(), 0L));
   }
@@ -226,7 +226,7 @@ public final class RaftLogStore implements AutoCloseable {
     submit(range, new LogWrite(List.of(record), false, onDurable));
   }
 
-  /** Drops what a durable mark of {@link #truncate} covers. */
+  /// Drops what a durable mark of [#truncate] covers.
   public void finishTruncation(RangeId range) {
     lock.lock();
     try {
@@ -272,7 +272,7 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** The writer's steps: one for each sync. */
+  /// The writer's steps: one for each sync.
   public Steps steps() {
     return steps;
   }
@@ -335,7 +335,7 @@ public final class RaftLogStore implements AutoCloseable {
     }
   }
 
-  /** The live entries of the oldest segment when there are too many segments and it holds few. */
+  /// The live entries of the oldest segment when there are too many segments and it holds few.
   private List<Slot> stragglers() {
     return locked(() -> {
       Segment oldest = writer.segmentToCopyForward();

@@ -4,9 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
-/**
- * First bytes of each segment: magic with version (8), number (8), CRC32C of both (4), zero (12).
- */
+/// First bytes of each segment: magic with version (8), number (8), CRC32C of both (4), zero (12).
 final class SegmentHeader {
   static final int BYTES = 32;
 

@@ -1,9 +1,7 @@
 package io.massifdb.rangestore.log;
 
-/**
- * Numbers the steps of one worker thread, so that another thread can tell a worker that is busy
- * from one that is stuck. Only the worker calls {@link #begin} and {@link #end}.
- */
+/// Numbers the steps of one worker thread, so that another thread can tell a worker that is busy
+/// from one that is stuck. Only the worker calls [#begin] and [#end].
 public final class Steps {
   public static final long IDLE = 0;
 
@@ -18,7 +16,7 @@ public final class Steps {
     current = IDLE;
   }
 
-  /** The number of the step under way, or {@link #IDLE}. */
+  /// The number of the step under way, or [#IDLE].
   public long current() {
     return current;
   }

@@ -22,7 +22,7 @@ final class WriteQueue {
     add(List.of(write));
   }
 
-  /** Ignored when the queue is closed. */
+  /// Ignored when the queue is closed.
   void add(List<LogWrite> writes) {
     boolean hurry = false;
     for (LogWrite write : writes) {

@@ -19,7 +19,7 @@ final class ApplyQueue {
   private final AtomicReference<Backlog> backlog;
   private int smallRuns = SMALL_RUNS_TO_RETURN;
 
-  /** The group's tasks that are posted and not finished are all with one worker. */
+  /// The group's tasks that are posted and not finished are all with one worker.
   private record Backlog(ApplyWorker worker, int tasks) {
     Backlog plus(int more) {
       return new Backlog(worker, tasks + more);
@@ -46,12 +46,12 @@ final class ApplyQueue {
     post(new Backlog(wanted, 1), work);
   }
 
-  /** From any thread. */
+  /// From any thread.
   void post(Runnable work) {
     post(new Backlog(backlog.get().worker(), 1), work);
   }
 
-  /** From any thread. The work gets the steps of the worker that it runs on. */
+  /// From any thread. The work gets the steps of the worker that it runs on.
   void post(ApplyWorker ifIdle, Consumer<Steps> work) {
     post(new Backlog(ifIdle, 1), () -> work.accept(backlog.get().worker().steps()));
   }

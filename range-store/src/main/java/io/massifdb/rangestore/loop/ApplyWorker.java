@@ -12,12 +12,12 @@ final class ApplyWorker {
   private final String name;
   private final Scheduler.Task task;
 
-  /** For work that waits for the disk. */
+  /// For work that waits for the disk.
   static ApplyWorker slow(RaftLoop loop, String name) {
     return new ApplyWorker(loop, name, body -> loop.scheduler().spawnLoop(name, body));
   }
 
-  /** For work that is mostly over in microseconds. */
+  /// For work that is mostly over in microseconds.
   static ApplyWorker quick(RaftLoop loop, String name) {
     return new ApplyWorker(loop, name, body -> loop.scheduler().spawnShortLoop(name, body));
   }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The threads that apply entries. */
+/// The threads that apply entries.
 final class ApplyWorkers {
   private final RaftLoop loop;
   private final StallDetector stalls;
@@ -32,7 +32,7 @@ final class ApplyWorkers {
     return range.isReserved() ? all.getFirst() : all.get(1 + number(range));
   }
 
-  /** On the loop's thread. Starts the worker at its first use. */
+  /// On the loop's thread. Starts the worker at its first use.
   ApplyWorker bulkFor(RangeId range) {
     return range.isReserved()
         ? usualFor(range)

@@ -12,7 +12,7 @@ import java.util.List;
 /// and a transaction waits for the slowest of its ranges. Those timeouts still apply if these
 /// attempts fail.
 final class FailoverElection {
-  /** The ticks of two stores are not aligned, and the other voters' promises must be over too. */
+  /// The ticks of two stores are not aligned, and the other voters' promises must be over too.
   private static final int TICKS_PER_TURN = 2;
 
   private FailoverElection() {}

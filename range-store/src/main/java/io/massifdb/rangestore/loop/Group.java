@@ -135,7 +135,7 @@ final class Group {
     loop.dirty(this);
   }
 
-  /** Not called while the group sleeps. */
+  /// Not called while the group sleeps.
   void tick() {
     if (eagerTicks > 0) {
       eagerTicks = node.leader() == RaftNode.NONE ? eagerTicks - 1 : 0;
@@ -220,7 +220,7 @@ final class Group {
         || (message instanceof Message.VoteRequest vote && !vote.transfer());
   }
 
-  /** A stalled store votes, but it neither asks for votes nor takes over a leadership. */
+  /// A stalled store votes, but it neither asks for votes nor takes over a leadership.
   private boolean isCandidacyWhileStalled(Message message) {
     return loop.isStalled()
         && (message instanceof Message.TimeoutNow
@@ -333,7 +333,7 @@ final class Group {
     }
   }
 
-  /** On the log's thread. */
+  /// On the log's thread.
   private void synced(DurabilityOrder.Decision.Sync sync, boolean awaited) {
     for (Message answer : sync.answers()) {
       NodeId to = addresses.of(answer.to());
@@ -415,7 +415,7 @@ final class Group {
     }
   }
 
-  /** Called by the worker, waits for the loop. */
+  /// Called by the worker, waits for the loop.
   private ConfigurationState changeMembers(ConfigurationChange change) {
     Optional<RangeDescriptor> descriptor = machine.descriptor();
     return loop.call(() -> {

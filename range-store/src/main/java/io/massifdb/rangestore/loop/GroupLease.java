@@ -48,7 +48,7 @@ final class GroupLease {
     this.length = length;
   }
 
-  /** The term of a lease that is valid at the moment. */
+  /// The term of a lease that is valid at the moment.
   OptionalLong termAt(long nowNanos) {
     while (true) {
       Lease held = lease;
@@ -103,16 +103,14 @@ final class GroupLease {
     }
   }
 
-  /** Whether the first lease of the term was announced. */
+  /// Whether the first lease of the term was announced.
   boolean isAnnounced(long term) {
     return announcedTerm == term;
   }
 
-  /**
-   * Extends the lease of a leader that may serve.
-   *
-   * @return whether this is the first valid lease of the term
-   */
+  /// Extends the lease of a leader that may serve.
+  ///
+  /// @return whether this is the first valid lease of the term
   boolean extend(RaftNode node, long nowNanos) {
     long term = node.term();
     tracker.enter(term);

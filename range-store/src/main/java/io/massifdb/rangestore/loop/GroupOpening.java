@@ -75,10 +75,8 @@ final class GroupOpening {
     machine.destroyed();
   }
 
-  /**
-   * Opens the group whose first state was just written to the engine. Empty when a replica with
-   * this or a higher id was destroyed on this store: then the range's data must be deleted again.
-   */
+  /// Opens the group whose first state was just written to the engine. Empty when a replica with
+  /// this or a higher id was destroyed on this store: then the range's data must be deleted again.
   Optional<ReplicaGroup> open(RangeId range) {
     while (!claimed.add(range)) {
       Thread.onSpinWait(); // the loop's thread holds the claim, and never blocks while it does
@@ -117,7 +115,7 @@ final class GroupOpening {
     }
   }
 
-  /** The group's log, made to agree with what the engine holds. */
+  /// The group's log, made to agree with what the engine holds.
   private GroupLog logOf(RangeId range, AppliedState applied) {
     boolean first =
         applied.index() == RaftLoop.FIRST_INDEX && applied.term() == RaftLoop.FIRST_TERM;

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 final class GroupPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(GroupPublisher.class);
 
-  /** After losing leadership, a proposal has this long to be settled by the log. */
+  /// After losing leadership, a proposal has this long to be settled by the log.
   private static final int AMBIGUOUS_AFTER_TICKS = 20;
 
   private final RaftLoop loop;

@@ -27,7 +27,7 @@ import java.util.TreeMap;
 final class GroupSleep {
   private sealed interface State {}
 
-  /** In use, or idle for too short a time. */
+  /// In use, or idle for too short a time.
   private record Awake(long sinceTick) implements State {}
 
   /// The leader waits for the consent of all followers in `wanted`.
@@ -50,7 +50,7 @@ final class GroupSleep {
   private final GroupLease lease;
   private State state = new Awake(0);
 
-  /** When a follower last heard its own leader. */
+  /// When a follower last heard its own leader.
   private long heardTick;
 
   GroupSleep(RaftLoop loop, Group group, RaftNode node, GroupLease lease) {
@@ -100,7 +100,7 @@ final class GroupSleep {
 
   // Falling asleep
 
-  /** Called once per tick while awake. */
+  /// Called once per tick while awake.
   void tick() {
     switch (state) {
       case Awake awake -> {
@@ -183,7 +183,7 @@ final class GroupSleep {
     loop.asleep(group);
   }
 
-  /** After the core was stepped with a message. */
+  /// After the core was stepped with a message.
   void stepped(NodeId from, Message message, long sleep) {
     switch (message) {
       case Message.Heartbeat heartbeat when sleep != 0 -> askedTo(from, heartbeat, sleep);

@@ -35,10 +35,10 @@ final class HeldAppends {
   private final Consumer<AppendEntries> sender;
   private final SortedMap<Long, AppendEntries> held = new TreeMap<>();
 
-  /** The commit index at the last tick. */
+  /// The commit index at the last tick.
   private long toldCommit;
 
-  /** The index that should be committed when the period ends; 0 if no period runs. */
+  /// The index that should be committed when the period ends; 0 if no period runs.
   private long watched;
 
   HeldAppends(
@@ -66,7 +66,7 @@ final class HeldAppends {
     }
   }
 
-  /** Joins the append to the entries that are held for its follower, or else sends those. */
+  /// Joins the append to the entries that are held for its follower, or else sends those.
   private AppendEntries afterHeld(AppendEntries next) {
     AppendEntries earlier = held.remove(next.to());
     if (earlier == null || earlier.entries().isEmpty()) {
@@ -108,7 +108,7 @@ final class HeldAppends {
     return entries.size() < ENTRIES_MAX && bytes < BYTES_MAX;
   }
 
-  /** Whether the leader and faster followers make a quorum. */
+  /// Whether the leader and faster followers make a quorum.
   private boolean isSpare(AppendEntries append) {
     ConfigurationState members = node.configuration();
     if (members.isJoint() || node.leadTransferee() != RaftNode.NONE) {
@@ -123,7 +123,7 @@ final class HeldAppends {
     return faster > members.voters().size() / 2;
   }
 
-  /** A follower that answers before one that counted as faster takes its place. */
+  /// A follower that answers before one that counted as faster takes its place.
   void heard(Message.AppendResponse answer) {
     NodeId from = addresses.of(answer.from());
     if (answer.rejected() || from == null || answer.index() <= node.commitIndex()) {
@@ -160,7 +160,7 @@ final class HeldAppends {
     }
   }
 
-  /** Sends what is held if the faster followers are late. */
+  /// Sends what is held if the faster followers are late.
   void periodEnded() {
     boolean late = node.commitIndex() < watched;
     watched = 0;

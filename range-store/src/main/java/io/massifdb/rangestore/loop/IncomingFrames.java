@@ -15,7 +15,7 @@ final class IncomingFrames {
     this.voter = new AbsentVoter(loop);
   }
 
-  /** On a transport thread. */
+  /// On a transport thread.
   void take(NodeId from, byte[] bytes) {
     RaftMessageCodec.Frame frame = RaftMessageCodec.decode(bytes);
     loop.post(() -> {
@@ -64,7 +64,7 @@ final class IncomingFrames {
     }
   }
 
-  /** Another member says that this store's replica was removed. */
+  /// Another member says that this store's replica was removed.
   private void removed(RaftMessageCodec.Notice notice) {
     Group group = loop.present(notice.range());
     if (group != null && group.replicaId() == notice.replicaId()) {
@@ -76,7 +76,8 @@ final class IncomingFrames {
   /// promises nothing and so needs no state. It has no stamp, so it extends no lease. If there is
   /// no leader, [AbsentVoter] helps to elect one.
   private void answerForAbsent(NodeId from, RangeId range, Message message) {
-    if (message.to() <= loop.highestRemovedReplica(range) || loop.absorptions().of(range).isPresent()) {
+    if (message.to() <= loop.highestRemovedReplica(range)
+        || loop.absorptions().of(range).isPresent()) {
       return; // the replica is gone, so the sender is out of date
     }
     switch (message) {

@@ -17,7 +17,7 @@ final class LoopCalls {
     this.loop = loop;
   }
 
-  /** Runs on the loop's thread, while the caller waits. */
+  /// Runs on the loop's thread, while the caller waits.
   <T> T call(Supplier<T> work) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     long number = last.incrementAndGet();

@@ -93,10 +93,11 @@ final class LostState {
     begin.absorbed().ifPresent(loop.absorptions()::finish);
   }
 
-  /** On the apply worker. */
+  /// On the apply worker.
   private void replaceLog(NodeId from, StagedSnapshot staged, HardState stored) {
     SnapshotPart.Begin begin = staged.begin();
-    HardState kept = GroupOpening.hardStateAfterSnapshot(stored, begin.snapshotIndex(), begin.snapshotTerm());
+    HardState kept =
+        GroupOpening.hardStateAfterSnapshot(stored, begin.snapshotIndex(), begin.snapshotTerm());
     loop.log()
         .reset(
             begin.range(),

@@ -29,7 +29,7 @@ final class NodeLink {
   /// The latest beat that was answered, and the incarnation of the other store that answered it.
   record Acknowledged(long incarnation, long stamp) {}
 
-  /** How many sleeping groups an answer names for comparison. */
+  /// How many sleeping groups an answer names for comparison.
   private static final int COMPARED_AT_ONCE = 16;
 
   private static final long UNKNOWN = 0;

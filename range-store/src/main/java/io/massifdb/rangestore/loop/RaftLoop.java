@@ -61,7 +61,7 @@ import org.jspecify.annotations.Nullable;
 /// group continues from the applied index that survived. For leases see [LeaseTracker] and
 /// [GroupLease]. A restarted voter does not vote until its earlier promises must have expired.
 public final class RaftLoop implements LeaseView, AutoCloseable {
-  /** The log index that every replica of a new range starts from. */
+  /// The log index that every replica of a new range starts from.
   public static final long FIRST_INDEX = 10;
 
   public static final long FIRST_TERM = 5;
@@ -152,7 +152,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return absorptions;
   }
 
-  /** Starts the threads and opens all groups that the engine knows. */
+  /// Starts the threads and opens all groups that the engine knows.
   public void start() {
     workers.start();
     flusher = ApplyWorker.slow(this, "raft-flush");
@@ -163,10 +163,8 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     scheduleTick();
   }
 
-  /**
-   * Opens the group whose first state was just written to the engine. Empty when a replica with
-   * this or a higher id was destroyed on this store: then the range's data must be deleted again.
-   */
+  /// Opens the group whose first state was just written to the engine. Empty when a replica with
+  /// this or a higher id was destroyed on this store: then the range's data must be deleted again.
   public Optional<ReplicaGroup> open(RangeId range) {
     return opening.open(range);
   }
@@ -186,7 +184,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return paused.contains(range);
   }
 
-  /** The ids of the replicas that have a log and wait for their state ({@link LostState}). */
+  /// The ids of the replicas that have a log and wait for their state ([LostState]).
   public Map<RangeId, Long> withoutState() {
     Map<RangeId, Long> found = new TreeMap<>();
     for (GroupLog each : log.groups()) {
@@ -209,7 +207,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     });
   }
 
-  /** Whether a replica with that id was here and must not come back. */
+  /// Whether a replica with that id was here and must not come back.
   public boolean wasDestroyed(RangeId range, long replicaId) {
     return replicaId <= highestRemovedReplica(range);
   }
@@ -263,7 +261,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
         : group.handle().confirmLeadership(term);
   }
 
-  /** Why this store cannot serve although the loop ticks; empty while it can. Any thread. */
+  /// Why this store cannot serve although the loop ticks; empty while it can. Any thread.
   public Optional<String> stall() {
     return Optional.ofNullable(stalls.cause());
   }
@@ -281,7 +279,7 @@ public final class RaftLoop implements LeaseView, AutoCloseable {
     return activity;
   }
 
-  /** Any thread. */
+  /// Any thread.
   public RaftStatus status() {
     return RaftStatus.of(groups.values(), sleepers(), log.bytes());
   }

@@ -3,14 +3,12 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.raft.PeerProgress;
 import java.util.Collection;
 
-/**
- * The groups of a store at one moment.
- *
- * @param leaders groups that this store leads
- * @param leaderless groups whose leader it does not know
- * @param lagEntries by how many applied entries the followers of its groups are behind, together
- * @param logBytes what the shared log holds
- */
+/// The groups of a store at one moment.
+///
+/// @param leaders groups that this store leads
+/// @param leaderless groups whose leader it does not know
+/// @param lagEntries by how many applied entries the followers of its groups are behind, together
+/// @param logBytes what the shared log holds
 public record RaftStatus(
     int leaders, int leaderless, int sleeping, long lagEntries, long logBytes) {
   /// Reads the groups' published state, so it wakes none of them and does not wait for the loop.

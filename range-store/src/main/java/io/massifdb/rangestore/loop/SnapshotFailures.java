@@ -8,11 +8,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs once that the snapshots of a range to a peer fail, and once that one arrived after all. Raft
- * retries at every heartbeat, so a line for each failure would flood the log. Confined to the
- * loop's thread.
- */
+/// Logs once that the snapshots of a range to a peer fail, and once that one arrived after all.
+/// Raft retries at every heartbeat, so a line for each failure would flood the log. Confined to the
+/// loop's thread.
 final class SnapshotFailures {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotFailures.class);
 
@@ -25,7 +23,7 @@ final class SnapshotFailures {
 
   private final Map<Target, Failing> failing = new HashMap<>();
 
-  /** Returns whether it logged the failure. */
+  /// Returns whether it logged the failure.
   boolean failed(RangeId range, NodeId peer, String cause, long nowNanos) {
     Target target = new Target(range, peer);
     Failing before = failing.getOrDefault(target, new Failing(nowNanos, false));

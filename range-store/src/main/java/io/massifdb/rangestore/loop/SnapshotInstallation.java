@@ -107,7 +107,7 @@ final class SnapshotInstallation {
             () -> group.onWorker(worker, steps -> install(staged, state, append, steps)));
   }
 
-  /** On the apply worker. */
+  /// On the apply worker.
   private void install(
       StagedSnapshot staged, AppliedState state, Message.StorageAppend append, Steps steps) {
     Optional<RangeId> absorbed = staged.begin().absorbed();

@@ -40,7 +40,7 @@ final class SnapshotReceiver {
   private final Map<NodeId, Long> completed = new TreeMap<>();
   private long files;
 
-  /** Completes the installations that a crash interrupted, then deletes all staged files. */
+  /// Completes the installations that a crash interrupted, then deletes all staged files.
   SnapshotReceiver(RaftLoop loop, Disk disk, ApplyWorker worker) {
     this.loop = loop;
     this.disk = disk;
@@ -60,7 +60,7 @@ final class SnapshotReceiver {
     }
   }
 
-  /** On a transport thread. */
+  /// On a transport thread.
   void handle(NodeId from, byte[] payload, Transport.Reply reply) {
     SnapshotCodec.Call call;
     try {

@@ -89,10 +89,8 @@ final class SnapshotTransfer {
     }
   }
 
-  /**
-   * The opening call carries no data and may be repeated, so a lost one is not awaited for long.
-   * The last attempt has the whole timeout, in case the receiver is only slow.
-   */
+  /// The opening call carries no data and may be repeated, so a lost one is not awaited for long.
+  /// The last attempt has the whole timeout, in case the receiver is only slow.
   private Duration beginTimeout(int fruitless) {
     Duration whole = loop.settings().snapshotTimeout();
     return fruitless < FRUITLESS_ATTEMPTS_MAX - 1 ? whole.dividedBy(BEGIN_TIMEOUT_DIVISOR) : whole;
@@ -158,7 +156,7 @@ final class SnapshotTransfer {
     return transport.call(to, Transport.Channel.SNAPSHOT, payload, timeout);
   }
 
-  /** Waits in small steps, so that a store that closes does not wait for the network. */
+  /// Waits in small steps, so that a store that closes does not wait for the network.
   private SnapshotAnswer answer(CompletableFuture<byte[]> call) throws InterruptedException {
     Clock clock = loop.seams().clock();
     while (!clock.await(call, LOOK)) {

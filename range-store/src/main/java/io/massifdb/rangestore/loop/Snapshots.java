@@ -64,7 +64,7 @@ final class Snapshots {
         || waiting.stream().anyMatch(job -> job.isFor(group, peer));
   }
 
-  /** The receiver of the group's snapshot in transit needs the log after this index. */
+  /// The receiver of the group's snapshot in transit needs the log after this index.
   @SuppressWarnings("ReferenceEquality") // groups are compared by identity
   OptionalLong indexInTransit(Group group) {
     Job present = current;

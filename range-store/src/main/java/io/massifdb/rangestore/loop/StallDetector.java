@@ -9,19 +9,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Notices that a store cannot serve although its Raft loop ticks: no request thread gets to run, or
- * one write to the log or the engine does not return.
- *
- * <p>A stall is one step that does not end. A long queue of steps that do end is load, and is never
- * a stall. Time is counted in ticks, so a pause of the whole process does not count either.
- *
- * <p>Confined to the loop's thread, except {@link #cause}.
- */
+/// Notices that a store cannot serve although its Raft loop ticks: no request thread gets to run,
+/// or one write to the log or the engine does not return.
+///
+/// A stall is one step that does not end. A long queue of steps that do end is load, and is never a
+/// stall. Time is counted in ticks, so a pause of the whole process does not count either.
+///
+/// Confined to the loop's thread, except [#cause].
 final class StallDetector {
   private static final Logger LOG = LoggerFactory.getLogger(StallDetector.class);
 
-  /** An apply step may flush the engine or install a snapshot, so it gets more time. */
+  /// An apply step may flush the engine or install a snapshot, so it gets more time.
   private static final int APPLY_FACTOR = 3;
 
   private static final class Watch {
@@ -49,7 +47,7 @@ final class StallDetector {
   private final int probeTicks;
   private final List<Watch> watches = new ArrayList<>();
 
-  /** The tick at which the probe thread that has not run yet was started. */
+  /// The tick at which the probe thread that has not run yet was started.
   private volatile long probe = Steps.IDLE;
 
   private long calmTicks;
@@ -71,7 +69,7 @@ final class StallDetector {
             APPLY_FACTOR * limitTicks));
   }
 
-  /** Why the store is stalled; null if it is not. Any thread. */
+  /// Why the store is stalled; null if it is not. Any thread.
   @Nullable String cause() {
     return cause;
   }

@@ -29,7 +29,7 @@ public final class StoredGroups {
 
   private StoredGroups() {}
 
-  /** How far a group's log is applied, and its members there. */
+  /// How far a group's log is applied, and its members there.
   public record Applied(long replicaId, long index, long term, ConfigurationState members) {}
 
   public static List<RangeId> all(EngineReader engine) {
@@ -69,7 +69,7 @@ public final class StoredGroups {
     }
   }
 
-  /** Applies the log up to an index, whether that is committed or not. */
+  /// Applies the log up to an index, whether that is committed or not.
   public static void apply(Engine engine, GroupLog log, RangeStateMachine machine, long upTo) {
     AppliedState state = AppliedState.read(engine, log.range()).orElseThrow();
     // The core is used only to compute membership changes.

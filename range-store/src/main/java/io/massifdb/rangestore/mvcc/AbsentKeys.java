@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// engine is scanned, and the applier adds a key after the engine holds it, so one of the two sees
 /// every key. Thread-safe.
 public final class AbsentKeys {
-  /** Iterator steps that cost about as much as one lookup. */
+  /// Iterator steps that cost about as much as one lookup.
   private static final int STEPS_PER_LOOKUP = 16;
 
   /// Limits how much is scanned at a time, because the reader holds latches.
@@ -30,7 +30,7 @@ public final class AbsentKeys {
   private final ReentrantLock building = new ReentrantLock();
   private volatile @Nullable KeyBloom filter;
 
-  /** Guarded by {@code building}. */
+  /// Guarded by `building`.
   private long capacityMin;
 
   /// The current span and statistics of the range.
@@ -113,9 +113,7 @@ public final class AbsentKeys {
     private final Map<AbsentKeys, Long> holders = new LinkedHashMap<>();
     private long bytes;
 
-    /**
-     * @param pieceVersions how many versions a filter is extended by at a time
-     */
+    /// @param pieceVersions how many versions a filter is extended by at a time
     Memory(long bytesMax, int pieceVersions) {
       this.bytesMax = Math.min(bytesMax, Integer.MAX_VALUE);
       this.pieceVersions = pieceVersions;

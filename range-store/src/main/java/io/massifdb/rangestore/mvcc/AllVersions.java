@@ -6,26 +6,24 @@ import io.massifdb.kvapi.seam.Family;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Iterates over the families DATA and HISTORY as if they were one. Confined to one thread.
- *
- * <p>Versions move only from DATA to HISTORY. So an iterator on DATA that is opened before the one
- * on HISTORY misses nothing, even without a snapshot. It may see a version in both, and returns it
- * once.
- */
+/// Iterates over the families DATA and HISTORY as if they were one. Confined to one thread.
+///
+/// Versions move only from DATA to HISTORY. So an iterator on DATA that is opened before the one on
+/// HISTORY misses nothing, even without a snapshot. It may see a version in both, and returns it
+/// once.
 public final class AllVersions implements EngineIterator {
   private final Side data;
   private final Side history;
   private Side current;
   private boolean forward = true;
 
-  /** The versions with engine keys in [lower, upper), not yet positioned. Close it. */
+  /// The versions with engine keys in [lower, upper), not yet positioned. Close it.
   public static AllVersions open(EngineReader engine, byte[] lower, byte[] upper) {
     EngineIterator data = engine.iterator(Family.DATA, lower, upper);
     return of(data, engine, lower, upper);
   }
 
-  /** Adds HISTORY to an iterator on DATA that has the same bounds, and takes that iterator over. */
+  /// Adds HISTORY to an iterator on DATA that has the same bounds, and takes that iterator over.
   static AllVersions of(EngineIterator data, EngineReader engine, byte[] lower, byte[] upper) {
     try {
       return new AllVersions(data, engine.iterator(Family.HISTORY, lower, upper));
@@ -144,7 +142,7 @@ public final class AllVersions implements EngineIterator {
     }
   }
 
-  /** One family's iterator and its current key, null at its end. */
+  /// One family's iterator and its current key, null at its end.
   private static final class Side {
     private final EngineIterator iterator;
     private byte @Nullable [] key;

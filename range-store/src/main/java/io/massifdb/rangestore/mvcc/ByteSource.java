@@ -5,10 +5,8 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import java.util.Arrays;
 
-/**
- * Reads what {@link ByteSink} wrote. Malformed bytes are a broken invariant: they come from our own
- * engine or log.
- */
+/// Reads what [ByteSink] wrote. Malformed bytes are a broken invariant: they come from our own
+/// engine or log.
 public final class ByteSource {
   private final byte[] bytes;
   private int position;

@@ -24,7 +24,7 @@ public final class CachedScan {
   /// A key this short holds little more than a table id and an index id.
   private static final int INDEX_PREFIX_BYTES = 5;
 
-  /** A block is handed over whole, so it must fit into an answer however wide its rows are. */
+  /// A block is handed over whole, so it must fit into an answer however wide its rows are.
   private static final int BLOCK_BYTES_MAX = 4 << 20;
 
   /// A request fills the cache if it has at least a block's row count divided by this in keys.
@@ -33,7 +33,7 @@ public final class CachedScan {
   /// The rows that a request may read ahead per key. They take half as long as the key's seek.
   private static final int ROWS_AHEAD_PER_KEY = 16;
 
-  /** A wider row counts as several. */
+  /// A wider row counts as several.
   private static final int ROW_BYTES = 256;
 
   private final MvccReader versions;
@@ -54,9 +54,7 @@ public final class CachedScan {
     boolean accept(RowBlock rows, int from, int to);
   }
 
-  /**
-   * @param versions a snapshot of the engine, taken after the filling began
-   */
+  /// @param versions a snapshot of the engine, taken after the filling began
   public CachedScan(
       MvccReader versions, RowCache cache, RowCache.Filling filling, KeySpans spans, Timestamp at) {
     this.versions = versions;
@@ -176,7 +174,7 @@ public final class CachedScan {
     return left.compareTo(right) <= 0 ? left : right;
   }
 
-  /** The block that is being read. */
+  /// The block that is being read.
   private final class Draft {
     private final List<byte[]> keys = new ArrayList<>();
     private final List<byte[]> values = new ArrayList<>();

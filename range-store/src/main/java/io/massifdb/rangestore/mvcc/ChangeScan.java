@@ -15,10 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads one page of a {@link ChangeQuery} from a snapshot, by walking its spans or by looking up
- * given keys. The caller has resolved all intents that matter. Confined to one thread.
- */
+/// Reads one page of a [ChangeQuery] from a snapshot, by walking its spans or by looking up given
+/// keys. The caller has resolved all intents that matter. Confined to one thread.
 public final class ChangeScan {
   private static final int VISITED_MAX = 50_000;
 
@@ -128,7 +126,7 @@ public final class ChangeScan {
     return null;
   }
 
-  /** Moves to the key's newest version at or below {@code at}, or past the key. */
+  /// Moves to the key's newest version at or below `at`, or past the key.
   private static void descend(EngineIterator versions, Key key, Timestamp at) {
     for (int steps = 0; isAbove(versions, key, at); steps++) {
       if (steps == STEPS_BEFORE_SEEK) {

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A cursor over one or more spans in key order. */
+/// A cursor over one or more spans in key order.
 final class ForwardCursor extends VersionCursor {
   private final List<KeySpan> spans;
   private KeySpan span;
   private int nextSpan = 1;
 
-  /** The start of the current span, or the end of the last dead span in it. */
+  /// The start of the current span, or the end of the last dead span in it.
   private Key from;
 
   /// How many more steps to try towards [#from] before seeking.
@@ -31,10 +31,10 @@ final class ForwardCursor extends VersionCursor {
   /// The iterator's key, or null at its end. It is cached because reading it is costly.
   private byte @Nullable [] current;
 
-  /** The row of the entry that {@link #nextEntry} returned. */
+  /// The row of the entry that [#nextEntry] returned.
   private Key row = Key.MIN;
 
-  /** The last row that had a version above the cursor's timestamp. */
+  /// The last row that had a version above the cursor's timestamp.
   private @Nullable Key newerRow;
 
   private Timestamp newest = Timestamp.ZERO;
@@ -67,7 +67,7 @@ final class ForwardCursor extends VersionCursor {
     return false;
   }
 
-  /** Has another transaction a version above the cursor's timestamp and at or below {@code to}? */
+  /// Has another transaction a version above the cursor's timestamp and at or below `to`?
   boolean findsForeignVersion(Timestamp to, @Nullable TransactionId own) {
     for (byte[] encoded = nextEntry(); encoded != null; encoded = nextEntry()) {
       Timestamp written = VersionKey.timestampOf(encoded);
@@ -147,7 +147,7 @@ final class ForwardCursor extends VersionCursor {
     return behind != null;
   }
 
-  /** Goes on with the next span that does not end before the candidate, or ends the walk. */
+  /// Goes on with the next span that does not end before the candidate, or ends the walk.
   private void enterSpan(Key candidate) {
     endSpan();
     while (nextSpan < spans.size()) {
@@ -208,7 +208,7 @@ final class ForwardCursor extends VersionCursor {
     }
   }
 
-  /** Returns how many versions of the row it touched. */
+  /// Returns how many versions of the row it touched.
   private int skipOlder() {
     for (int touched = 1; touched <= STEPS_MAX; touched++) {
       step();

@@ -27,7 +27,7 @@ public final class HistoryScan {
 
   private static final int BATCH_BYTES_MAX = 256 << 10;
 
-  /** A larger value is read again when it moves, so that a row's versions fit in memory. */
+  /// A larger value is read again when it moves, so that a row's versions fit in memory.
   private static final int KEPT_VALUE_BYTES_MAX = 1 << 10;
 
   private final Engine.Snapshot snapshot;
@@ -58,7 +58,7 @@ public final class HistoryScan {
     this.into = into;
   }
 
-  /** Apply the batch before the next call: a row may be left half moved. */
+  /// Apply the batch before the next call: a row may be left half moved.
   public static Progress next(
       Engine engine,
       KeySpan span,
@@ -117,7 +117,7 @@ public final class HistoryScan {
     return List.of();
   }
 
-  /** False when the batch is full before the last version. */
+  /// False when the batch is full before the last version.
   private boolean move(List<Entry> dead) {
     for (Entry entry : dead.reversed()) {
       if (moved >= movedMax || into.sizeBytes() >= BATCH_BYTES_MAX) {

@@ -14,23 +14,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns sorted entries into the first versions of their keys. A key that has a version, an intent
- * or a lock is left alone. The caller holds the write latch of the entries' span.
- */
+/// Turns sorted entries into the first versions of their keys. A key that has a version, an intent
+/// or a lock is left alone. The caller holds the write latch of the entries' span.
 public final class Ingestion {
   private final Engine engine;
   private final List<KeyValue> collisions = new ArrayList<>();
   private final @Nullable SortedEntries free;
 
-  /** An SST file of versions, all of them in the span. */
+  /// An SST file of versions, all of them in the span.
   public record SstFile(KeySpan span, byte[] content) {}
 
-  /**
-   * @param earlierAt a version counts as written by an earlier try, and not as a collision, if it
-   *     has the entry's value and this timestamp; null for any timestamp
-   * @param locked keys whose lock holders rely on what they have read there
-   */
+  /// @param earlierAt a version counts as written by an earlier try, and not as a collision, if it
+  ///   has the entry's value and this timestamp; null for any timestamp
+  /// @param locked keys whose lock holders rely on what they have read there
   public Ingestion(
       Engine engine,
       MvccReader reader,
@@ -63,7 +59,7 @@ public final class Ingestion {
     }
   }
 
-  /** Keys come in order, so the iterator moves only when it has fallen behind. */
+  /// Keys come in order, so the iterator moves only when it has fallen behind.
   private static @Nullable Version newest(AllVersions versions, Key key) {
     if (versions.isValid() && Arrays.compareUnsigned(versions.key(), key.bytes()) < 0) {
       versions.seek(key.bytes());
@@ -77,12 +73,12 @@ public final class Ingestion {
     return Arrays.equals(version.value(), value) && (at == null || at.equals(version.timestamp()));
   }
 
-  /** The entries whose keys hold something else. */
+  /// The entries whose keys hold something else.
   public List<KeyValue> collisions() {
     return collisions;
   }
 
-  /** Writes the other entries as versions at {@code at}, in an SST file or in the batch. */
+  /// Writes the other entries as versions at `at`, in an SST file or in the batch.
   public void writeTo(MvccWriter writer, Timestamp at, boolean asFile) {
     SortedEntries entries = free;
     if (entries == null) {

@@ -46,7 +46,7 @@ public record Intent(
   /// The value of one write; null is a deletion.
   public record Provisional(int sequence, byte @Nullable [] value) {}
 
-  /** Null when all values were rolled back. */
+  /// Null when all values were rolled back.
   public @Nullable Provisional newest() {
     return values.isEmpty() ? null : values.getLast();
   }
@@ -85,7 +85,7 @@ public record Intent(
     return transaction.equals(other);
   }
 
-  /** The intent after one more write; its timestamp never decreases (R4). */
+  /// The intent after one more write; its timestamp never decreases (R4).
   public Intent with(Provisional value, Timestamp at) {
     List<Provisional> more = new ArrayList<>(values);
     more.add(value);
@@ -160,7 +160,7 @@ public record Intent(
     return new Intent(transaction, anchor, gateway, timestamp, floor, values);
   }
 
-  /** Whether the row is gone if the transaction commits as it stands. */
+  /// Whether the row is gone if the transaction commits as it stands.
   public boolean deletes() {
     Provisional last = newest();
     return last != null && last.value() == null;

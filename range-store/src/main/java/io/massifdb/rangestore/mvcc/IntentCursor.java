@@ -7,10 +7,8 @@ import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Walks the intents of a span. It asks the engine only where the {@link IntentIndex} expects some.
- * Confined to one thread; close it.
- */
+/// Walks the intents of a span. It asks the engine only where the [IntentIndex] expects some.
+/// Confined to one thread; close it.
 public final class IntentCursor implements AutoCloseable {
   private final EngineReader engine;
   private final IntentIndex index;
@@ -90,7 +88,7 @@ public final class IntentCursor implements AutoCloseable {
     return key;
   }
 
-  /** Decodes the intent anew on each call. */
+  /// Decodes the intent anew on each call.
   public Intent intent() {
     return Intent.decode(encoded);
   }

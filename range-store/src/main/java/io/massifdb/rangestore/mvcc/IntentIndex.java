@@ -47,13 +47,13 @@ public final class IntentIndex {
     return limits;
   }
 
-  /** Reads the index of a replica from the engine: at start and after a snapshot. */
+  /// Reads the index of a replica from the engine: at start and after a snapshot.
   public void rebuild(EngineReader engine, KeySpan span) {
     IntentRuns found = read(engine, span);
     change(() -> runs = found);
   }
 
-  /** Adds the intents of a span that becomes part of the range. */
+  /// Adds the intents of a span that becomes part of the range.
   public void absorb(EngineReader engine, KeySpan span) {
     IntentRuns found = read(engine, span);
     change(() -> runs.addAll(found, span));
@@ -89,7 +89,7 @@ public final class IntentIndex {
     changes.removed.forEach(gone);
   }
 
-  /** Moves the start of each run in the span up to its first live intent. */
+  /// Moves the start of each run in the span up to its first live intent.
   private void shrink(EngineReader engine, KeySpan span) {
     for (KeySpan run : locked(() -> runs.overlapping(span))) {
       try (EngineIterator iterator = iterator(engine, run)) {
@@ -100,7 +100,7 @@ public final class IntentIndex {
     }
   }
 
-  /** Applies a batch's operations to the runs. Runs under the lock. */
+  /// Applies a batch's operations to the runs. Runs under the lock.
   private final class Changes implements WriteBatch.Visitor {
     final List<Key> removed = new ArrayList<>();
     final Set<KeySpan> thinned = new LinkedHashSet<>();
@@ -160,12 +160,12 @@ public final class IntentIndex {
     }
   }
 
-  /** True if the span has no intent. False if it may have one. */
+  /// True if the span has no intent. False if it may have one.
   public boolean isEmptyIn(KeySpan span) {
     return nextRun(span, false) == null;
   }
 
-  /** The first (in reverse, the last) part of the span that may have intents. */
+  /// The first (in reverse, the last) part of the span that may have intents.
   @Nullable KeySpan nextRun(KeySpan span, boolean reverse) {
     if (empty) {
       return null;
@@ -178,7 +178,7 @@ public final class IntentIndex {
     }
   }
 
-  /** The leading part of the span with about one page of intents; null if the span has none. */
+  /// The leading part of the span with about one page of intents; null if the span has none.
   public @Nullable KeySpan firstPage(KeySpan span) {
     lock.lock();
     try {

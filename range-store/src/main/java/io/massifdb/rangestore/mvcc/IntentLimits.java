@@ -11,6 +11,6 @@ public record IntentLimits(
     int indexEntries, int pageIntents, int many, int finishedTransactions, int storeLocks) {
   public static final IntentLimits DEFAULT = new IntentLimits(1_024, 4_096, 32, 4_096, 200_000);
 
-  /** Bytes of intents that one request looks at. */
+  /// Bytes of intents that one request looks at.
   public static final int PAGE_BYTES = 1 << 20;
 }

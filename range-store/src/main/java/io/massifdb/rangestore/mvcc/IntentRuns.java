@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A bounded number of disjoint spans that cover a set of keys. When there are too many, neighbours
- * are merged into runs of about equal weight. Not thread-safe.
- */
+/// A bounded number of disjoint spans that cover a set of keys. When there are too many, neighbours
+/// are merged into runs of about equal weight. Not thread-safe.
 final class IntentRuns {
   /// The keys of a large batch form runs of this many keys right away.
   private static final int BULK_RUN_KEYS = 256;
@@ -37,7 +35,7 @@ final class IntentRuns {
     /// The estimated number of keys. A key that is written twice counts twice.
     long weight;
 
-    /** The encoded intent of a single key, if it is known. */
+    /// The encoded intent of a single key, if it is known.
     byte @Nullable [] intent;
 
     Run(KeySpan span, long weight) {
@@ -55,7 +53,7 @@ final class IntentRuns {
     add(key, bulk, null);
   }
 
-  /** Also keeps the key's intent, for as long as the key is listed by itself. */
+  /// Also keeps the key's intent, for as long as the key is listed by itself.
   void add(Key key, boolean bulk, byte @Nullable [] intent) {
     Run run = recent;
     boolean follows =
@@ -91,7 +89,7 @@ final class IntentRuns {
     limitSize();
   }
 
-  /** Removes a key that is listed by itself. Otherwise returns the run that holds it, if any. */
+  /// Removes a key that is listed by itself. Otherwise returns the run that holds it, if any.
   @Nullable KeySpan remove(Key key) {
     Run run = recent;
     if (run == null || !run.span.contains(key)) {
@@ -109,7 +107,7 @@ final class IntentRuns {
     return run.span;
   }
 
-  /** The run at {@code start} begins at {@code to} from now on; null removes it. */
+  /// The run at `start` begins at `to` from now on; null removes it.
   void moveStart(Key start, @Nullable Key to) {
     Run run = byStart.remove(start);
     if (run != null && to != null) {
@@ -141,7 +139,7 @@ final class IntentRuns {
     return found;
   }
 
-  /** The first run in the span, cut to it. */
+  /// The first run in the span, cut to it.
   @Nullable KeySpan first(KeySpan span) {
     Run run = floor(span.start());
     if (run == null || !run.span.overlaps(span)) {
@@ -150,13 +148,13 @@ final class IntentRuns {
     return run == null ? null : run.span.intersect(span);
   }
 
-  /** The last run in the span, cut to it. */
+  /// The last run in the span, cut to it.
   @Nullable KeySpan last(KeySpan span) {
     Run run = valueOf(byStart.lowerEntry(span.end()));
     return run == null ? null : run.span.intersect(span);
   }
 
-  /** The hull of the first runs in the span that together reach the weight. */
+  /// The hull of the first runs in the span that together reach the weight.
   @Nullable KeySpan leading(KeySpan span, long weight) {
     KeySpan hull = null;
     long sum = 0;
@@ -173,7 +171,7 @@ final class IntentRuns {
     return hull;
   }
 
-  /** The runs that start in the span, and the one before them. */
+  /// The runs that start in the span, and the one before them.
   private Collection<Run> near(KeySpan span) {
     Key from = byStart.floorKey(span.start());
     return byStart.subMap(from == null ? span.start() : from, span.end()).values();

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// incrementally in key order, and answers only for the part that it has reached. All bits of a key
 /// are in one word. One thread at a time extends it; any thread may add and query.
 final class KeyBloom {
-  /** About one false positive in a hundred when it is full. */
+  /// About one false positive in a hundred when it is full.
   private static final int KEYS_PER_WORD = 5;
 
   private static final int BITS_PER_KEY = 5;

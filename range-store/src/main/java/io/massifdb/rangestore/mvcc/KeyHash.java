@@ -2,11 +2,11 @@ package io.massifdb.rangestore.mvcc;
 
 import io.massifdb.kvapi.Key;
 
-/** A hash with 64 usable bits. {@link Key#hashCode} collides among consecutive integer keys. */
+/// A hash with 64 usable bits. [Key#hashCode] collides among consecutive integer keys.
 final class KeyHash {
   private KeyHash() {}
 
-  /** FNV-1a, then MurmurHash3's finalizer. */
+  /// FNV-1a, then MurmurHash3's finalizer.
   static long of(Key key) {
     long hash = 0xCBF29CE484222325L;
     for (byte next : key.bytes()) {

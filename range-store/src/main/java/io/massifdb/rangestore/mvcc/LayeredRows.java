@@ -63,7 +63,7 @@ final class LayeredRows implements CachedScan.Rows {
     return stop == null ? end : stop;
   }
 
-  /** Returns whether the receiver has enough. */
+  /// Returns whether the receiver has enough.
   private boolean passBelow(Key end) {
     while (!layer.isEmpty() && layer.firstKey().compareTo(end) < 0) {
       Map.Entry<Key, KeyValue> upper = layer.pollFirstEntry();

@@ -98,7 +98,7 @@ public final class LocalKeys {
     return new TransactionId(new Timestamp(begin));
   }
 
-  /** All records whose anchors lie in the span. */
+  /// All records whose anchors lie in the span.
   public static KeySpan records(KeySpan anchors) {
     Key start = Keys.append(RECORDS, anchors.start().bytes());
     return new KeySpan(start, Keys.append(RECORDS, anchors.end().bytes()));

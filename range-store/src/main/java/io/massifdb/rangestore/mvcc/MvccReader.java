@@ -29,7 +29,7 @@ public final class MvccReader {
   private int seeks;
   private @Nullable VersionProbe probe;
 
-  /** A reader that knows nothing of its range, and so always looks at both families. */
+  /// A reader that knows nothing of its range, and so always looks at both families.
   public MvccReader(EngineReader engine, IntentIndex intents) {
     this(engine, intents, RangeHistory.unknown());
   }
@@ -41,7 +41,7 @@ public final class MvccReader {
         null);
   }
 
-  /** A reader of the engine's present state, which uses and fills {@code remembered}. */
+  /// A reader of the engine's present state, which uses and fills `remembered`.
   public MvccReader(
       EngineReader engine, IntentIndex intents, RangeHistory history, NewestVersions remembered) {
     this(new VersionCursor.Source(engine, history, false, null), intents, remembered);
@@ -168,7 +168,7 @@ public final class MvccReader {
     return found;
   }
 
-  /** Is there a version of another transaction in (from, to] in the span? */
+  /// Is there a version of another transaction in (from, to] in the span?
   public boolean hasForeignVersion(
       KeySpan span, Timestamp from, Timestamp to, @Nullable TransactionId own) {
     if (remembered != null && span.isPoint()) {
@@ -182,7 +182,7 @@ public final class MvccReader {
     }
   }
 
-  /** The row and the writer of the version that {@link #hasForeignVersion} has found. */
+  /// The row and the writer of the version that [#hasForeignVersion] has found.
   public Contention firstChange(KeySpan span, Timestamp from, Timestamp to, TransactionId own) {
     try (ForwardCursor cursor = new ForwardCursor(source, KeySpans.of(span), from)) {
       return cursor.findsForeignVersion(to, own)
@@ -196,7 +196,7 @@ public final class MvccReader {
     return VersionKey.rowAcross(engine, bound) != null;
   }
 
-  /** The intent at a key; the engine is asked only where the index expects one. */
+  /// The intent at a key; the engine is asked only where the index expects one.
   public @Nullable Intent intent(Key key) {
     if (!intents.mayContain(key)) {
       return null;
@@ -214,7 +214,7 @@ public final class MvccReader {
     return new IntentCursor(engine, intents, span, reverse);
   }
 
-  /** Whether the span has neither an intent nor a version, dead ones included. */
+  /// Whether the span has neither an intent nor a version, dead ones included.
   public boolean holdsNothing(KeySpan span) {
     try (AllVersions versions =
         AllVersions.open(
@@ -230,9 +230,7 @@ public final class MvccReader {
     }
   }
 
-  /**
-   * Until the probe is closed, {@link #newest} of ascending keys in the span shares an iterator.
-   */
+  /// Until the probe is closed, [#newest] of ascending keys in the span shares an iterator.
   public VersionProbe probe(KeySpan span) {
     VersionProbe opened = new VersionProbe(engine, source.history(), span);
     probe = opened;
@@ -255,14 +253,14 @@ public final class MvccReader {
     return encoded == null || Receipt.is(encoded) ? null : TransactionRecord.decode(encoded);
   }
 
-  /** Whether the transaction's write of the key has left a {@link Receipt}. */
+  /// Whether the transaction's write of the key has left a [Receipt].
   public boolean hasReceipt(Key key, TransactionId transaction) {
     return Receipt.is(meta(LocalKeys.record(key, transaction)));
   }
 
   public record FoundRecord(Key anchor, TransactionId transaction, TransactionRecord record) {}
 
-  /** Records anchored in the span of attempts that began at or before {@code begin}. */
+  /// Records anchored in the span of attempts that began at or before `begin`.
   public List<FoundRecord> records(KeySpan anchors, Timestamp begin, int max) {
     List<FoundRecord> found = new ArrayList<>();
     try (EngineIterator iterator = metaIterator(LocalKeys.records(anchors))) {
@@ -282,7 +280,7 @@ public final class MvccReader {
     return engine.get(Family.META, key.bytes());
   }
 
-  /** Unversioned entries of a span, not yet positioned; close it. */
+  /// Unversioned entries of a span, not yet positioned; close it.
   public EngineIterator metaIterator(KeySpan span) {
     return engine.iterator(Family.META, span.start().bytes(), span.end().bytes());
   }

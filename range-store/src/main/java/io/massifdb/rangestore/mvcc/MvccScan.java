@@ -34,7 +34,7 @@ public final class MvccScan {
   private final NavigableMap<Key, KeyValue> layer;
   private final NavigableMap<Key, Intent> conflicts;
 
-  /** The part of the spans whose intents are known, and the part after it. */
+  /// The part of the spans whose intents are known, and the part after it.
   private KeySpans window;
 
   private @Nullable KeySpans rest;
@@ -114,7 +114,7 @@ public final class MvccScan {
   /// @param conflicts if not empty, the scan is invalid and must be repeated after they are handled
   public record Outcome(@Nullable Key resume, Map<Key, Intent> conflicts) {}
 
-  /** Reads the first window of intents: a whole page if the scan is to run on a snapshot. */
+  /// Reads the first window of intents: a whole page if the scan is to run on a snapshot.
   MvccScan prepare(boolean wholePage) {
     for (KeyValue own : spec.overlay()) {
       if (spec.spans().contains(own.key())) {
@@ -135,7 +135,7 @@ public final class MvccScan {
     return layer.isEmpty() && conflicts.isEmpty() && rest == null && !spec.reverse();
   }
 
-  /** Scans while the caller holds the latches. */
+  /// Scans while the caller holds the latches.
   public Outcome run(Rows rows) {
     if (isPlain() && window.isSingle() && window.hull().isPoint()) {
       return readOne(window.hull().start(), rows);
@@ -170,10 +170,8 @@ public final class MvccScan {
     return ended != null ? ended : endOfWindow();
   }
 
-  /**
-   * As {@link #run(MvccReader, Rows)}, with the committed rows from the cache where it has them.
-   * The scan must have no conflicts.
-   */
+  /// As [#run(MvccReader, Rows)], with the committed rows from the cache where it has them. The
+  /// scan must have no conflicts.
   public Outcome run(
       MvccReader snapshot, RowCache cache, RowCache.Filling filling, CachedScan.Rows rows) {
     if (spec.reverse()) {
@@ -197,7 +195,7 @@ public final class MvccScan {
     return new Outcome(spec.reverse() ? rest.hull().end() : rest.hull().start(), Map.of());
   }
 
-  /** Reads the window's intents, and ends the window early when the scan has seen enough. */
+  /// Reads the window's intents, and ends the window early when the scan has seen enough.
   private void collectIntents(int seenMax) {
     if (reader.intents().isEmptyIn(window.hull())) {
       return;
@@ -234,7 +232,7 @@ public final class MvccScan {
     }
   }
 
-  /** Neither part is empty: the window holds an intent before the key, the rest holds the key. */
+  /// Neither part is empty: the window holds an intent before the key, the rest holds the key.
   private void endWindowBefore(Key key) {
     KeySpan hull = window.hull();
     Key border = spec.reverse() ? key.next() : key;
@@ -244,7 +242,7 @@ public final class MvccScan {
     rest = spec.reverse() ? low : high;
   }
 
-  /** Null when the whole window was scanned. */
+  /// Null when the whole window was scanned.
   private @Nullable Outcome scanWindow(MvccReader versions, Rows rows) {
     try (VersionCursor cursor = versions.cursor(window, spec.at(), spec.reverse())) {
       Outcome stopped = merge(cursor, rows);
@@ -282,7 +280,7 @@ public final class MvccScan {
     return null;
   }
 
-  /** The overlay may reach beyond the window. */
+  /// The overlay may reach beyond the window.
   private @Nullable KeyValue nextOfLayer() {
     return layer.isEmpty() || (rest != null && !window.contains(layer.firstKey()))
         ? null

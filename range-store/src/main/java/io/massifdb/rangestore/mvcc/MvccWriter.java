@@ -24,12 +24,12 @@ public final class MvccWriter {
   private final StatisticsDelta statistics;
   private Ingestion.@Nullable SstFile file;
 
-  /** For commands that write no rows. Rows that it does write make the statistics an estimate. */
+  /// For commands that write no rows. Rows that it does write make the statistics an estimate.
   public MvccWriter() {
     statistics = new StatisticsDelta(null);
   }
 
-  /** {@code reader} shows what the writes replace; the caller holds the latches of their keys. */
+  /// `reader` shows what the writes replace; the caller holds the latches of their keys.
   public MvccWriter(MvccReader reader) {
     statistics = new StatisticsDelta(reader);
   }
@@ -44,7 +44,7 @@ public final class MvccWriter {
     statistics.foundIntent(key, intent);
   }
 
-  /** Changes the range's statistics for writes that this writer cannot count by itself. */
+  /// Changes the range's statistics for writes that this writer cannot count by itself.
   public void addStatistics(RangeStatistics change) {
     statistics.add(change);
   }
@@ -104,12 +104,12 @@ public final class MvccWriter {
     batch.put(Family.META, LocalKeys.record(key, transaction).bytes(), Receipt.encode());
   }
 
-  /** Removes a record or a receipt. */
+  /// Removes a record or a receipt.
   public void removeRecord(Key anchor, TransactionId transaction) {
     batch.delete(Family.META, LocalKeys.record(anchor, transaction).bytes());
   }
 
-  /** An unversioned entry; null removes it. */
+  /// An unversioned entry; null removes it.
   public void meta(Key key, byte @Nullable [] value) {
     if (value == null) {
       batch.delete(Family.META, key.bytes());
@@ -118,7 +118,7 @@ public final class MvccWriter {
     }
   }
 
-  /** Removes one version, by its key in the engine. The statistics become an estimate. */
+  /// Removes one version, by its key in the engine. The statistics become an estimate.
   public void removeVersion(Family family, byte[] engineKey) {
     addStatistics(RangeStatistics.UNKNOWN);
     batch.delete(family, engineKey);

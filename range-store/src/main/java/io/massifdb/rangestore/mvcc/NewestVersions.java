@@ -20,7 +20,7 @@ public final class NewestVersions {
   private final AbsentKeys absent;
   private volatile long generation;
 
-  /** A replica that has never served a read has nothing to keep up to date. */
+  /// A replica that has never served a read has nothing to keep up to date.
   private volatile boolean isUsed;
 
   NewestVersions(VersionTable table, AbsentKeys absent) {
@@ -66,7 +66,7 @@ public final class NewestVersions {
     return table.now();
   }
 
-  /** A {@link VersionEntry}; null when the engine must be asked. */
+  /// A [VersionEntry]; null when the engine must be asked.
   byte @Nullable [] find(Key key) {
     return table.find(generation, key);
   }

@@ -5,10 +5,8 @@ import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.seam.EngineIterator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The work that one evaluation may spend on spans that it resolves, trims or refreshes. This bounds
- * how long it holds its latches. Confined to one thread.
- */
+/// The work that one evaluation may spend on spans that it resolves, trims or refreshes. This
+/// bounds how long it holds its latches. Confined to one thread.
 public final class PageBudget {
   /// Refreshing this many rows costs as much as resolving one intent.
   private static final int CHECKS_PER_INTENT = 8;
@@ -29,7 +27,7 @@ public final class PageBudget {
     bytes -= intentBytes;
   }
 
-  /** Pays for a refresh of the span's leading part and returns that part; null when spent. */
+  /// Pays for a refresh of the span's leading part and returns that part; null when spent.
   public @Nullable KeySpan spendOnRefresh(MvccReader reader, KeySpan span) {
     if (span.isPoint()) {
       return span;
@@ -56,7 +54,7 @@ public final class PageBudget {
     }
   }
 
-  /** Intents may take as many checks again as the rows did, so that neither starves the other. */
+  /// Intents may take as many checks again as the rows did, so that neither starves the other.
   private KeySpan leadingIntents(MvccReader reader, KeySpan span) {
     int left = reader.intents().limits().pageIntents() * CHECKS_PER_INTENT;
     try (IntentCursor cursor = reader.intentsIn(span)) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Written by the applier, read by all threads.
 public final class RangeHistory {
-  /** The iterator steps over a deletion and the version beneath it. */
+  /// The iterator steps over a deletion and the version beneath it.
   private static final int STEPS_PER_DELETION = 2;
 
   private final RangeId range;
@@ -35,26 +35,26 @@ public final class RangeHistory {
     this.deadSpans = deadSpans;
   }
 
-  /** For a reader without latches. It must not use dead spans, which lag behind the engine. */
+  /// For a reader without latches. It must not use dead spans, which lag behind the engine.
   public static RangeHistory storedIn(EngineReader snapshot, RangeId range) {
     RangeHistory history = new RangeHistory(range, null);
     history.load(snapshot);
     return history;
   }
 
-  /** For a reader that does not know its range: it always looks at both families. */
+  /// For a reader that does not know its range: it always looks at both families.
   static RangeHistory unknown() {
     RangeHistory history = new RangeHistory(RangeId.SYSTEM, null);
     history.threshold = Timestamp.MAX;
     return history;
   }
 
-  /** ZERO when nothing was ever moved. */
+  /// ZERO when nothing was ever moved.
   public Timestamp threshold() {
     return threshold;
   }
 
-  /** Reads the threshold at start and after a snapshot. */
+  /// Reads the threshold at start and after a snapshot.
   public void load(EngineReader engine) {
     threshold = read(engine, range);
   }
@@ -77,19 +77,19 @@ public final class RangeHistory {
     write(range, Timestamp.max(threshold, horizon), into);
   }
 
-  /** The right side of a split inherits the threshold. */
+  /// The right side of a split inherits the threshold.
   public void split(RangeId right, WriteBatch into) {
     write(right, threshold, into);
   }
 
-  /** After a merge the higher threshold holds for both sides. */
+  /// After a merge the higher threshold holds for both sides.
   public void absorb(RangeId right, EngineReader engine, WriteBatch into) {
     threshold = Timestamp.max(threshold, read(engine, right));
     write(range, threshold, into);
     into.delete(Family.META, LocalKeys.historyThreshold(right).bytes());
   }
 
-  /** The steps that scans took over dead versions in DATA, or will take over new deletions. */
+  /// The steps that scans took over dead versions in DATA, or will take over new deletions.
   public long deadSteps() {
     return deadSteps.get();
   }
@@ -99,7 +99,7 @@ public final class RangeHistory {
     deadSteps.addAndGet(steps);
   }
 
-  /** How many versions were removed from DATA since the last call. */
+  /// How many versions were removed from DATA since the last call.
   public long takeTombstones() {
     return tombstones.getAndSet(0);
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// intent. It is stored like a record anchored at the written key, so it follows that key in a
 /// split. The transaction's real anchor never has one.
 final class Receipt {
-  /** No {@link TransactionRecord} has this status. */
+  /// No [TransactionRecord] has this status.
   private static final byte STATUS = 6;
 
   private Receipt() {}

@@ -11,7 +11,7 @@ final class ReverseCursor extends VersionCursor {
   private final EngineReader engine;
   private final KeySpan span;
 
-  /** The end of the span, or the start of the last dead span in it. */
+  /// The end of the span, or the start of the last dead span in it.
   private Key end;
 
   private boolean isPositioned;
@@ -54,7 +54,7 @@ final class ReverseCursor extends VersionCursor {
     return false;
   }
 
-  /** Seeks below the dead spans at the position, if there are any. */
+  /// Seeks below the dead spans at the position, if there are any.
   private boolean skipsDeadSpan(Key position) {
     Key below = tracker == null ? null : tracker.skip(position);
     if (below == null) {
@@ -67,7 +67,7 @@ final class ReverseCursor extends VersionCursor {
     return true;
   }
 
-  /** The row's value, or null when it is not live. Leaves the iterator before the row. */
+  /// The row's value, or null when it is not live. Leaves the iterator before the row.
   private byte @Nullable [] readRow(Key row, byte[] oldest) {
     // Next to a dead span, a step could lead through all the engine's tombstones in it.
     int stepsMax = tracker != null && tracker.maySkip(row) ? 0 : STEPS_MAX;
@@ -92,7 +92,7 @@ final class ReverseCursor extends VersionCursor {
     }
   }
 
-  /** The row is known to have a version at or below the cursor's timestamp. */
+  /// The row is known to have a version at or below the cursor's timestamp.
   private byte @Nullable [] readBySeek(Key row, int steps) {
     iterator.seek(VersionKey.encode(row, Timestamp.MAX));
     Timestamp newest = VersionKey.timestampOf(iterator.key());

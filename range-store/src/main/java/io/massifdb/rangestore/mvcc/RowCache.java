@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// part of a table that is larger than the cache is always served from it, whereas LRU would evict
 /// each block just before its next use. Thread-safe.
 public final class RowCache {
-  /** How often a full cache looks for idle blocks. */
+  /// How often a full cache looks for idle blocks.
   private static final long SWEEP_NANOS = 1_000_000_000L;
 
   /// The size of a row's two array headers, their references, and its abbreviated key.
@@ -46,7 +46,7 @@ public final class RowCache {
 
   private static final long DEAD_SPANS_BYTES_ALONE = 4 << 20;
 
-  /** Iterator steps that a dead span must save; fewer where blocks are smaller. */
+  /// Iterator steps that a dead span must save; fewer where blocks are smaller.
   private static final int DEAD_SPAN_STEPS_MIN = 16;
 
   private final DeadSpanCache deadSpans;
@@ -91,7 +91,7 @@ public final class RowCache {
     return deadSpans;
   }
 
-  /** All rows of [from, to). */
+  /// All rows of [from, to).
   static final class Block {
     private final Key from;
     private final Key to;

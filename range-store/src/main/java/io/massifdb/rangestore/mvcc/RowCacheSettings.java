@@ -11,7 +11,7 @@ public record RowCacheSettings(long bytesMax, int blockRows, Duration idle) {
   public static final RowCacheSettings DEFAULT =
       new RowCacheSettings(256L << 20, 1024, Duration.ofMinutes(1));
 
-  /** Memory for {@link NewestVersions} and {@link AbsentKeys}, on top of the blocks'. */
+  /// Memory for [NewestVersions] and [AbsentKeys], on top of the blocks'.
   public long singleKeyBytesMax() {
     return bytesMax / 4;
   }

@@ -4,10 +4,8 @@ import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.kvapi.seam.Clock;
 import java.time.Duration;
 
-/**
- * Makes a {@link StatisticsScan} give up its thread every few milliseconds. The scan does not queue
- * behind statements as other background work does, because writers may be waiting for its split.
- */
+/// Makes a [StatisticsScan] give up its thread every few milliseconds. The scan does not queue
+/// behind statements as other background work does, because writers may be waiting for its split.
 public final class ScanPacer {
   private static final int ENTRIES_PER_TURN = 4_096;
   private static final long BYTES_PER_TURN = 4 << 20;
@@ -20,7 +18,7 @@ public final class ScanPacer {
     this.clock = clock;
   }
 
-  /** Counts the next entry of the scan, after a pause when one is due. */
+  /// Counts the next entry of the scan, after a pause when one is due.
   public void step(StatisticsScan scan) throws InterruptedException {
     RangeStatistics since = scan.counted().minus(atPause);
     if (since.versions() + since.intents() >= ENTRIES_PER_TURN

@@ -12,10 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts the versions and intents of a span, one entry at a time and in the order of their rows, so
- * that the caller can pause or stop at any row. Confined to one thread; close it.
- */
+/// Counts the versions and intents of a span, one entry at a time and in the order of their rows,
+/// so that the caller can pause or stop at any row. Confined to one thread; close it.
 public final class StatisticsScan implements AutoCloseable {
   private final KeySpan span;
   private final List<Source> sources = new ArrayList<>();
@@ -41,7 +39,7 @@ public final class StatisticsScan implements AutoCloseable {
     }
   }
 
-  /** The first row in [from, to) that has a version or an intent; null when there is none. */
+  /// The first row in [from, to) that has a version or an intent; null when there is none.
   public static @Nullable Key firstRow(EngineReader reader, Key from, Key to) {
     if (from.compareTo(to) >= 0) {
       return null;
@@ -51,13 +49,13 @@ public final class StatisticsScan implements AutoCloseable {
     }
   }
 
-  /** The row of the entry that {@link #step} counts next; null at the end. */
+  /// The row of the entry that [#step] counts next; null at the end.
   public @Nullable Key nextRow() {
     Source next = next();
     return next == null ? null : next.row;
   }
 
-  /** Counts one entry, if there is one. */
+  /// Counts one entry, if there is one.
   public void step() {
     Source next = next();
     if (next == null) {
@@ -75,7 +73,7 @@ public final class StatisticsScan implements AutoCloseable {
     return counted;
   }
 
-  /** The first version met of a row is its newest. */
+  /// The first version met of a row is its newest.
   private RangeStatistics version(Key row, byte[] encoded) {
     byte[] value = Version.valueOf(encoded);
     long bytes = RangeStatistics.bytesOf(row, value);
@@ -107,7 +105,7 @@ public final class StatisticsScan implements AutoCloseable {
     sources.forEach(source -> source.iterator.close());
   }
 
-  /** Versions or intents; {@code key} is null after the last. */
+  /// Versions or intents; `key` is null after the last.
   private static final class Source {
     final EngineIterator iterator;
     final boolean versions;

@@ -6,16 +6,14 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A committed version of a row. {@code writer} is the begin timestamp of the attempt that wrote it
- * (R9); {@code value} is null for a deletion.
- *
- * <pre>
- * engine value: 1 byte flags (1 = deletion, 2 = writer stored), [8 bytes writer's B], value
- * </pre>
- *
- * The writer is stored only when it differs from the commit timestamp.
- */
+/// A committed version of a row. `writer` is the begin timestamp of the attempt that wrote it (R9);
+/// `value` is null for a deletion.
+///
+/// ```
+/// engine value: 1 byte flags (1 = deletion, 2 = writer stored), [8 bytes writer's B], value
+/// ```
+///
+/// The writer is stored only when it differs from the commit timestamp.
 public record Version(Timestamp timestamp, TransactionId writer, byte @Nullable [] value) {
   private static final int DELETION = 1;
   private static final int WRITER = 2;

@@ -11,11 +11,9 @@ import io.massifdb.rangestore.deadspans.DeadSpanCache;
 import io.massifdb.rangestore.deadspans.DeadSpanTracker;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Walks the live rows of spans as of one timestamp. It steps over a few entries that it does not
- * want, and seeks over many and over known dead spans. It reads the family HISTORY only below the
- * range's history threshold. Confined to one thread.
- */
+/// Walks the live rows of spans as of one timestamp. It steps over a few entries that it does not
+/// want, and seeks over many and over known dead spans. It reads the family HISTORY only below the
+/// range's history threshold. Confined to one thread.
 abstract sealed class VersionCursor implements AutoCloseable permits ForwardCursor, ReverseCursor {
   /// After this many steps over versions, a seek is cheaper.
   static final int STEPS_MAX = 4;
@@ -31,7 +29,7 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
   private final DeadSpanCache.@Nullable Watch ownWatch;
   private long deadSteps;
 
-  /** Null for a single key and for a reader without the cache. */
+  /// Null for a single key and for a reader without the cache.
   @Nullable DeadSpanTracker tracker;
 
   Key key = Key.MIN;
@@ -80,12 +78,10 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
             : new DeadSpanTracker(cache, watch, span, at, unseen, reverse);
   }
 
-  /**
-   * Notes a row that the cursor has passed.
-   *
-   * @param deletedAt null unless the row's newest version is a deletion that the cursor sees
-   * @param steps how many of its versions the cursor touched
-   */
+  /// Notes a row that the cursor has passed.
+  ///
+  /// @param deletedAt null unless the row's newest version is a deletion that the cursor sees
+  /// @param steps how many of its versions the cursor touched
   final void passed(Key row, @Nullable Timestamp deletedAt, int steps) {
     deadSteps += deletedAt == null ? steps - 1 : steps;
     if (tracker == null) {

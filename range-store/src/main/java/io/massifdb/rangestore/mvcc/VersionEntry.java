@@ -6,17 +6,15 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The layout of an entry of the {@link VersionTable}: generation (8), timestamp (8), length of the
- * key (4), key, then the version as the engine stores it. A key without any version has neither
- * timestamp nor version.
- */
+/// The layout of an entry of the [VersionTable]: generation (8), timestamp (8), length of the key
+/// (4), key, then the version as the engine stores it. A key without any version has neither
+/// timestamp nor version.
 final class VersionEntry {
   private static final int TIMESTAMP = 8;
   private static final int KEY_LENGTH = 16;
   private static final int KEY = 20;
 
-  /** The array's header, and its padding at most. */
+  /// The array's header, and its padding at most.
   private static final int OVERHEAD_BYTES = 24;
 
   private VersionEntry() {}

@@ -8,15 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The engine key of a version: the row's key and 8 bytes, big-endian, of the complement of its
- * timestamp, so that the newest version comes first.
- *
- * <p>No key of the store is a proper prefix of another, hence engine order is key order. A bound,
- * unlike a key, may be an extension of a key ({@code key.next()}): {@link #lowerBound} and {@link
- * #upperBound} give a range that holds all versions of the span's keys and at most those of one
- * neighbour at either end, which the reader drops after looking at the decoded key.
- */
+/// The engine key of a version: the row's key and 8 bytes, big-endian, of the complement of its
+/// timestamp, so that the newest version comes first.
+///
+/// No key of the store is a proper prefix of another, hence engine order is key order. A bound,
+/// unlike a key, may be an extension of a key (`key.next()`): [#lowerBound] and [#upperBound] give
+/// a range that holds all versions of the span's keys and at most those of one neighbour at either
+/// end, which the reader drops after looking at the decoded key.
 final class VersionKey {
   private static final int SUFFIX_BYTES = 8;
 
@@ -85,7 +83,7 @@ final class VersionKey {
     return new Key(isSuccessor ? Arrays.copyOf(bound, length - 1) : bound);
   }
 
-  /** A bound that ends in 0 may be the successor of a key whose versions sort above the bound. */
+  /// A bound that ends in 0 may be the successor of a key whose versions sort above the bound.
   static byte[] upperBound(Key end) {
     int length = end.length();
     if (length == 0 || end.bytes()[length - 1] != 0) {

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// in a bulk load, costs no engine call. The caller must hold the keys' latches from before the
 /// first lookup. Confined to one thread; close it.
 public final class VersionProbe implements AutoCloseable {
-  /** Entries stepped over before a seek is cheaper. */
+  /// Entries stepped over before a seek is cheaper.
   private static final int STEPS_MAX = 3;
 
-  /** An evaluation may pass over its keys more than once. */
+  /// An evaluation may pass over its keys more than once.
   private static final int REWINDS_MAX = 2;
 
   private final EngineReader engine;

@@ -8,11 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The memory that the {@link NewestVersions} of a store's ranges share: a set-associative hash
- * table with second-chance eviction. An entry is one array, so that the garbage collector has
- * little to trace and a hit changes no reference. Safe for all threads.
- */
+/// The memory that the [NewestVersions] of a store's ranges share: a set-associative hash table
+/// with second-chance eviction. An entry is one array, so that the garbage collector has little to
+/// trace and a hit changes no reference. Safe for all threads.
 final class VersionTable {
   private static final int SEGMENTS_MAX = 64;
   private static final int SEGMENT_BYTES_MIN = 64 << 10;
@@ -20,7 +18,7 @@ final class VersionTable {
   private static final int ENTRY_BYTES_USUAL = 128;
   private static final int ENTRY_BYTES_MAX = 8 << 10;
 
-  /** A reference, a hash and a flag. */
+  /// A reference, a hash and a flag.
   private static final int SLOT_BYTES = 13;
 
   /// Last-write ticks are kept per stripe of keys, not per key.
@@ -34,7 +32,7 @@ final class VersionTable {
     Arrays.setAll(segments, _ -> new Segment(bytesMax / segments.length));
   }
 
-  /** A number above all that {@link #now} has returned. */
+  /// A number above all that [#now] has returned.
   long tick() {
     return ticks.incrementAndGet();
   }
@@ -62,7 +60,7 @@ final class VersionTable {
     }
   }
 
-  /** Keeps what a reader found in the engine, unless the key was written after {@code since}. */
+  /// Keeps what a reader found in the engine, unless the key was written after `since`.
   void fill(long generation, Key key, @Nullable Version newest, long since) {
     byte[] value = newest == null ? null : newest.value();
     if (key.length() + (value == null ? 0 : value.length) > ENTRY_BYTES_MAX) {

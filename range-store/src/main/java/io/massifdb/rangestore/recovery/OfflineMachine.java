@@ -18,7 +18,7 @@ import io.massifdb.rangestore.state.FirstState;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Applies commands to the engine of a stopped store, as its replica would. */
+/// Applies commands to the engine of a stopped store, as its replica would.
 public final class OfflineMachine {
   private OfflineMachine() {}
 

@@ -50,11 +50,9 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
           .reversed()
           .thenComparing(SurveyedReplica::node);
 
-  /**
-   * @param source null if no survivor has these keys
-   * @param next null if the range is left alone
-   * @param complete no acknowledged write can be missing
-   */
+  /// @param source null if no survivor has these keys
+  /// @param next null if the range is left alone
+  /// @param complete no acknowledged write can be missing
   public record Part(
       KeySpan span,
       @Nullable SurveyedReplica source,
@@ -104,7 +102,7 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     return new RangePlan(parts, replaced, replicaId, lastId);
   }
 
-  /** A range never changes its start, so at most one part can inherit its id. */
+  /// A range never changes its start, so at most one part can inherit its id.
   private static @Nullable RangeId inheritedId(Part tile) {
     Key start = tile.span().start();
     SurveyedReplica source = tile.source();

@@ -101,7 +101,7 @@ public final class Salvage {
     return sound.size();
   }
 
-  /** Durable when it returns. */
+  /// Durable when it returns.
   public void copyTo(Engine fresh) {
     copy(ALL_META, fresh);
     WriteBatch removal = new WriteBatch();

@@ -38,19 +38,15 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The engine and the Raft log of a stopped node, brought up to what the log knows to be committed.
- * Every method changes them, so they must be copies. Confined to one thread.
- */
+/// The engine and the Raft log of a stopped node, brought up to what the log knows to be committed.
+/// Every method changes them, so they must be copies. Confined to one thread.
 public final class StoppedStore {
   private final NodeId node;
   private final Engine engine;
   private final RaftLogStore log;
   private final RowCache rows;
 
-  /**
-   * @param snapshots the disk with the snapshots that were being installed
-   */
+  /// @param snapshots the disk with the snapshots that were being installed
   public StoppedStore(NodeId node, Engine engine, RaftLogStore log, Disk snapshots, Clock clock)
       throws IOException {
     this.node = node;
@@ -134,7 +130,7 @@ public final class StoppedStore {
     return replicas;
   }
 
-  /** False if the node has run since that survey. */
+  /// False if the node has run since that survey.
   public boolean isAsSurveyed(List<SurveyedReplica> surveyed) {
     return StoredGroups.all(engine).equals(surveyed.stream().map(SurveyedReplica::range).toList())
         && surveyed.stream()
@@ -193,7 +189,7 @@ public final class StoppedStore {
     StoredGroups.delete(id, into);
   }
 
-  /** The newest committed value of each key of the span that has one. */
+  /// The newest committed value of each key of the span that has one.
   public List<KeyValue> values(KeySpan span) {
     MvccReader reader = new MvccReader(engine, new IntentIndex());
     List<KeyValue> values = new ArrayList<>();

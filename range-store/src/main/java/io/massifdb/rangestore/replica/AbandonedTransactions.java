@@ -166,7 +166,7 @@ final class AbandonedTransactions {
     return batches.stream().allMatch(this::resolveToTheEnd);
   }
 
-  /** The requests are in key order; so are the answers, also of a request that spans ranges. */
+  /// The requests are in key order; so are the answers, also of a request that spans ranges.
   private boolean resolveToTheEnd(List<Request.ResolveIntent> batch) {
     List<Request.ResolveIntent> open = batch;
     while (true) {

@@ -25,7 +25,7 @@ final class AppendSplit {
     this.replica = replica;
   }
 
-  /** After a split the batch has the wrong epoch, and its sender retries at the new range. */
+  /// After a split the batch has the wrong epoch, and its sender retries at the new range.
   void before(BatchRequest batch, Deadline deadline) throws InterruptedException {
     if (tried.get() || !replica.host().isNearlyFull(replica)) {
       return;

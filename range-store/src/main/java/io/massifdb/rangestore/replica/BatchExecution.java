@@ -23,10 +23,10 @@ import io.massifdb.kvapi.trace.Span;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Blocker;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.ContentionNotes;
-import io.massifdb.rangestore.evaluation.KnownTransactions;
-import io.massifdb.rangestore.evaluation.FreshTimestamp;
-import io.massifdb.rangestore.evaluation.LatchSpans;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
+import io.massifdb.rangestore.evaluation.FreshTimestamp;
+import io.massifdb.rangestore.evaluation.KnownTransactions;
+import io.massifdb.rangestore.evaluation.LatchSpans;
 import io.massifdb.rangestore.evaluation.WriteEvaluation;
 import io.massifdb.rangestore.lease.ClosingTracker;
 import io.massifdb.rangestore.lease.LeaseState;
@@ -70,7 +70,7 @@ final class BatchExecution {
 
   private boolean confirmsLocks;
 
-  /** Looked up before the latches are taken, since it may take a request. */
+  /// Looked up before the latches are taken, since it may take a request.
   private boolean mayHaveLostLocks;
 
   private long lockNanos;
@@ -121,7 +121,7 @@ final class BatchExecution {
     /// under speculative locks.
     record GivesWay(Key key, boolean scoped) implements Round {}
 
-    /** Evaluate again, after a pause when nothing else has changed. */
+    /// Evaluate again, after a pause when nothing else has changed.
     record Again(boolean pauses) implements Round {}
   }
 
@@ -136,7 +136,8 @@ final class BatchExecution {
             if (begins) {
               return all(
                   new Answer.Refused(
-                      Answer.Reason.LOCK_NOT_AVAILABLE, "another transaction blocks the first read"));
+                      Answer.Reason.LOCK_NOT_AVAILABLE,
+                      "another transaction blocks the first read"));
             }
             Answer.Refused refused = await(met.obstacle(), deadline);
 
@@ -147,7 +148,8 @@ final class BatchExecution {
           case Round.GivesWay way -> giveWay(way);
           case Round.Again again -> {
             if (deadline.hasPassed()) {
-              return new BatchResult.Unavailable("the deadline passed while the batch was being retried");
+              return new BatchResult.Unavailable(
+                  "the deadline passed while the batch was being retried");
             }
             if (again.pauses()) {
               RETRY.pause(replica.services().clock());
@@ -189,7 +191,8 @@ final class BatchExecution {
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
       throws InterruptedException {
-    if (obstacle.wish() == BatchEvaluation.AccessKind.DUPLICATE && duplicates.passes(obstacle.key())) {
+    if (obstacle.wish() == BatchEvaluation.AccessKind.DUPLICATE
+        && duplicates.passes(obstacle.key())) {
       return null;
     }
     duplicates.forget();
@@ -258,7 +261,9 @@ final class BatchExecution {
     Guard guard = replica.concurrency().acquire(LatchSpans.of(batch), deadline.remaining());
     if (guard == null) {
       return new Round.Finished(
-          all(new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch")));
+          all(
+              new Answer.Refused(
+                  Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch")));
     }
     LatchHold hold = new LatchHold(guard);
     try {
@@ -328,7 +333,10 @@ final class BatchExecution {
   }
 
   private Round evaluated(
-      LeaseState tenure, BatchEvaluation turn, LatchHold hold, ClosingTracker.@Nullable Hold closing)
+      LeaseState tenure,
+      BatchEvaluation turn,
+      LatchHold hold,
+      ClosingTracker.@Nullable Hold closing)
       throws InterruptedException {
     List<Answer> evaluated;
     try {
@@ -415,7 +423,8 @@ final class BatchExecution {
     return replica.concurrency().firstSpeculatedOn(header().id(), keys);
   }
 
-  private BatchEvaluation newEvaluation(LeaseState tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
+  private BatchEvaluation newEvaluation(
+      LeaseState tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
     Deadline drawing =
         Deadline.in(replica.services().clock(), replica.settings().freshTimestampBudget());
     FreshTimestamp fresh =
@@ -539,7 +548,9 @@ final class BatchExecution {
                     Command.Effects.NONE,
                     closing);
     CompletableFuture<ProposalOutcome> proposal =
-        writtenKeys.isEmpty() ? command.get() : replica.piggybackedCleanup().attachAndPropose(turn, command);
+        writtenKeys.isEmpty()
+            ? command.get()
+            : replica.piggybackedCleanup().attachAndPropose(turn, command);
     boolean done = false;
     inDoubt = true;
     try {

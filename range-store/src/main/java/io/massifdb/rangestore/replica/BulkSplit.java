@@ -78,7 +78,9 @@ final class BulkSplit {
     Key table = Keys.tablePrefix(first.span().start());
     Watch watch = byTable.putIfAbsent(table, new Watch(now(), 0, table, table));
     Key border =
-        watch == null || watch.writes < DELAYED_MIN ? null : splitPoint(KeySpan.prefix(table), watch);
+        watch == null || watch.writes < DELAYED_MIN
+            ? null
+            : splitPoint(KeySpan.prefix(table), watch);
     if (border != null && byTable.remove(table) != null) {
       replica.delayMerges();
       var _ = new SplitExecution(replica, new Request.Split(border, false), deadline).run();

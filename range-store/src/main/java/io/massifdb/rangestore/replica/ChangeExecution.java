@@ -80,7 +80,8 @@ final class ChangeExecution {
             .concurrency()
             .acquire(spans.stream().map(LatchSpan::read).toList(), deadline.remaining());
     if (guard == null) {
-      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch");
+      return BatchResult.refused(
+          Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch");
     }
     try {
       spans.forEach(span -> tenure.cache().add(span, query.to(), null));

@@ -12,7 +12,7 @@ import io.massifdb.rangestore.evaluation.LatchSpans;
 final class CommitAnnouncement {
   private CommitAnnouncement() {}
 
-  /** Any replica of the store can be the addressee. */
+  /// Any replica of the store can be the addressee.
   static BatchResult receive(Replica addressee, Request.Upkeep.AnnounceCommit commit) {
     // This comes first, so that the woken waiters do not block on the intents again.
     addressee

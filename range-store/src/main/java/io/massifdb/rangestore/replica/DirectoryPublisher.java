@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// deleted, because a late publisher would list the old range again, whereas a newer entry keeps it
 /// out.
 public final class DirectoryPublisher {
-  /** An offline recovery raises the span epochs of the ranges that it rewrites by this much. */
+  /// An offline recovery raises the span epochs of the ranges that it rewrites by this much.
   public static final long RECOVERY_EPOCHS = 1_000_000;
 
   private static final Duration BUDGET = Duration.ofSeconds(2);
@@ -40,7 +40,7 @@ public final class DirectoryPublisher {
     this.clock = clock;
   }
 
-  /** Lists the descriptors in this order; blocks until done or no longer {@code wanted}. */
+  /// Lists the descriptors in this order; blocks until done or no longer `wanted`.
   public void publish(List<RangeDescriptor> descriptors, BooleanSupplier wanted)
       throws InterruptedException {
     for (RangeDescriptor descriptor : descriptors) {

@@ -32,7 +32,13 @@ final class DuplicateWaits {
   @Nullable Obstacle at(Key key, WaitPolicy policy) {
     return mayChange(key)
         ? new Obstacle(
-            key, LockStrength.SHARED, true, Map.of(), Timestamp.ZERO, policy, BatchEvaluation.AccessKind.DUPLICATE)
+            key,
+            LockStrength.SHARED,
+            true,
+            Map.of(),
+            Timestamp.ZERO,
+            policy,
+            BatchEvaluation.AccessKind.DUPLICATE)
         : null;
   }
 

@@ -47,7 +47,7 @@ final class GarbageCollection {
     abandoned = new AbandonedTransactions(replica);
   }
 
-  /** Returns how many versions were deleted. */
+  /// Returns how many versions were deleted.
   long run(GcThresholds wishes) throws InterruptedException {
     LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
@@ -179,9 +179,7 @@ final class GarbageCollection {
     return writer;
   }
 
-  /**
-   * Deletes everything in the span, which belonged to something dropped before {@code droppedAt}.
-   */
+  /// Deletes everything in the span, which belonged to something dropped before `droppedAt`.
   Answer clear(KeySpan span, Timestamp droppedAt, boolean hurried) throws InterruptedException {
     LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
@@ -203,7 +201,8 @@ final class GarbageCollection {
       }
     }
     if (replica.state().gcThreshold().isBefore(droppedAt) || replica.reader().hasIntentIn(span)) {
-      return new Answer.Refused(Answer.Reason.CONFLICT, "an unresolved intent keeps the dropped span from being cleared");
+      return new Answer.Refused(
+          Answer.Reason.CONFLICT, "an unresolved intent keeps the dropped span from being cleared");
     }
     try (Sweeper.Sweep sweep = sweeper.begin()) {
       return sweep != null && clear(sweep, tenure, span)

@@ -23,11 +23,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Orders the announcements of holds and the raises of a range's garbage collection threshold. Both
- * take one latch, and a raise keeps it until its command is applied. So an announcement either sees
- * the raised threshold, or moves the {@link HoldFence} before the raise looks at it.
- */
+/// Orders the announcements of holds and the raises of a range's garbage collection threshold. Both
+/// take one latch, and a raise keeps it until its command is applied. So an announcement either
+/// sees the raised threshold, or moves the [HoldFence] before the raise looks at it.
 final class HistoryGuard {
   private final Replica replica;
 

@@ -8,21 +8,19 @@ import io.massifdb.rangestore.mvcc.HistoryScan;
 import io.massifdb.rangestore.mvcc.MvccWriter;
 import java.time.Duration;
 
-/**
- * Moves a range's dead versions from DATA to HISTORY, in small commands that each raise the history
- * threshold too. No read changes its answer, so the move takes no latches.
- *
- * <p>A move is due when dead versions have cost scans about as much as the last move cost. A range
- * whose rows are only updated and read by key never moves anything. Runs on the leaseholder; one
- * thread at a time calls it.
- */
+/// Moves a range's dead versions from DATA to HISTORY, in small commands that each raise the
+/// history threshold too. No read changes its answer, so the move takes no latches.
+///
+/// A move is due when dead versions have cost scans about as much as the last move cost. A range
+/// whose rows are only updated and read by key never moves anything. Runs on the leaseholder; one
+/// thread at a time calls it.
 public final class HistoryMove {
   private static final int VISITED_PER_COMMAND = 5_000;
 
   private final Replica replica;
   private final Sweeper sweeper;
 
-  /** The entries that the last move looked at and left in DATA. */
+  /// The entries that the last move looked at and left in DATA.
   private long lastCost;
 
   /// The dead steps that the planned move will remove; 0 if none is planned.
@@ -46,7 +44,7 @@ public final class HistoryMove {
     return plannedSteps > 0 && now - plannedNanos >= age.toNanos() && replica.isLeaseholder();
   }
 
-  /** Moves what was dead at the horizon, and returns how many versions that were. */
+  /// Moves what was dead at the horizon, and returns how many versions that were.
   public long run(Timestamp horizon, int versionsPerCommand) throws InterruptedException {
     LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
     if (tenure == null) {
@@ -57,7 +55,8 @@ public final class HistoryMove {
     }
   }
 
-  private long run(Sweeper.Sweep sweep, LeaseState tenure, Timestamp horizon, int versionsPerCommand)
+  private long run(
+      Sweeper.Sweep sweep, LeaseState tenure, Timestamp horizon, int versionsPerCommand)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     long moved = 0;

@@ -23,10 +23,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Serves a {@link Request.Upkeep.Ingest} at the leaseholder, under a write latch on its span that
- * is held until the command is applied. Confined to the request's thread.
- */
+/// Serves a [Request.Upkeep.Ingest] at the leaseholder, under a write latch on its span that is
+/// held until the command is applied. Confined to the request's thread.
 final class IngestExecution {
   private final Replica replica;
   private final BatchRequest batch;
@@ -57,7 +55,8 @@ final class IngestExecution {
                 deadline.remaining());
     if (guard == null) {
       return answer(
-          new Answer.Refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch"));
+          new Answer.Refused(
+              Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch"));
     }
     BatchResult result;
     // Keeps the closed timestamp from advancing between the allocation and the proposal.
@@ -124,7 +123,7 @@ final class IngestExecution {
     return answer(new Answer.Pairs(ingestion.collisions(), null));
   }
 
-  /** In a span that nobody else can see, only the loader itself holds locks. */
+  /// In a span that nobody else can see, only the loader itself holds locks.
   private Set<Key> lockedKeys() {
     return request.at() != null
         ? Set.of()

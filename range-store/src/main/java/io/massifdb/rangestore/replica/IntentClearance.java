@@ -40,7 +40,7 @@ final class IntentClearance {
   private final long watched;
   private final Deadline deadline;
 
-  /** Transactions that are aborted, or commit above {@code upTo}. */
+  /// Transactions that are aborted, or commit above `upTo`.
   private final Set<TransactionId> passed = new HashSet<>();
 
   private final Map<TransactionId, CoordinatorStatus> standings = new HashMap<>();
@@ -59,7 +59,7 @@ final class IntentClearance {
     this.deadline = deadline;
   }
 
-  /** Returns the leading part of the spans that it has cleared; null if the deadline came first. */
+  /// Returns the leading part of the spans that it has cleared; null if the deadline came first.
   @Nullable KeySpans clear(KeySpans spans) throws InterruptedException {
     KeySpans page = spans;
     Backoff backoff = new Backoff("change-intents", this::pauseAfter);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class IntentSettler {
   private static final int KEYS_PER_BATCH = 1_024;
 
-  /** A sender whose last page is older than this has given up. */
+  /// A sender whose last page is older than this has given up.
   private static final long ATTENDED_NANOS = Duration.ofSeconds(2).toNanos();
 
   private final Replica replica;
@@ -51,7 +51,7 @@ final class IntentSettler {
     }
   }
 
-  /** Resolves all intents of the transaction in the range, in the background. */
+  /// Resolves all intents of the transaction in the range, in the background.
   void start(TransactionId transaction, @Nullable Timestamp committedAt) {
     if (isAttended(transaction) || !running.add(transaction)) {
       return;

@@ -131,7 +131,8 @@ final class MergeExecution {
     Deadline frozen = Deadline.in(replica.services().clock(), deadline.remainingUpTo(FROZEN_MAX));
     Answer freeze = replica.services().sender().send(step(MergeStep.FREEZE), frozen.remaining());
     if (!(freeze instanceof Answer.Done)) {
-      return new BatchResult.Unavailable("could not freeze the right range of the merge: " + freeze);
+      return new BatchResult.Unavailable(
+          "could not freeze the right range of the merge: " + freeze);
     }
     String trouble = onEveryNode(MergeStep.CONFIRM, frozen);
     return trouble == null ? absorb(frozen) : new BatchResult.Unavailable(trouble);

@@ -24,7 +24,8 @@ record Obstacle(
     WaitPolicy waitPolicy,
     BatchEvaluation.AccessKind wish) {
   static Obstacle lock(Key key, LockStrength strength, boolean scoped, WaitPolicy waitPolicy) {
-    BatchEvaluation.AccessKind wish = scoped ? BatchEvaluation.AccessKind.WRITE : BatchEvaluation.AccessKind.LOCK;
+    BatchEvaluation.AccessKind wish =
+        scoped ? BatchEvaluation.AccessKind.WRITE : BatchEvaluation.AccessKind.LOCK;
     return new Obstacle(key, strength, scoped, Map.of(), Timestamp.ZERO, waitPolicy, wish);
   }
 

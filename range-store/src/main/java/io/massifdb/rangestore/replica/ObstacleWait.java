@@ -20,8 +20,8 @@ import io.massifdb.rangestore.concurrency.ConcurrencyControl.LockWait;
 import io.massifdb.rangestore.concurrency.FinishedTransactions.Outcome;
 import io.massifdb.rangestore.concurrency.SpeculativeWait;
 import io.massifdb.rangestore.concurrency.TransactionPusher;
-import io.massifdb.rangestore.evaluation.KnownTransactions;
 import io.massifdb.rangestore.evaluation.BatchEvaluation;
+import io.massifdb.rangestore.evaluation.KnownTransactions;
 import io.massifdb.rangestore.mvcc.Intent;
 import io.massifdb.rangestore.services.ReplicaSettings;
 import io.massifdb.rangestore.services.StoreServices;
@@ -111,8 +111,7 @@ final class ObstacleWait {
       if (gateway == null) {
         continue;
       }
-      if (services.statuses().status(gateway, blocker.transaction())
-          != CoordinatorStatus.ENDED) {
+      if (services.statuses().status(gateway, blocker.transaction()) != CoordinatorStatus.ENDED) {
         return true;
       }
     }

@@ -10,9 +10,9 @@ import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.concurrency.LatchSpan;
+import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.evaluation.IntentEvaluation;
 import io.massifdb.rangestore.evaluation.RecordEvaluation;
-import io.massifdb.rangestore.evaluation.BatchEvaluation;
 import io.massifdb.rangestore.mvcc.LocalKeys;
 import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
@@ -45,11 +45,12 @@ final class PiggybackedCleanup {
   private volatile long lastCommandNanos;
   private volatile long commandBeforeNanos;
 
-  /** The answer is null if the request has to be executed by itself. */
+  /// The answer is null if the request has to be executed by itself.
   private record PendingRequest(Request request, CompletableFuture<@Nullable Answer> answer) {}
 
-  /** A request that was evaluated into a command, with the latch that it holds until that ends. */
-  private record Attached(PendingRequest rider, Answer answer, ConcurrencyControl.@Nullable Guard latch) {}
+  /// A request that was evaluated into a command, with the latch that it holds until that ends.
+  private record Attached(
+      PendingRequest rider, Answer answer, ConcurrencyControl.@Nullable Guard latch) {}
 
   PiggybackedCleanup(Replica replica) {
     this.replica = replica;
@@ -57,7 +58,7 @@ final class PiggybackedCleanup {
     commandBeforeNanos = lastCommandNanos;
   }
 
-  /** Whether the batch is such clean-up, and a command is likely to come. */
+  /// Whether the batch is such clean-up, and a command is likely to come.
   boolean accepts(BatchRequest batch) {
     return batch.transaction() == null
         && batch.requests().size() <= RIDERS_MAX
@@ -91,7 +92,9 @@ final class PiggybackedCleanup {
 
   BatchResult execute(BatchRequest batch, Deadline deadline) throws InterruptedException {
     List<PendingRequest> riders =
-        batch.requests().stream().map(it -> new PendingRequest(it, new CompletableFuture<>())).toList();
+        batch.requests().stream()
+            .map(it -> new PendingRequest(it, new CompletableFuture<>()))
+            .toList();
     waiting.addAll(riders);
     try {
       var _ =
@@ -100,7 +103,9 @@ final class PiggybackedCleanup {
               .clock()
               .await(
                   CompletableFuture.allOf(
-                      riders.stream().map(PendingRequest::answer).toArray(CompletableFuture<?>[]::new)),
+                      riders.stream()
+                          .map(PendingRequest::answer)
+                          .toArray(CompletableFuture<?>[]::new)),
                   deadline.remainingUpTo(PATIENCE));
     } finally {
       // A request that is already in flight is executed again, which is harmless.
@@ -108,7 +113,10 @@ final class PiggybackedCleanup {
       waiting.removeIf(rider -> rider.answer().isDone());
     }
     List<Request> left =
-        riders.stream().filter(it -> it.answer().join() == null).map(PendingRequest::request).toList();
+        riders.stream()
+            .filter(it -> it.answer().join() == null)
+            .map(PendingRequest::request)
+            .toList();
     BatchResult result =
         left.isEmpty()
             ? new BatchResult.Answers(List.of())
@@ -129,7 +137,7 @@ final class PiggybackedCleanup {
     return new BatchResult.Answers(answers);
   }
 
-  /** Adds waiting requests to the writes of an evaluation, and then proposes its command. */
+  /// Adds waiting requests to the writes of an evaluation, and then proposes its command.
   CompletableFuture<ProposalOutcome> attachAndPropose(
       BatchEvaluation turn, Supplier<CompletableFuture<ProposalOutcome>> command) {
     commandBeforeNanos = lastCommandNanos;
@@ -171,7 +179,7 @@ final class PiggybackedCleanup {
     waiting.addAll(later);
   }
 
-  /** Returns null if the request should try the next command. */
+  /// Returns null if the request should try the next command.
   private @Nullable Attached attach(BatchEvaluation turn, PendingRequest rider) {
     return switch (rider.request()) {
       case Request.RecoverTransaction recover ->
@@ -190,7 +198,8 @@ final class PiggybackedCleanup {
     };
   }
 
-  private @Nullable Attached resolution(BatchEvaluation turn, PendingRequest rider, Request.ResolveIntent resolve) {
+  private @Nullable Attached resolution(
+      BatchEvaluation turn, PendingRequest rider, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
     // A resolved intent never comes back, so a hot row need not be latched.
     if (!IntentEvaluation.hasIntent(turn, resolve)) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Allocates unique range ids, by compare-and-set on the last id in the system range.
 final class RangeIds {
-  /** Ids up to here belong to the first ranges of a cluster. */
+  /// Ids up to here belong to the first ranges of a cluster.
   private static final long FIRST_FREE = 100;
 
   private final KvSender sender;

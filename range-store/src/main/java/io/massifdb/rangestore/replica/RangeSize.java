@@ -29,11 +29,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The size of a replica's range: its statistics, their repair when they are an estimate, and the
- * backpressure on writers while the range is far too large. Safe for all threads, but only one at a
- * time may {@link #recount}.
- */
+/// The size of a replica's range: its statistics, their repair when they are an estimate, and the
+/// backpressure on writers while the range is far too large. Safe for all threads, but only one at
+/// a time may [#recount].
 public final class RangeSize {
   /// The longest delay per batch. Backpressure slows a writer but never fails it.
   private static final Duration BACKPRESSURE_MAX = Duration.ofSeconds(1);
@@ -68,7 +66,7 @@ public final class RangeSize {
         : range + " has " + stored.statistics() + " but holds " + counted;
   }
 
-  /** As of the last applied command. */
+  /// As of the last applied command.
   public RangeStatistics statistics() {
     RangeState state = applier.stateOrNull();
     return state == null ? RangeStatistics.UNKNOWN : state.statistics();
@@ -128,7 +126,7 @@ public final class RangeSize {
     }
   }
 
-  /** The statistics of a part of the range; an estimate if both it and the rest are large. */
+  /// The statistics of a part of the range; an estimate if both it and the rest are large.
   public RangeStatistics of(KeySpan span) throws InterruptedException {
     try (Engine.Snapshot snapshot = replica.services().engine().snapshot()) {
       RangeState stored = RangeState.read(snapshot, replica.range());
@@ -166,7 +164,7 @@ public final class RangeSize {
     applyBackpressure(batch, deadline);
   }
 
-  /** Delays a batch that writes rows while the range waits for a split. */
+  /// Delays a batch that writes rows while the range waits for a split.
   private void applyBackpressure(BatchRequest batch, Deadline deadline)
       throws InterruptedException {
     if (!replica.host().isOverdueForSplit(replica) || !mayBeDelayed(batch)) {
@@ -178,7 +176,7 @@ public final class RangeSize {
     POLL.await(Deadline.in(clock, wait), () -> !replica.host().isOverdueForSplit(replica));
   }
 
-  /** Others may wait for a transaction that has a record, so its end is never delayed. */
+  /// Others may wait for a transaction that has a record, so its end is never delayed.
   private static boolean mayBeDelayed(BatchRequest batch) {
     boolean writes = false;
     for (Request request : batch.requests()) {

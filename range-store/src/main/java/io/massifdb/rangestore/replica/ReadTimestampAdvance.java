@@ -19,7 +19,7 @@ import java.util.List;
 final class ReadTimestampAdvance {
   private ReadTimestampAdvance() {}
 
-  /** Returns the answer at the new S, or else the result as it is. */
+  /// Returns the answer at the new S, or else the result as it is.
   static BatchResult after(
       BatchResult result, Replica replica, BatchRequest batch, Deadline deadline) {
     TransactionHeader header = batch.transaction();

@@ -23,10 +23,10 @@ import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl;
 import io.massifdb.rangestore.evaluation.BatchCheck;
 import io.massifdb.rangestore.evaluation.Evaluator;
-import io.massifdb.rangestore.lease.LeaseTargets;
-import io.massifdb.rangestore.lease.Proposer;
 import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.lease.LeaseStateKeeper;
+import io.massifdb.rangestore.lease.LeaseTargets;
+import io.massifdb.rangestore.lease.Proposer;
 import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.load.LoadMeter;
 import io.massifdb.rangestore.load.RangeLoad;
@@ -147,7 +147,7 @@ public final class Replica {
     return group;
   }
 
-  /** Empty before the first snapshot arrived. */
+  /// Empty before the first snapshot arrived.
   public Optional<RangeDescriptor> descriptor() {
     return applier.descriptor();
   }
@@ -156,12 +156,12 @@ public final class Replica {
     return batches.sum();
   }
 
-  /** Batches served without the lease since the replica was opened. */
+  /// Batches served without the lease since the replica was opened.
   public long followerReads() {
     return followerReads.sum();
   }
 
-  /** The gateway that nearly all of many requests come from, or null. */
+  /// The gateway that nearly all of many requests come from, or null.
   public @Nullable NodeId wantedBy() {
     return origins.most(services.clock().monotonicNanos());
   }
@@ -170,7 +170,7 @@ public final class Replica {
     return load.read(services.clock().monotonicNanos());
   }
 
-  /** Whether it has had so much load lately that it should not be merged. */
+  /// Whether it has had so much load lately that it should not be merged.
   public boolean wasBusy() {
     return load.wasBusy(services.clock().monotonicNanos());
   }
@@ -216,7 +216,7 @@ public final class Replica {
     return applier.pin();
   }
 
-  /** Proposes the marker; false if the replica does not hold the lease. */
+  /// Proposes the marker; false if the replica does not hold the lease.
   public boolean proposeMarker(long marker, Duration budget) {
     LeaseState tenure = tenures.current(budget);
     if (tenure != null) {
@@ -246,7 +246,7 @@ public final class Replica {
     return applier.closed();
   }
 
-  /** Executes or refuses; blocks while waiting for locks, pushes, consensus. */
+  /// Executes or refuses; blocks while waiting for locks, pushes, consensus.
   public BatchResult execute(BatchRequest batch) {
     batches.increment();
     Deadline deadline =
@@ -325,7 +325,8 @@ public final class Replica {
             header.begunAt(begin),
             batch.requests(),
             batch.budgetMillis());
-    BatchResult result = BatchExecution.beginning(this, begun, deadline).withOracleWait(drawNanos).run();
+    BatchResult result =
+        BatchExecution.beginning(this, begun, deadline).withOracleWait(drawNanos).run();
     if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits, var met)) {
       return new BatchResult.Answers(answers, begin, waits, met);
     }
@@ -334,11 +335,9 @@ public final class Replica {
     return result;
   }
 
-  /**
-   * Reads on behalf of a scan that this store has served. Waits for no transaction.
-   *
-   * @return no answers when this replica cannot serve the batch
-   */
+  /// Reads on behalf of a scan that this store has served. Waits for no transaction.
+  ///
+  /// @return no answers when this replica cannot serve the batch
   public List<Answer> readUnlessHeldUp(BatchRequest batch) {
     if (!isLeaseholder()) {
       return List.of();
@@ -479,7 +478,8 @@ public final class Replica {
     return others.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            LeaseTransfer.begin(this, LeaseTargets.best(others, group.progress()).node(), latchBudget));
+            LeaseTransfer.begin(
+                this, LeaseTargets.best(others, group.progress()).node(), latchBudget));
   }
 
   private static BatchResult refused(BatchRequest batch, Answer.Reason reason, String message) {

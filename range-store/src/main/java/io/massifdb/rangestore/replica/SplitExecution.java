@@ -63,7 +63,8 @@ final class SplitExecution {
     Guard guard =
         replica.concurrency().acquire(List.of(LatchSpan.write(KeySpan.ALL)), deadline.remaining());
     if (guard == null) {
-      return BatchResult.refused(Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch");
+      return BatchResult.refused(
+          Answer.Reason.DEADLINE, "the deadline passed while waiting for the latch");
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {

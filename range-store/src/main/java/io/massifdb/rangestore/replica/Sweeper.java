@@ -34,7 +34,7 @@ final class Sweeper {
     this.clock = clock;
   }
 
-  /** Null while another job runs, or its last command may still be applied. */
+  /// Null while another job runs, or its last command may still be applied.
   @Nullable Sweep tryBegin() {
     if (!busy.compareAndSet(false, true)) {
       return null;
@@ -47,7 +47,7 @@ final class Sweeper {
     return new Sweep();
   }
 
-  /** Asks the running job to stop, and waits for it. Null when that takes too long. */
+  /// Asks the running job to stop, and waits for it. Null when that takes too long.
   @Nullable Sweep begin() throws InterruptedException {
     Deadline deadline = Deadline.in(clock, replica.settings().proposalWait());
     waiting.incrementAndGet();
@@ -66,8 +66,9 @@ final class Sweeper {
   final class Sweep implements AutoCloseable {
     private long resumedNanos = clock.monotonicNanos();
 
-    /** False when the job must stop. */
-    boolean apply(LeaseState tenure, RangeEpoch epoch, MvccWriter writer) throws InterruptedException {
+    /// False when the job must stop.
+    boolean apply(LeaseState tenure, RangeEpoch epoch, MvccWriter writer)
+        throws InterruptedException {
       CompletableFuture<ProposalOutcome> proposal =
           replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE);
       lastProposal = proposal;
@@ -76,7 +77,7 @@ final class Sweeper {
           && applied.result() == null;
     }
 
-    /** Rests for as long as the last step took. False when the job must stop. */
+    /// Rests for as long as the last step took. False when the job must stop.
     boolean pause() throws InterruptedException {
       long worked = clock.monotonicNanos() - resumedNanos;
       clock.sleep(Duration.ofNanos(Math.clamp(worked, PAUSE_NANOS_MIN, PAUSE_NANOS_MAX)));

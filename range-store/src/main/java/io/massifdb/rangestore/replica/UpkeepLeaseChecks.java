@@ -23,7 +23,8 @@ final class UpkeepLeaseChecks {
   }
 
   /// Returns the answer once leadership in the lease's term is confirmed.
-  static BatchResult of(Replica replica, LeaseState tenure, Answer answer) throws InterruptedException {
+  static BatchResult of(Replica replica, LeaseState tenure, Answer answer)
+      throws InterruptedException {
     CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
     boolean known =
         leads.isDone()

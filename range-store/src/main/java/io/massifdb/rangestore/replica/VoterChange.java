@@ -27,7 +27,7 @@ sealed interface VoterChange {
   /// The request does not match the range.
   record Refused(String reason) implements VoterChange {}
 
-  /** One of these voters should lead. */
+  /// One of these voters should lead.
   record HandOver(List<ReplicaDescriptor> candidates) implements VoterChange {}
 
   record AddLearners(RangeDescriptor next) implements VoterChange {}

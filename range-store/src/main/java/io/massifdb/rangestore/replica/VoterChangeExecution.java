@@ -9,8 +9,8 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.raft.PeerProgress;
-import io.massifdb.rangestore.lease.LeaseTargets;
 import io.massifdb.rangestore.lease.LeaseState;
+import io.massifdb.rangestore.lease.LeaseTargets;
 import io.massifdb.rangestore.state.Command;
 import io.massifdb.rangestore.state.MergeState;
 import java.time.Duration;
@@ -56,7 +56,8 @@ final class VoterChangeExecution {
         return end;
       }
       if (deadline.hasPassed()) {
-        return BatchResult.refused(Answer.Reason.DEADLINE, "the replica change of the range has not finished");
+        return BatchResult.refused(
+            Answer.Reason.DEADLINE, "the replica change of the range has not finished");
       }
       POLL.pause(replica.services().clock());
     }
@@ -80,8 +81,8 @@ final class VoterChangeExecution {
     };
   }
 
-  private @Nullable BatchResult change(LeaseState tenure, RangeDescriptor range, RangeDescriptor next)
-      throws InterruptedException {
+  private @Nullable BatchResult change(
+      LeaseState tenure, RangeDescriptor range, RangeDescriptor next) throws InterruptedException {
     var proposal =
         replica
             .proposer()

@@ -10,13 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * How far a group's log is applied, and the members as of that index. Lies in family {@code META}
- * under {@code 0xEF, range id (8)}, written in the same batch as the effects of the entries.
- *
- * <p>Value: version 1 (1), replica id (8), index (8), term (8), auto-leave (1), then voters,
- * learners, outgoing voters, next learners: each a count (4) and ids (8).
- */
+/// How far a group's log is applied, and the members as of that index. Lies in family `META` under
+/// `0xEF, range id (8)`, written in the same batch as the effects of the entries.
+///
+/// Value: version 1 (1), replica id (8), index (8), term (8), auto-leave (1), then voters,
+/// learners, outgoing voters, next learners: each a count (4) and ids (8).
 public record AppliedState(
     long replicaId, long index, long term, ConfigurationState configuration) {
   public static final byte[] FIRST_KEY = {(byte) 0xEF};

@@ -34,7 +34,7 @@ public final class LeaseTracker {
     acknowledged.merge(member, stampNanos, Math::max);
   }
 
-  /** The latest moment that a quorum acknowledged, or {@link #NEVER}. */
+  /// The latest moment that a quorum acknowledged, or [#NEVER].
   public long quorumNanos(ConfigurationState configuration, long nowNanos) {
     return quorumNanos(
         configuration,

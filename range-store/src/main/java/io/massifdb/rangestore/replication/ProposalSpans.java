@@ -53,7 +53,7 @@ public final class ProposalSpans {
     return span;
   }
 
-  /** The proposal has entered the leader's log, which is not synced yet. */
+  /// The proposal has entered the leader's log, which is not synced yet.
   public void appended(
       Span proposal,
       ProposalAnswer.Appended entry,

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what the groups of a store have done since it was opened. Thread-safe. */
+/// Counts what the groups of a store have done since it was opened. Thread-safe.
 public final class RaftActivity {
   public enum Event {
     PROPOSAL_APPLIED,

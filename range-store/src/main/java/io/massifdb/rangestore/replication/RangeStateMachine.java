@@ -18,13 +18,11 @@ import java.util.Optional;
 /// sequences) on state in memory and not on engine reads. A command that must read earlier writes
 /// declares [#needsEarlierWrites].
 public interface RangeStateMachine {
-  /**
-   * Applies a committed command: adds its effects to {@code into}. Must depend on the log and the
-   * state alone, and be the same on every replica. An exception stops the store.
-   */
+  /// Applies a committed command: adds its effects to `into`. Must depend on the log and the state
+  /// alone, and be the same on every replica. An exception stops the store.
   ApplyResult apply(long index, long term, byte[] command, WriteBatch into);
 
-  /** True when the command's application reads the engine: earlier batches are written first. */
+  /// True when the command's application reads the engine: earlier batches are written first.
   default boolean needsEarlierWrites(byte[] command) {
     return false;
   }
@@ -35,7 +33,7 @@ public interface RangeStateMachine {
     return false;
   }
 
-  /** The descriptor as of the last applied command; empty before the first snapshot arrived. */
+  /// The descriptor as of the last applied command; empty before the first snapshot arrived.
   Optional<RangeDescriptor> descriptor();
 
   /// Returns the spans of all replicated state of the range. They overlap no other range's.
@@ -47,10 +45,8 @@ public interface RangeStateMachine {
     return Optional.empty();
   }
 
-  /**
-   * A snapshot is about to replace the engine's content of the spans, in several batches: until
-   * {@link #installed}, nothing read from them may be served.
-   */
+  /// A snapshot is about to replace the engine's content of the spans, in several batches: until
+  /// [#installed], nothing read from them may be served.
   default void installing() {}
 
   /// Called after a snapshot replaced the spans' content, so that the state is reloaded.
@@ -59,16 +55,14 @@ public interface RangeStateMachine {
   /// Called when this member starts or stops leading in `term`. The lease comes later.
   void leadershipChanged(long term, boolean leader);
 
-  /**
-   * The leader of {@code term} has applied an entry of its term and holds its first lease; the
-   * leases of earlier terms have ended. {@link ReplicaGroup#leaseTerm} is present from now on.
-   */
+  /// The leader of `term` has applied an entry of its term and holds its first lease; the leases of
+  /// earlier terms have ended. [ReplicaGroup#leaseTerm] is present from now on.
   void leaseAcquired(long term);
 
   /// Called on the apply worker before the range's data is deleted. Later reads of it are not
   /// valid.
   default void leaving() {}
 
-  /** The member was removed from the store. */
+  /// The member was removed from the store.
   void destroyed();
 }

@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 public interface ReplicaGroup {
   RangeId range();
 
-  /** This member's Raft id. */
+  /// This member's Raft id.
   long replicaId();
 
   long term();
 
   boolean isLeader();
 
-  /** The node that leads, as far as known. */
+  /// The node that leads, as far as known.
   Optional<NodeId> leader();
 
   /// Returns the term of this replica's valid lease, or empty. A leader has a lease once it has
@@ -33,10 +33,10 @@ public interface ReplicaGroup {
   /// producing its result.
   OptionalLong leaseTerm();
 
-  /** As {@link LeaseView#confirmLeadership}. */
+  /// As [LeaseView#confirmLeadership].
   CompletableFuture<Boolean> confirmLeadership(long term);
 
-  /** The last log index whose effects the engine holds. */
+  /// The last log index whose effects the engine holds.
   long appliedIndex();
 
   /// Proposes a command that was evaluated in `term`. It enters the log only as an entry of that
@@ -65,7 +65,7 @@ public interface ReplicaGroup {
   /// Returns each member's progress by replica id on a leader, and an empty map elsewhere.
   SortedMap<Long, PeerProgress> progress();
 
-  /** Size of the log on disk since the last truncation. */
+  /// Size of the log on disk since the last truncation.
   long logBytes();
 
   /// Campaigns now, and at each tick for a second until there is a leader. Use it for groups known

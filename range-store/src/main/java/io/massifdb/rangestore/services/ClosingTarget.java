@@ -31,7 +31,7 @@ public final class ClosingTarget {
     }
   }
 
-  /** Was anything proposed since the last call? */
+  /// Was anything proposed since the last call?
   public boolean takeActivity() {
     return active.getAndSet(false);
   }

@@ -51,7 +51,7 @@ public final class RowOutcomes {
     return reader.firstAfter(key, after, version -> by(key, version));
   }
 
-  /** Null if the version holds the same row as the one before it. */
+  /// Null if the version holds the same row as the one before it.
   public @Nullable DepartedRow by(Key key, Version version) {
     RowOutcome fate = find(new Write(key, version.writer()));
     return fate == null && version.value() != null

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
-/** A file of a snapshot's chunks. Each has its length (4 bytes) and CRC32C (4 bytes) before it. */
+/// A file of a snapshot's chunks. Each has its length (4 bytes) and CRC32C (4 bytes) before it.
 record ChunkFile(Disk disk, String name) {
   private static final int HEADER_BYTES = 8;
 
@@ -17,7 +17,7 @@ record ChunkFile(Disk disk, String name) {
         .flip();
   }
 
-  /** Reads the chunks one at a time. Returns false at the first that is missing or damaged. */
+  /// Reads the chunks one at a time. Returns false at the first that is missing or damaged.
   boolean read(int chunks, Consumer<byte[]> each) throws IOException {
     long size = disk.size(name);
     long position = 0;

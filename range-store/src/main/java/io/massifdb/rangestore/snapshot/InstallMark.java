@@ -14,18 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Says that the engine holds only a part of a range's snapshot, and which file has all of it. The
- * batch that deletes the range's old state sets the mark, and a batch after the last chunk removes
- * it. A store that finds a mark at its start writes the chunks again before it opens any range.
- *
- * <p>Family META, key {@code 0xED, range id (8)}; value: number of chunks (4), file name in UTF-8.
- */
+/// Says that the engine holds only a part of a range's snapshot, and which file has all of it. The
+/// batch that deletes the range's old state sets the mark, and a batch after the last chunk removes
+/// it. A store that finds a mark at its start writes the chunks again before it opens any range.
+///
+/// Family META, key `0xED, range id (8)`; value: number of chunks (4), file name in UTF-8.
 public record InstallMark(RangeId range, ChunkFile file, int chunks) {
   private static final byte[] FIRST_KEY = {(byte) 0xED};
   private static final byte[] END_KEY = {(byte) 0xEE};
 
-  /** The installations that a crash interrupted. */
+  /// The installations that a crash interrupted.
   public static List<InstallMark> findAll(Engine engine, Disk disk) {
     List<InstallMark> found = new ArrayList<>();
     try (EngineIterator it = engine.iterator(Family.META, FIRST_KEY, END_KEY)) {
@@ -40,14 +38,14 @@ public record InstallMark(RangeId range, ChunkFile file, int chunks) {
     return found;
   }
 
-  /** The file must be durable. */
+  /// The file must be durable.
   void set(WriteBatch into) {
     byte[] name = file.name().getBytes(UTF_8);
     byte[] value = ByteBuffer.allocate(4 + name.length).putInt(chunks).put(name).array();
     into.put(Family.META, key(), value);
   }
 
-  /** Writes all chunks and removes the mark, durably. Chunks hold only puts, so it may repeat. */
+  /// Writes all chunks and removes the mark, durably. Chunks hold only puts, so it may repeat.
   public void complete(Engine engine) throws IOException {
     complete(engine, () -> {});
   }

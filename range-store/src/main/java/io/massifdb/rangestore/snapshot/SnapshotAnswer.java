@@ -11,6 +11,6 @@ public sealed interface SnapshotAnswer {
   /// The receiver does not know the transfer, for example after a restart, so it must start over.
   record Unknown() implements SnapshotAnswer {}
 
-  /** There is no point in trying again. */
+  /// There is no point in trying again.
   record Refused(String reason) implements SnapshotAnswer {}
 }

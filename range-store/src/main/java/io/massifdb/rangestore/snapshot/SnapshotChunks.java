@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Cuts the content of spans into chunks. The same engine snapshot gives the same chunks each time,
- * which is what makes a transfer resumable.
- */
+/// Cuts the content of spans into chunks. The same engine snapshot gives the same chunks each time,
+/// which is what makes a transfer resumable.
 public final class SnapshotChunks implements AutoCloseable {
   private final Engine.Snapshot snapshot;
   private final Iterator<EngineSpan> spans;
@@ -29,7 +27,7 @@ public final class SnapshotChunks implements AutoCloseable {
     this.chunkBytes = chunkBytes;
   }
 
-  /** The next chunk, an encoded write batch of puts; null after the last. */
+  /// The next chunk, an encoded write batch of puts; null after the last.
   public byte @Nullable [] next() {
     WriteBatch batch = new WriteBatch();
     for (EngineIterator it = entry(); it != null; it = entry()) {

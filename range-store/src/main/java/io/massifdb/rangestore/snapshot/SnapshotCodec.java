@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** The calls of a snapshot's transfer, as in {@code snapshot.proto}. */
+/// The calls of a snapshot's transfer, as in `snapshot.proto`.
 public final class SnapshotCodec {
   public record Call(long transfer, SnapshotPart part) {}
 

@@ -7,7 +7,7 @@ import io.massifdb.rangestore.replication.EngineSpan;
 import java.util.List;
 import java.util.Optional;
 
-/** The calls of one transfer: begin, chunks in order, end. */
+/// The calls of one transfer: begin, chunks in order, end.
 public sealed interface SnapshotPart {
   /// Describes the snapshot.
   ///
@@ -26,7 +26,7 @@ public sealed interface SnapshotPart {
       Optional<RangeId> absorbed)
       implements SnapshotPart {}
 
-  /** An encoded write batch of puts. */
+  /// An encoded write batch of puts.
   record Chunk(int number, byte[] batch) implements SnapshotPart {}
 
   /// Ends the transfer.

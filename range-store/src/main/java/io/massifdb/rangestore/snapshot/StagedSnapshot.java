@@ -131,7 +131,7 @@ public final class StagedSnapshot {
     }
   }
 
-  /** Deletes everything of a range that leaves the store. */
+  /// Deletes everything of a range that leaves the store.
   public static void deleteState(Engine engine, RangeId range, RangeStateMachine machine) {
     WriteBatch all = new WriteBatch();
     if (machine.descriptor().isPresent()) {

@@ -52,13 +52,13 @@ public final class Applier implements RangeStateMachine {
 
     void commandApplied();
 
-    /** All versions of [lower, upper) were deleted. */
+    /// All versions of [lower, upper) were deleted.
     void cleared(byte[] lower, byte[] upper);
 
-    /** Adds the first state of the right side's group to the batch of the split. */
+    /// Adds the first state of the right side's group to the batch of the split.
     void splitting(RangeDescriptor right, WriteBatch into);
 
-    /** The engine holds both sides now. */
+    /// The engine holds both sides now.
     void split(RangeDescriptor left, RangeDescriptor right);
 
     void descriptorChanged(RangeDescriptor next);
@@ -66,7 +66,7 @@ public final class Applier implements RangeStateMachine {
     /// Adds to the batch the takeover of the right side, which is frozen for this merge attempt.
     void absorbing(RangeDescriptor right, Timestamp attempt, WriteBatch into);
 
-    /** The engine holds both as one range. */
+    /// The engine holds both as one range.
     void absorbed(RangeDescriptor whole, RangeDescriptor right);
 
     void leadershipChanged(long term, boolean leader);
@@ -91,7 +91,7 @@ public final class Applier implements RangeStateMachine {
     load();
   }
 
-  /** Null before the first snapshot arrived. */
+  /// Null before the first snapshot arrived.
   public @Nullable RangeState stateOrNull() {
     return state;
   }

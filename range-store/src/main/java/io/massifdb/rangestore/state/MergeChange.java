@@ -42,7 +42,7 @@ public sealed interface MergeChange {
       Timestamp mark)
       implements MergeChange {}
 
-  /** Why it does not apply; null when it does. */
+  /// Why it does not apply; null when it does.
   default @Nullable String refusal(RangeState state) {
     MergeState merge = state.merge();
     return switch (this) {

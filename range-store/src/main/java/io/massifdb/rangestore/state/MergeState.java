@@ -17,7 +17,7 @@ import io.massifdb.rangestore.mvcc.ByteSource;
 public sealed interface MergeState {
   record None() implements MergeState {}
 
-  /** The right side may be frozen, and may become part of this range. */
+  /// The right side may be frozen, and may become part of this range.
   record Preparing(RangeId right, Timestamp attempt) implements MergeState {}
 
   /// The right side may still be frozen, but this attempt will never absorb it.

@@ -108,7 +108,7 @@ public record RangeState(
         borders);
   }
 
-  /** The first state of the right side of a split: a new group whose terms begin anew (R11). */
+  /// The first state of the right side of a split: a new group whose terms begin anew (R11).
   RangeState ofRightSide(RangeDescriptor right, boolean byHand, RangeStatistics statistics) {
     return new RangeState(
         right,
@@ -152,7 +152,7 @@ public record RangeState(
     return new RangeState(next, gcThreshold, recordThreshold, last, borders);
   }
 
-  /** Thresholds only rise. */
+  /// Thresholds only rise.
   RangeState withThresholds(Timestamp gc, Timestamp record) {
     return new RangeState(
         descriptor,

@@ -24,10 +24,10 @@ public final class StatePin {
 
   private final AtomicReference<@Nullable Awaited> awaited = new AtomicReference<>();
 
-  /** Confined to the apply worker. */
+  /// Confined to the apply worker.
   private @Nullable Awaited reached;
 
-  /** Completes empty if another marker is awaited before this one comes. */
+  /// Completes empty if another marker is awaited before this one comes.
   public CompletableFuture<Optional<Pinned>> await(long marker) {
     Awaited next = new Awaited(writer(marker).batch().encode(), new CompletableFuture<>());
     Awaited before = awaited.getAndSet(next);

@@ -4,7 +4,7 @@ import io.massifdb.kvapi.RangeStatistics;
 import io.massifdb.rangestore.mvcc.ByteSink;
 import io.massifdb.rangestore.mvcc.ByteSource;
 
-/** {@link RangeStatistics} in commands and in a range's state: seven zigzag varints. */
+/// [RangeStatistics] in commands and in a range's state: seven zigzag varints.
 final class StatisticsCodec {
   private StatisticsCodec() {}
 

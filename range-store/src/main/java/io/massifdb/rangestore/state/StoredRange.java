@@ -32,7 +32,7 @@ public final class StoredRange {
     return !(state.merge() instanceof MergeState.None);
   }
 
-  /** The same bytes on every replica, whichever release stored them. Without the statistics. */
+  /// The same bytes on every replica, whichever release stored them. Without the statistics.
   public byte[] canonicalBytes() {
     return state.encode();
   }

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Frames of Raft messages between stores, as in {@code raft.proto}. */
+/// Frames of Raft messages between stores, as in `raft.proto`.
 public final class RaftMessageCodec {
   /// A message and its range.
   ///
@@ -163,7 +163,7 @@ public final class RaftMessageCodec {
         .build();
   }
 
-  /** The messages of a frame; kinds that this version does not know are left out. */
+  /// The messages of a frame; kinds that this version does not know are left out.
   public static Frame decode(byte[] bytes) {
     RaftFrame frame;
     try {

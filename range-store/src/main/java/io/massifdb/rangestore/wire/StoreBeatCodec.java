@@ -4,7 +4,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.rangestore.v1.StoreBeatAnswer;
 import java.util.List;
 
-/** Beats between stores, as in {@code raft.proto}. */
+/// Beats between stores, as in `raft.proto`.
 final class StoreBeatCodec {
   private StoreBeatCodec() {}
 

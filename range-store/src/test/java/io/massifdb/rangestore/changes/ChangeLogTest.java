@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A log answers completely or not at all. */
+/// A log answers completely or not at all.
 class ChangeLogTest {
   private static final KeySpans ALL = KeySpans.of(KeySpan.ALL);
 

@@ -23,12 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Scripts over the two tables. Latches: {@code new-request name=r1 read=(a,b-d) write=c}, {@code
- * finish name=r1}. Locks: {@code lock name=w1 txn=1 key=a strength=exclusive}, {@code cancel
- * name=w1}, {@code release txn=1}, {@code intent txn=1 key=a}, {@code resolve key=a}. The output
- * says who goes on and for whom the others wait.
- */
+/// Scripts over the two tables. Latches: `new-request name=r1 read=(a,b-d) write=c`, `finish
+/// name=r1`. Locks: `lock name=w1 txn=1 key=a strength=exclusive`, `cancel name=w1`, `release
+/// txn=1`, `intent txn=1 key=a`, `resolve key=a`. The output says who goes on and for whom the
+/// others wait.
 class ConcurrencyScriptTest {
   private LatchTable latches = new LatchTable();
   private LockTable locks = new LockTable(new LockBudget(IntentLimits.DEFAULT));

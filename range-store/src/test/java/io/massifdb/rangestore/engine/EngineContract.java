@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every engine must do. */
+/// What every engine must do.
 abstract class EngineContract {
   static final byte[] LOWEST = {};
   static final byte[] HIGHEST = {(byte) 0xFF, (byte) 0xFF};
@@ -23,7 +23,7 @@ abstract class EngineContract {
 
   abstract Engine openEngine();
 
-  /** Ends without flush and opens again what survived. */
+  /// Ends without flush and opens again what survived.
   abstract Engine reopenAfterFlush(Engine closed);
 
   @BeforeEach

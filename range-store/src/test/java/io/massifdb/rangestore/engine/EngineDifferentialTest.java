@@ -24,7 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.lifecycle.AfterContainer;
 
-/** RocksDB and the model in memory answer alike. */
+/// RocksDB and the model in memory answer alike.
 class EngineDifferentialTest {
   private static final Path FOLDER = folder();
   private static final RocksEngine ROCKS =

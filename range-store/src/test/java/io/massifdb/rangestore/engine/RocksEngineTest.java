@@ -28,7 +28,7 @@ class RocksEngineTest extends EngineContract {
     return RocksEngine.open(folder.resolve("store"), SMALL);
   }
 
-  /** A copy of the files while the engine is open is what a crash would leave. */
+  /// A copy of the files while the engine is open is what a crash would leave.
   @Override
   Engine reopenAfterFlush(Engine open) {
     Path copy = copy();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RocksDB drops the tombstones that a move leaves in DATA without any further write. */
+/// RocksDB drops the tombstones that a move leaves in DATA without any further write.
 class TombstoneCompactionTest {
   private static final int KEYS = 20_000;
 
@@ -26,7 +26,7 @@ class TombstoneCompactionTest {
     }
   }
 
-  /** RocksDB moves such a file to the last level as it is, and compacts it there on this cue. */
+  /// RocksDB moves such a file to the last level as it is, and compacts it there on this cue.
   @Test
   void tombstonesOverNothingGoWhenASnapshotEnds(@TempDir Path directory)
       throws InterruptedException {
@@ -64,7 +64,7 @@ class TombstoneCompactionTest {
     assertThat(dataBytes(engine)).isZero();
   }
 
-  /** Other families keep files of their own, if only for the marker of flushes. */
+  /// Other families keep files of their own, if only for the marker of flushes.
   private static long dataBytes(RocksEngine engine) {
     return engine.approximateBytes(new byte[] {0}, new byte[] {-1});
   }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class TimestampCacheTest {
   private static final int KEYS = 10;
 
-  /** A read as the naive model remembers it. */
+  /// A read as the naive model remembers it.
   record Read(int from, int to, long at, @Nullable TransactionId owner) {}
 
   @Property(tries = 500)
@@ -80,7 +80,7 @@ class TimestampCacheTest {
     return reads;
   }
 
-  /** Above every read of the key; equality for the own read only. */
+  /// Above every read of the key; equality for the own read only.
   private static boolean allows(List<Read> reads, int key, long at, TransactionId writer) {
     for (Read read : reads) {
       boolean covers = read.from <= key && key < read.to;

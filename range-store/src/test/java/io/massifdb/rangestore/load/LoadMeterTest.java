@@ -16,7 +16,7 @@ class LoadMeterTest {
       new LoadMeter(0, ClusterSettings.standalone(), new SplitFinder(key -> key));
   private long now;
 
-  /** 300 reads and 100 writes a second. */
+  /// 300 reads and 100 writes a second.
   private RangeLoad run(int seconds, IntFunction<Key> keys) {
     for (int i = 0; i < seconds * 400; i++) {
       meter.note(List.of(new Request.Get(keys.apply(i))), i % 4 != 0);

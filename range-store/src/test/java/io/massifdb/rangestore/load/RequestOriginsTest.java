@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.NodeId;
 import org.junit.jupiter.api.Test;
 
-/** Who sends nearly all requests to a range. */
+/// Who sends nearly all requests to a range.
 class RequestOriginsTest {
   private static final long SECOND = 1_000_000_000L;
   private static final NodeId FIRST = new NodeId(1);

@@ -27,7 +27,7 @@ class SplitFinderTest {
     return Arrays.stream(keys).<Request>mapToObj(number -> new Request.Get(key(number))).toList();
   }
 
-  /** The keys that are offered in a thousand windows. Batches of several keys are writes. */
+  /// The keys that are offered in a thousand windows. Batches of several keys are writes.
   private List<Key> offered(boolean hot, Supplier<List<Request>> batches) {
     List<Key> keys = new ArrayList<>();
     for (int window = 0; window < 1_000; window++) {

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** correctness.md 1.2 items 16 (group commit) and 17 (corruption), each by the bug it guards. */
+/// correctness.md 1.2 items 16 (group commit) and 17 (corruption), each by the bug it guards.
 class LogChecklistTest {
   private static final String DIRECTORY = "raft";
   private static final String FIRST = DIRECTORY + "/0000000000000000.log";
@@ -65,7 +65,7 @@ class LogChecklistTest {
     assertThat(syncs[0]).isEqualTo(1);
   }
 
-  /** The kernel may mark a page clean that it failed to write: a second sync would lie. */
+  /// The kernel may mark a page clean that it failed to write: a second sync would lie.
   @Test
   void item16_aFailedSyncIsFatalAndNeverRetried() {
     RaftLogStore store = open();
@@ -84,7 +84,7 @@ class LogChecklistTest {
     assertThat(syncs[0]).isEqualTo(attempts);
   }
 
-  /** etcd#14098, NATS 2.12.1: a damaged middle was cut off, and acknowledged entries with it. */
+  /// etcd#14098, NATS 2.12.1: a damaged middle was cut off, and acknowledged entries with it.
   @Test
   void item17_aFlippedBitInDurableDataIsNeverTakenForATornTail() throws IOException {
     RaftLogStore store = open();

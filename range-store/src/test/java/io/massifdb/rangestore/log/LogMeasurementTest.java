@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code -Dmassif.log.mebibytes=1024}: how long opening a log of that size takes. */
+/// `-Dmassif.log.mebibytes=1024`: how long opening a log of that size takes.
 class LogMeasurementTest {
   private static final int RANGES = 256;
   private static final int ENTRIES_AT_ONCE = 2000;

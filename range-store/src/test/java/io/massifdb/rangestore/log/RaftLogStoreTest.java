@@ -94,11 +94,9 @@ class RaftLogStoreTest {
     store.truncate(range, index, term, () -> store.finishTruncation(range));
   }
 
-  /**
-   * A process that is killed leaves what it has written in the page cache, where the next one finds
-   * it. A seal that was never synced was taken for durable; when power failed later, the segment
-   * lacked its end, had a successor, and the store did not start again.
-   */
+  /// A process that is killed leaves what it has written in the page cache, where the next one
+  /// finds it. A seal that was never synced was taken for durable; when power failed later, the
+  /// segment lacked its end, had a successor, and the store did not start again.
   @Test
   void aSealThatWasFoundIsSyncedBeforeMoreIsBuiltOnIt() {
     store.create(R1, 3, 10, 5);
@@ -119,7 +117,7 @@ class RaftLogStoreTest {
     }
   }
 
-  /** A follower that catches up must not have the log's writer wait while files are opened. */
+  /// A follower that catches up must not have the log's writer wait while files are opened.
   @Test
   void neighboursAreReadAtOnce() throws IOException {
     restart(SMALL);
@@ -145,7 +143,7 @@ class RaftLogStoreTest {
     assertThat(reads[0]).isEqualTo(1);
   }
 
-  /** Whatever ends the writer's thread ends the store: a leader that cannot write must not lead. */
+  /// Whatever ends the writer's thread ends the store: a leader that cannot write must not lead.
   @Test
   void noFailureOfTheWriterGoesUnnoticed() {
     store.create(R1, 3, 10, 5);
@@ -163,7 +161,7 @@ class RaftLogStoreTest {
     assertThat(failures).singleElement().asString().contains("simulated");
   }
 
-  /** Who was told twice that a member goes must not lose the log of its successor. */
+  /// Who was told twice that a member goes must not lose the log of its successor.
   @Test
   void aLateEndOfAMemberLeavesItsSuccessorAlone() {
     store.create(R1, 3, 10, 5);
@@ -179,10 +177,8 @@ class RaftLogStoreTest {
     assertThat(store.destroyedReplica(R1)).isEqualTo(3);
   }
 
-  /**
-   * Seed 400768 of the simulation: what a member still had to write came behind its end, and the
-   * store did not start again.
-   */
+  /// Seed 400768 of the simulation: what a member still had to write came behind its end, and the
+  /// store did not start again.
   @Test
   void whatAMemberWritesBehindItsEndIsDropped() {
     store.create(R1, 3, 10, 5);
@@ -265,11 +261,9 @@ class RaftLogStoreTest {
     assertThat(log(R1).installing(40, 9)).isFalse();
   }
 
-  /**
-   * Power goes while the reset of an installed snapshot is being written, wherever the sectors part
-   * its records: the hard state is never there without the reset before it, and without the reset
-   * the mark of the installation is.
-   */
+  /// Power goes while the reset of an installed snapshot is being written, wherever the sectors
+  /// part its records: the hard state is never there without the reset before it, and without the
+  /// reset the mark of the installation is.
   @Test
   void aTornResetLeavesTheLogBeforeOrBehindTheSnapshot() {
     restart(SMALL);
@@ -419,7 +413,7 @@ class RaftLogStoreTest {
         .hasMessageContaining("misses segment");
   }
 
-  /** A power cut before any sync: acknowledged is there, unacknowledged is there as a prefix. */
+  /// A power cut before any sync: acknowledged is there, unacknowledged is there as a prefix.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void crashesAtRandomMoments(long seed) {

@@ -14,16 +14,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Votes of a store that has nothing of the range yet. */
+/// Votes of a store that has nothing of the range yet.
 class AbsentVoterTest {
   private final TestCluster cluster = new TestCluster(91, 3, LoopSettings.DEFAULT);
   private final RangeDescriptor range = TestCluster.descriptor(RANGE, "a", "z", 1, 2, 3);
   private @Nullable AbsentVoter voter;
 
-  /**
-   * Seed 703455: a range lost one member while another had not got as far as the split that made
-   * it. The third one could never be elected.
-   */
+  /// Seed 703455: a range lost one member while another had not got as far as the split that made
+  /// it. The third one could never be elected.
   @Test
   void aMemberThatNeverHadTheRangeHelpsToElectALeader() {
     cluster.store(1).bootstrap(range);
@@ -37,7 +35,7 @@ class AbsentVoterTest {
     assertThat(cluster.agreed(2, 3)).containsEntry("k", "v").containsEntry("l", "w");
   }
 
-  /** Who asks goes on asking: at first nobody answers. */
+  /// Who asks goes on asking: at first nobody answers.
   private void startAndAskForLong() {
     cluster.store(3).start();
     voter = new AbsentVoter(cluster.store(3).loop());
@@ -91,7 +89,7 @@ class AbsentVoterTest {
     assertThat(votes()).endsWith("for 2 in 8");
   }
 
-  /** The first vote is on its way to the disk, where the second question does not see it. */
+  /// The first vote is on its way to the disk, where the second question does not see it.
   @Test
   void whoAsksWhileAVoteIsStoredGetsNone() {
     startAndAskForLong();
@@ -99,7 +97,7 @@ class AbsentVoterTest {
     assertThat(votes()).containsExactly("for 1 in 7");
   }
 
-  /** The split that this store applies later finds the vote. */
+  /// The split that this store applies later finds the vote.
   @Test
   void theReplicaThatComesLaterKeepsTheVote() {
     startAndAskForLong();

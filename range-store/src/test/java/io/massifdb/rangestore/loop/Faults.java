@@ -3,11 +3,11 @@ package io.massifdb.rangestore.loop;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 
-/** What may happen to a {@link TestCluster}. */
+/// What may happen to a [TestCluster].
 final class Faults {
   private Faults() {}
 
-  /** Crash, restart, partition, pause, hand-over or a cut in one direction, by chance. */
+  /// Crash, restart, partition, pause, hand-over or a cut in one direction, by chance.
   static void oneOf(TestCluster cluster, RangeId range) {
     TestStore victim = cluster.store(1 + cluster.random.nextInt(3));
     NodeId next = new NodeId(victim.id.value() % 3 + 1);
@@ -35,7 +35,7 @@ final class Faults {
     }
   }
 
-  /** Heals everything. */
+  /// Heals everything.
   static void end(TestCluster cluster) {
     cluster.network.heal();
     cluster.stores.forEach(store -> store.scheduler.resume());

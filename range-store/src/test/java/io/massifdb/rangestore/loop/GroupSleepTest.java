@@ -23,10 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Groups that sleep, and the bugs of others that quiescence is known for: correctness.md 1.2 items
- * 7 (liveness of stores), 8 (quiescence) and 19 (coalescing, elections after a restart).
- */
+/// Groups that sleep, and the bugs of others that quiescence is known for: correctness.md 1.2 items
+/// 7 (liveness of stores), 8 (quiescence) and 19 (coalescing, elections after a restart).
 class GroupSleepTest {
   private static final LoopSettings SLEEPY = LoopSettings.DEFAULT.withSleepAfterTicks(3);
   private static final Duration ELECTION = Duration.ofSeconds(3);
@@ -130,7 +128,7 @@ class GroupSleepTest {
     awaitSleep(cluster);
   }
 
-  /** cockroach#26257: 95 % of ranges asleep, the rest in election storms. */
+  /// cockroach#26257: 95 % of ranges asleep, the rest in election storms.
   @Test
   void quiescence_aRestartedFollowerOfSleepingRangesCausesNoElection() {
     TestCluster cluster = asleep(5, 40);
@@ -156,12 +154,10 @@ class GroupSleepTest {
     return terms;
   }
 
-  /**
-   * One follower consents late, and meanwhile the other one's store names the new sleeper for
-   * comparison. If the leader's store denied the episode that is still being asked for, that
-   * follower would wake, be struck from the list of the woken, and be counted on all the same once
-   * the last consent arrives.
-   */
+  /// One follower consents late, and meanwhile the other one's store names the new sleeper for
+  /// comparison. If the leader's store denied the episode that is still being asked for, that
+  /// follower would wake, be struck from the list of the woken, and be counted on all the same once
+  /// the last consent arrives.
   @Test
   void whoIsCountedOnSleepsOrIsNamedAlthoughConsentsComeLate() {
     for (int pauseAt = 0; pauseAt < 16; pauseAt++) {
@@ -204,7 +200,7 @@ class GroupSleepTest {
                 || store.loop().links().to(leader.id).listsAsWoken(range));
   }
 
-  /** cockroach#101899: an expired lease treated as gone for good, and the range asleep without. */
+  /// cockroach#101899: an expired lease treated as gone for good, and the range asleep without.
   @Test
   void quiescence_rangesOfADeadLeaderWakeAndElect() {
     TestCluster cluster = asleep(6, 60);
@@ -225,7 +221,7 @@ class GroupSleepTest {
     cluster.agreed(1, 2, 3);
   }
 
-  /** cockroach#136231 and its kind: everybody asleep, and nobody leads. */
+  /// cockroach#136231 and its kind: everybody asleep, and nobody leads.
   @Test
   void quiescence_followersOfALeaderThatIsGoneWhileItsStoreLivesAreWoken() {
     TestCluster cluster = asleep(7, 30);
@@ -251,7 +247,7 @@ class GroupSleepTest {
     awaitSleep(cluster);
   }
 
-  /** Item 7: a supporter that restarted promised nothing; its answers must not extend a lease. */
+  /// Item 7: a supporter that restarted promised nothing; its answers must not extend a lease.
   @Test
   void storeLiveness_answersOfAnotherLifeExtendNoLease() {
     TestCluster cluster = asleep(9, 1);
@@ -268,7 +264,7 @@ class GroupSleepTest {
     assertThat(leader.loop().leaseTerm(RANGE)).isNotEqualTo(OptionalLong.of(term));
   }
 
-  /** Item 7: withdrawal. A follower that woke by itself is no longer counted on. */
+  /// Item 7: withdrawal. A follower that woke by itself is no longer counted on.
   @Test
   void storeLiveness_aFollowerThatWokeByItselfIsNotCounted() {
     TestCluster cluster = asleep(10, 10);
@@ -286,7 +282,7 @@ class GroupSleepTest {
     assertThat(leader.loop().leaseTerm(RANGE)).isEqualTo(OptionalLong.of(term));
   }
 
-  /** Item 19: a restart must not start the elections of all ranges in one tick. */
+  /// Item 19: a restart must not start the elections of all ranges in one tick.
   @Test
   void electionsAfterARestartOfAllNodesAreSpreadOverTicks() {
     int ranges = 300;
@@ -311,7 +307,7 @@ class GroupSleepTest {
     awaitSleep(cluster);
   }
 
-  /** Never two stores with a valid lease, whatever happens, and nothing acknowledged is lost. */
+  /// Never two stores with a valid lease, whatever happens, and nothing acknowledged is lost.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
   void underFaultsLeasesOfSleepersAreDisjoint(long seed) {
@@ -363,7 +359,7 @@ class GroupSleepTest {
     assertThat(acknowledged).isNotEmpty();
   }
 
-  /** Not a test: {@code -Dmassif.sleep.seeds=N} looks for a seed that fails. */
+  /// Not a test: `-Dmassif.sleep.seeds=N` looks for a seed that fails.
   @Test
   void manySeeds() {
     for (long seed = 1000; seed < 1000 + Long.getLong("massif.sleep.seeds", 0); seed++) {
@@ -379,7 +375,7 @@ class GroupSleepTest {
     return cluster.stores.stream().anyMatch(s -> s.isUp() && s.loop().sleepers() > 0);
   }
 
-  /** Found on real processes: the group fell asleep before it had started, and was ticked. */
+  /// Found on real processes: the group fell asleep before it had started, and was ticked.
   @Test
   void aRequestToSleepThatWaitedWhileTheStoreOpenedDoesNoHarm() {
     TestCluster cluster = asleep(1, 1);

@@ -25,11 +25,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What idle ranges cost on three nodes in one process, on RocksDB and real files: {@code
- * -Dmassif.idle.ranges=5000} measures and prints, else it is skipped. {@link GroupSleepTest} has
- * the small variant.
- */
+/// What idle ranges cost on three nodes in one process, on RocksDB and real files:
+/// `-Dmassif.idle.ranges=5000` measures and prints, else it is skipped. [GroupSleepTest] has the
+/// small variant.
 class IdleRangesTest {
   private static final Duration MEASURED = Duration.ofSeconds(30);
   private static final double MOST_OF_A_CORE = 0.02;

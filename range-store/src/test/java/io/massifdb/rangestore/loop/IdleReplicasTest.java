@@ -49,11 +49,9 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * As {@link IdleRangesTest}, with whole stores: replicas with their caches, and what a store does
- * by the clock (sizes, garbage, closed timestamps); empty ranges would be merged, so that is off.
- * {@code -Dmassif.idle.replicas=5000} measures and prints, else it is skipped.
- */
+/// As [IdleRangesTest], with whole stores: replicas with their caches, and what a store does by the
+/// clock (sizes, garbage, closed timestamps); empty ranges would be merged, so that is off.
+/// `-Dmassif.idle.replicas=5000` measures and prints, else it is skipped.
 class IdleReplicasTest {
   private static final int NODES = 3;
   private static final Duration SETTLING = Duration.ofSeconds(20);
@@ -70,7 +68,7 @@ class IdleReplicasTest {
   private final List<Store> stores = new ArrayList<>();
   private final List<AutoCloseable> beneath = new ArrayList<>();
 
-  /** Work of its own kind is a virtual thread, as on a node. */
+  /// Work of its own kind is a virtual thread, as on a node.
   private record Threads(RealSeams loops) implements Scheduler {
     @Override
     public Task spawn(String name, Runnable body) {
@@ -162,7 +160,7 @@ class IdleReplicasTest {
         });
   }
 
-  /** To whichever store leads the range of the first key. */
+  /// To whichever store leads the range of the first key.
   private List<Answer> send(
       @Nullable TransactionHeader header, List<Request> requests, Duration budget) {
     RangeDescriptor range = ranges.floorEntry(requests.getFirst().span().start()).getValue();
@@ -211,7 +209,7 @@ class IdleReplicasTest {
         .count();
   }
 
-  /** The whole process, collections of garbage and RocksDB's threads too. */
+  /// The whole process, collections of garbage and RocksDB's threads too.
   private void measure(int count, long before, double elected) throws InterruptedException {
     long heap = heapBytes() - before;
     long cpu = system.getProcessCpuTime();

@@ -17,11 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * kill -9 during load, again and again: nothing that was acknowledged is missing afterwards. Twice
- * in the unit tests; {@code -Dmassif.kill.rounds=200} for the long run. Each life checks what the
- * three before it acknowledged and a sample of what is older, the last one all.
- */
+/// kill -9 during load, again and again: nothing that was acknowledged is missing afterwards. Twice
+/// in the unit tests; `-Dmassif.kill.rounds=200` for the long run. Each life checks what the three
+/// before it acknowledged and a sample of what is older, the last one all.
 class KillTest {
   private static final int ROUNDS = Integer.getInteger("massif.kill.rounds", 2);
   private static final int LIVES_CHECKED = 3;
@@ -32,7 +30,7 @@ class KillTest {
   private final Random random = new Random(5);
   private final List<String> acknowledged = new ArrayList<>();
 
-  /** How many were acknowledged when each life began. */
+  /// How many were acknowledged when each life began.
   private final List<Integer> begins = new ArrayList<>();
 
   private long checked;

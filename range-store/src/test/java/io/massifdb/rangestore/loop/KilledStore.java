@@ -13,15 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The process that {@link KillTest} kills: checks the keys that come by standard input up to an
- * empty line, says {@code missing KEY} for each that is not there and {@code checked}, and then
- * writes under load and says {@code ack KEY} for each command that was applied, until it dies.
- */
+/// The process that [KillTest] kills: checks the keys that come by standard input up to an empty
+/// line, says `missing KEY` for each that is not there and `checked`, and then writes under load
+/// and says `ack KEY` for each command that was applied, until it dies.
 final class KilledStore {
   private static final int APPENDERS = 8;
 
-  /** Flushes and cuts the log many times in the second that a life lasts. */
+  /// Flushes and cuts the log many times in the second that a life lasts.
   private static final LoopSettings SETTINGS =
       LoopSettings.DEFAULT.withLimits(8 << 20, 64 << 10, Duration.ofMillis(200), 512 << 10);
 

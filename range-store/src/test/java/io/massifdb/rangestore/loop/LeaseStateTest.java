@@ -10,12 +10,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** What one tenure of a leader leaves to the next, its own or another's. */
+/// What one tenure of a leader leaves to the next, its own or another's.
 class LeaseStateTest {
   private final TestCluster cluster =
       new TestCluster(71, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
 
-  /** Lets a store's member hear of a higher term, by an answer that was under way for long. */
+  /// Lets a store's member hear of a higher term, by an answer that was under way for long.
   private static void hearsOfHigherTerm(TestStore store, TestStore from) {
     Group group = Objects.requireNonNull(store.loop().present(RANGE));
     Message late =
@@ -24,10 +24,8 @@ class LeaseStateTest {
     store.loop().post(() -> group.step(from.id, late, 0));
   }
 
-  /**
-   * Who lost the leadership and has it again is not to give up what was proposed since: its latches
-   * would be free while the command is on its way.
-   */
+  /// Who lost the leadership and has it again is not to give up what was proposed since: its
+  /// latches would be free while the command is on its way.
   @Test
   void aProposalIsNotGivenUpForTheEndOfAnEarlierTenure() {
     cluster.put(RANGE, "k", "v");
@@ -52,10 +50,8 @@ class LeaseStateTest {
     assertThat(outcome.join()).isInstanceOf(ProposalOutcome.Applied.class);
   }
 
-  /**
-   * A follower that heard its leader owes it silence for a while, also when it learns of a higher
-   * term meanwhile: the leader counts on it and may not have learned of that.
-   */
+  /// A follower that heard its leader owes it silence for a while, also when it learns of a higher
+  /// term meanwhile: the leader counts on it and may not have learned of that.
   @Test
   void aPromiseOutlivesTheTermItWasMadeIn() {
     cluster.put(RANGE, "k", "v");
@@ -68,7 +64,7 @@ class LeaseStateTest {
     neverTwoLeases(leader, follower, candidate);
   }
 
-  /** A store that starts does not know whom it promised its silence: it keeps it in any case. */
+  /// A store that starts does not know whom it promised its silence: it keeps it in any case.
   @Test
   void aPromiseOutlivesARestart() {
     cluster.put(RANGE, "k", "v");
@@ -86,7 +82,7 @@ class LeaseStateTest {
     neverTwoLeases(leader, follower, candidate);
   }
 
-  /** One follower asks the other for its vote until the leader, who is cut off, is replaced. */
+  /// One follower asks the other for its vote until the leader, who is cut off, is replaced.
   private void neverTwoLeases(TestStore leader, TestStore follower, TestStore candidate) {
     candidate.group(RANGE).campaign();
     boolean changed =

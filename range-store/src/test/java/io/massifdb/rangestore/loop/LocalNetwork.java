@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Nodes of one process: what one sends the other handles at once, on the sender's thread. */
+/// Nodes of one process: what one sends the other handles at once, on the sender's thread.
 final class LocalNetwork {
   private final Map<NodeId, End> ends = new ConcurrentHashMap<>();
 

@@ -8,7 +8,7 @@ import io.massifdb.rangestore.replication.ProposalOutcome;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** correctness.md 1.2 item 18: a wiped disk is a new member; and back-pressure of item 14. */
+/// correctness.md 1.2 item 18: a wiped disk is a new member; and back-pressure of item 14.
 class LoopChecklistTest {
   private static TestCluster cluster(long seed) {
     TestCluster cluster = new TestCluster(seed, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
@@ -22,7 +22,7 @@ class LoopChecklistTest {
     return cluster.stores.stream().filter(s -> s != leader).findFirst().orElseThrow();
   }
 
-  /** The log without the engine's state, or the other way round, is not half a replica. */
+  /// The log without the engine's state, or the other way round, is not half a replica.
   @Test
   void item18_anEngineWithoutItsLogDoesNotStart() {
     TestCluster cluster = cluster(32);
@@ -35,7 +35,7 @@ class LoopChecklistTest {
         .hasMessageContaining("the Raft log has lost r1");
   }
 
-  /** A slow follower holds up neither the quorum nor, without bound, the leader's memory. */
+  /// A slow follower holds up neither the quorum nor, without bound, the leader's memory.
   @Test
   void item13_aFollowerThatIsAwayDoesNotHoldTheQuorumBack() {
     TestCluster cluster = cluster(33);
@@ -50,7 +50,7 @@ class LoopChecklistTest {
     assertThat(cluster.agreed(1, 2, 3)).hasSize(51);
   }
 
-  /** MaxUncommittedEntriesSize: without a quorum, proposals end at the limit. */
+  /// MaxUncommittedEntriesSize: without a quorum, proposals end at the limit.
   @Test
   void item14_proposalsWithoutAQuorumAreDroppedAtTheLimit() {
     TestCluster cluster = cluster(34);

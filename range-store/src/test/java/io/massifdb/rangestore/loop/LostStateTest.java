@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A replica of which the engine knows nothing any more, while its Raft log is there. */
+/// A replica of which the engine knows nothing any more, while its Raft log is there.
 class LostStateTest {
   private static final LoopSettings SHORT_LOG =
       LoopSettings.DEFAULT.withLimits(2_000, 1_000, Duration.ofMillis(500), 700);
@@ -34,7 +34,7 @@ class LostStateTest {
     cluster.agreed(1, 2, 3);
   }
 
-  /** Power goes, and takes the split that the range came from out of the engine. */
+  /// Power goes, and takes the split that the range came from out of the engine.
   private void loseState() {
     victim.crash();
     victim.engine = new MemoryEngine();
@@ -57,7 +57,7 @@ class LostStateTest {
     cluster.check();
   }
 
-  /** The snapshot's entry is in the log, so the core would not ask for the state. */
+  /// The snapshot's entry is in the log, so the core would not ask for the state.
   @Test
   void theStateIsPutBeneathALogThatHasTheSnapshotsEntry() {
     HardState promised = log(victim).hardState();
@@ -83,7 +83,7 @@ class LostStateTest {
     assertThat(victim.content()).hasSize(missed + 2);
   }
 
-  /** What the member acknowledged may be committed by its word: it stays, whatever is installed. */
+  /// What the member acknowledged may be committed by its word: it stays, whatever is installed.
   @Test
   void acknowledgedEntriesBeyondTheSnapshotStay() {
     other.crash();
@@ -110,10 +110,8 @@ class LostStateTest {
     assertThat(victim.content()).containsEntry("tail", "t");
   }
 
-  /**
-   * Seed 401169 of the simulation: a replica that leaves has a log and no group as long as its end
-   * is not on disk. It was brought back, again and again, by a leader that did not know yet.
-   */
+  /// Seed 401169 of the simulation: a replica that leaves has a log and no group as long as its end
+  /// is not on disk. It was brought back, again and again, by a leader that did not know yet.
   @Test
   void whoIsLeavingHasNotLostItsState() {
     victim.disk.beforeSync(() -> sleep(Duration.ofSeconds(3)));
@@ -130,10 +128,8 @@ class LostStateTest {
     assertThat(victim.loop().wasDestroyed(RANGE, replica)).isTrue();
   }
 
-  /**
-   * Seed 501191 of the simulation: a candidate left while its vote for itself was being written,
-   * and looked for committed entries in the log that went with it.
-   */
+  /// Seed 501191 of the simulation: a candidate left while its vote for itself was being written,
+  /// and looked for committed entries in the log that went with it.
   @Test
   void whoIsLeavingDoesNotCountVotes() {
     Group group = Objects.requireNonNull(victim.loop().present(RANGE));
@@ -168,7 +164,7 @@ class LostStateTest {
     }
   }
 
-  /** Power goes once more, at each call of disk and engine while the state comes back. */
+  /// Power goes once more, at each call of disk and engine while the state comes back.
   @ParameterizedTest
   @ValueSource(ints = {0, 30})
   void aCrashAtEachCallIsRecovered(int missed) {

@@ -16,7 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** A state machine of tests: a map in the range's span; commands are {@code key=value}. */
+/// A state machine of tests: a map in the range's span; commands are `key=value`.
 final class MapMachine implements RangeStateMachine {
   private static final String MEMBERS = "members:";
 

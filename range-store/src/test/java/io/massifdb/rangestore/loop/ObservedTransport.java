@@ -16,28 +16,28 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A transport whose Raft frames a test sees, and whose snapshots it may harm. */
+/// A transport whose Raft frames a test sees, and whose snapshots it may harm.
 final class ObservedTransport implements Transport {
   private final Transport real;
   final List<RaftMessageCodec.Frame> sent = new ArrayList<>();
 
-  /** For each node the last frame that asked for sleep or consented to it. */
+  /// For each node the last frame that asked for sleep or consented to it.
   final Map<NodeId, byte[]> lastAboutSleep = new HashMap<>();
 
-  /** The parts of snapshots that were sent, lost ones included. */
+  /// The parts of snapshots that were sent, lost ones included.
   final List<SnapshotPart> snapshotParts = new ArrayList<>();
 
-  /** What is done to the calls of snapshots: the payload, changed or not, or null for a loss. */
+  /// What is done to the calls of snapshots: the payload, changed or not, or null for a loss.
   Function<byte[], byte @Nullable []> harm = payload -> payload;
 
-  /** Which of these calls are carried out and seem lost. */
+  /// Which of these calls are carried out and seem lost.
   Predicate<byte[]> loseAnswer = _ -> false;
 
   ObservedTransport(Transport real) {
     this.real = real;
   }
 
-  /** Messages of groups among what was sent. */
+  /// Messages of groups among what was sent.
   long messages() {
     return sent.stream().mapToLong(frame -> frame.envelopes().size()).sum();
   }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftLoopTest {
-  /** Flushes and cuts the log often, so that who is away for long needs a snapshot. */
+  /// Flushes and cuts the log often, so that who is away for long needs a snapshot.
   private static final LoopSettings SHORT_LOG =
       LoopSettings.DEFAULT.withLimits(2_000, 1_000, Duration.ofMillis(500), 700);
 
@@ -243,7 +243,7 @@ class RaftLoopTest {
     cluster.agreed(1, 2, 3);
   }
 
-  /** Never two stores with a valid lease, whatever happens. */
+  /// Never two stores with a valid lease, whatever happens.
   @ParameterizedTest
   @ValueSource(longs = {21, 22, 23, 24, 25, 26})
   @Tag("slow")

@@ -18,7 +18,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Real time and threads, and no network, for tests of one store on real files. */
+/// Real time and threads, and no network, for tests of one store on real files.
 final class RealSeams implements Clock, Scheduler, AutoCloseable {
   private final List<Thread> threads = new CopyOnWriteArrayList<>();
   private final ScheduledThreadPoolExecutor timers =
@@ -38,7 +38,7 @@ final class RealSeams implements Clock, Scheduler, AutoCloseable {
     return new LoopSeams(this, new SeededRandom(System.nanoTime()), this, transport, disk);
   }
 
-  /** What all threads of this node have used. */
+  /// What all threads of this node have used.
   long cpuNanos() {
     ThreadMXBean bean = ManagementFactory.getThreadMXBean();
     return threads.stream()

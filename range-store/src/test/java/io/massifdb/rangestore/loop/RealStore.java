@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One store on RocksDB and real files, with one range that has one replica. */
+/// One store on RocksDB and real files, with one range that has one replica.
 final class RealStore implements AutoCloseable, ReplicaFactory {
   private static final RocksSettings SMALL = new RocksSettings(16 << 20, 16 << 20, 1);
 

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The whole stack on RocksDB and real files. */
+/// The whole stack on RocksDB and real files.
 class RealStoreTest {
   @TempDir Path folder;
 
@@ -69,7 +69,7 @@ class RealStoreTest {
     }
   }
 
-  /** Not a test: {@code -Dmassif.measure=true} prints how fast proposals go. */
+  /// Not a test: `-Dmassif.measure=true` prints how fast proposals go.
   @Test
   void measuresThroughput() throws InterruptedException {
     if (!Boolean.getBoolean("massif.measure")) {

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A range that fell asleep without a voter fetches it, even if that voter never campaigns. */
+/// A range that fell asleep without a voter fetches it, even if that voter never campaigns.
 class SleepWithoutVoterTest {
   private static final RangeDescriptor THREE_VOTERS = descriptor(RANGE, "a", "z", 1, 2, 3);
   private static final NodeId AWAY = new NodeId(3);
@@ -71,7 +71,7 @@ class SleepWithoutVoterTest {
     assertThat(leader.transport().sent.size() - toTheLiveVoter).isBetween(5, 15);
   }
 
-  /** Answers the leader, which has just applied a write that the third store lacks. */
+  /// Answers the leader, which has just applied a write that the third store lacks.
   private TestStore promoteTheLearnerWhileItIsAway() {
     List<ReplicaDescriptor> voters = THREE_VOTERS.replicas();
     RangeDescriptor withLearner =

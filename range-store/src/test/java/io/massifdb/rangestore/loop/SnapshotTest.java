@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Snapshots on their way: streamed, throttled, resumed, checked, installed as a whole. */
+/// Snapshots on their way: streamed, throttled, resumed, checked, installed as a whole.
 class SnapshotTest {
   private static final int VALUES = 60;
   private static final LoopSettings SHORT_LOG =
@@ -27,7 +27,7 @@ class SnapshotTest {
   private final List<Integer> chunks = new ArrayList<>();
   private int halfInstalled;
 
-  /** A cluster whose follower is down and will need a snapshot of more than ten chunks. */
+  /// A cluster whose follower is down and will need a snapshot of more than ten chunks.
   private static final class Behind {
     final TestCluster cluster;
     final TestStore leader;
@@ -113,7 +113,7 @@ class SnapshotTest {
     assertThat(chunks.stream().filter(number -> number < 4)).doesNotHaveDuplicates();
   }
 
-  /** The answer to the end is lost: the replica has all, and the sender learns of it. */
+  /// The answer to the end is lost: the replica has all, and the sender learns of it.
   @Test
   void aLostAnswerToTheEndIsNoSecondSnapshot() {
     Behind behind = new Behind(64, SHORT_LOG);
@@ -177,7 +177,7 @@ class SnapshotTest {
     assertThat(bytes / seconds).isBetween(2_500.0, 5_000.0);
   }
 
-  /** What was staged is read again before it is used. */
+  /// What was staged is read again before it is used.
   @Test
   void aStagedFileThatIsDamagedIsNotInstalled() {
     Behind behind = new Behind(68, SHORT_LOG);
@@ -236,7 +236,7 @@ class SnapshotTest {
     assertThat(failures.failed(RANGE, peer, SnapshotReceiver.NOT_ADMITTED, later)).isTrue();
   }
 
-  /** Power goes before each call to disk and engine between the first chunk and the end. */
+  /// Power goes before each call to disk and engine between the first chunk and the end.
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   @Tag("slow")

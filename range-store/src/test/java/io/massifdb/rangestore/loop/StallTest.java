@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A store that cannot serve loses its leases; one that is only slow keeps them. */
+/// A store that cannot serve loses its leases; one that is only slow keeps them.
 class StallTest {
   private static final Duration LIMIT = LeaseSettings.DEFAULT.stallLimit();
 

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a proposal costs the disks. */
+/// What a proposal costs the disks.
 class SyncsTest {
   private static final int PROPOSALS = 20;
 
-  /** Telling a follower of the new commit index used to cost it a second sync. */
+  /// Telling a follower of the new commit index used to cost it a second sync.
   @Test
   void aProposalIsOneSyncOnEachStore() {
     TestCluster cluster =
@@ -34,9 +34,7 @@ class SyncsTest {
     assertThat(cluster.agreed(1, 2, 3)).hasSize(PROPOSALS + 1);
   }
 
-  /**
-   * Each entry reaches each follower once, the spare one in batches. A tick tells of the commits.
-   */
+  /// Each entry reaches each follower once, the spare one in batches. A tick tells of the commits.
   @Test
   void underLoadFollowersGetEntriesAndCommitsInBatches() {
     TestCluster cluster = new TestCluster(53, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
@@ -64,7 +62,7 @@ class SyncsTest {
     assertThat(empty.stream().filter(each -> each).count()).isLessThan(PROPOSALS / 2);
   }
 
-  /** What was not synced may be lost, and is learnt again from the leader. */
+  /// What was not synced may be lost, and is learnt again from the leader.
   @Test
   void aCommitIndexLostInACrashIsFoundAgain() {
     TestCluster cluster = new TestCluster(52, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);

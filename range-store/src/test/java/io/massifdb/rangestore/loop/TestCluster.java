@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Stores in one thread over a simulated network, disk and engine. */
+/// Stores in one thread over a simulated network, disk and engine.
 public final class TestCluster {
   static final RangeId RANGE = new RangeId(1);
   static final Duration LONG = Duration.ofSeconds(30);
@@ -45,7 +45,7 @@ public final class TestCluster {
     return stores.get(node - 1);
   }
 
-  /** A range with voters on the first {@code voters} nodes; replica id = node id. */
+  /// A range with voters on the first `voters` nodes; replica id = node id.
   public static RangeDescriptor descriptor(RangeId range, String from, String to, int... nodes) {
     List<ReplicaDescriptor> replicas = new ArrayList<>();
     for (int node : nodes) {
@@ -88,7 +88,7 @@ public final class TestCluster {
     }
   }
 
-  /** The store that holds the lease of the range. */
+  /// The store that holds the lease of the range.
   TestStore leaseholder(RangeId range) {
     TestStore[] found = {null};
     await(() -> {
@@ -107,7 +107,7 @@ public final class TestCluster {
     return group.propose(group.term(), command.getBytes(StandardCharsets.ISO_8859_1));
   }
 
-  /** Puts through whoever leads, until it is applied. */
+  /// Puts through whoever leads, until it is applied.
   void put(RangeId range, String key, String value) {
     for (int attempt = 0; attempt < 50; attempt++) {
       TestStore leader = leaseholder(range);
@@ -121,7 +121,7 @@ public final class TestCluster {
     throw new AssertionError("cannot put " + key);
   }
 
-  /** Waits until these nodes hold the same, and answers what. */
+  /// Waits until these nodes hold the same, and answers what.
   Map<String, String> agreed(int... nodes) {
     await(() -> {
       for (int node : nodes) {

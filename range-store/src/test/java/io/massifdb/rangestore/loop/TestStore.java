@@ -28,7 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One node of a {@link TestCluster}: what survives a crash, and the present life. */
+/// One node of a [TestCluster]: what survives a crash, and the present life.
 final class TestStore implements ReplicaFactory {
   final NodeId id;
   SimulatedDisk disk = new SimulatedDisk();
@@ -40,7 +40,7 @@ final class TestStore implements ReplicaFactory {
   SimulatedScheduler scheduler;
   VirtualClock clock;
 
-  /** Threads other than the loop's own and its workers wait for this before they run. */
+  /// Threads other than the loop's own and its workers wait for this before they run.
   CompletableFuture<Void> requestThreads = CompletableFuture.completedFuture(null);
 
   private @Nullable RaftLoop loop;
@@ -83,7 +83,7 @@ final class TestStore implements ReplicaFactory {
     startAfter(() -> {});
   }
 
-  /** What happens first finds the store on the network, and its groups not yet open. */
+  /// What happens first finds the store on the network, and its groups not yet open.
   void startAfter(Runnable first) {
     scheduler = new SimulatedScheduler(cluster.timeline, id.toString());
     double rate = 0.96 + 0.08 * random.nextDouble();
@@ -134,7 +134,7 @@ final class TestStore implements ReplicaFactory {
     cause.printStackTrace();
   }
 
-  /** Power goes: the disk loses what was not synced, the engine what was not flushed. */
+  /// Power goes: the disk loses what was not synced, the engine what was not flushed.
   void crash() {
     scheduler.kill();
     loop = null;
@@ -142,7 +142,7 @@ final class TestStore implements ReplicaFactory {
     engine.crash(random);
   }
 
-  /** The disk was replaced by an empty one. */
+  /// The disk was replaced by an empty one.
   void wipe() {
     wipeLog();
     engine = new MemoryEngine();
@@ -173,7 +173,7 @@ final class TestStore implements ReplicaFactory {
     return loop().group(range).orElseThrow();
   }
 
-  /** The content of a range's map. */
+  /// The content of a range's map.
   Map<String, String> content() {
     Map<String, String> found = new TreeMap<>();
     try (EngineIterator it = engine.iterator(Family.DATA, new byte[0], new byte[] {(byte) 0xFF})) {

@@ -12,12 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Spans end where somebody guessed: a row's versions may then lie on both sides of the end. */
+/// Spans end where somebody guessed: a row's versions may then lie on both sides of the end.
 class GuessedEndTest {
   private static final Timestamp WRITTEN = new Timestamp(7);
   private static final Key ROW = Key.of(4, 7);
 
-  /** Extends the row's key by less than the suffix of its version. */
+  /// Extends the row's key by less than the suffix of its version.
   private static final Key END = Key.guessedEnd(Key.of(4, 7, 1).bytes());
 
   private final MemoryEngine engine = new MemoryEngine();

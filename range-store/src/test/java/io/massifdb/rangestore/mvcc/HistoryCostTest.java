@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Counts the iterator moves that reads of current rows take among many dead versions. */
+/// Counts the iterator moves that reads of current rows take among many dead versions.
 class HistoryCostTest {
   private static final int ROWS = 10_000;
   private static final KeySpan TABLE = KeySpan.prefix(Key.of(4));
@@ -23,7 +23,7 @@ class HistoryCostTest {
 
   private HistoryRig rig = new HistoryRig(RowCacheSettings.DEFAULT);
 
-  /** Each write takes a millisecond. */
+  /// Each write takes a millisecond.
   private long millis = 1_000_000;
 
   @ParameterizedTest
@@ -37,7 +37,7 @@ class HistoryCostTest {
     assertThat(movesPerJob(job -> (job * 0x9E3779B9) >>> 1, false, 0)).isLessThan(25);
   }
 
-  /** As an index on (priority, id): new entries land in the middle of the dead ones. */
+  /// As an index on (priority, id): new entries land in the middle of the dead ones.
   @Test
   void aQueueWithPrioritiesStaysCheap() {
     assertThat(movesPerJob(job -> (job % 3 << 24) + job, false, 0)).isLessThan(40);
@@ -125,7 +125,7 @@ class HistoryCostTest {
     assertThat(rig.movesOf(() -> scan(false, 1))).isLessThan(5);
   }
 
-  /** Passes jobs through a queue with a backlog of ten; the mean over the last tenth of them. */
+  /// Passes jobs through a queue with a backlog of ten; the mean over the last tenth of them.
   private long movesPerJob(IntUnaryOperator idOfJob, boolean reverse, int readerAgeMillis) {
     long moves = 0;
     for (int job = 0; job < ROWS; job++) {
@@ -152,7 +152,7 @@ class HistoryCostTest {
     return rig.reader().hasForeignVersion(TABLE, from, now(), null);
   }
 
-  /** Keeps every {@code keptEach}-th row; 0 keeps none. */
+  /// Keeps every `keptEach`-th row; 0 keeps none.
   private void fillAndDelete(int from, int to, int keptEach) {
     for (int id = from; id < to; id++) {
       write(id, VALUE);

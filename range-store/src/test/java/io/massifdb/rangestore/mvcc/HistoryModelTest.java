@@ -24,10 +24,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes, half-done moves and garbage collections, restarts and reads in random order, against a
- * naive reader that keeps every version.
- */
+/// Writes, half-done moves and garbage collections, restarts and reads in random order, against a
+/// naive reader that keeps every version.
 class HistoryModelTest {
   private static final int KEYS = 40;
 
@@ -45,7 +43,7 @@ class HistoryModelTest {
     private final NavigableMap<Key, NavigableMap<Timestamp, Version>> model = new TreeMap<>();
     private final List<Timestamp> times = new ArrayList<>(List.of(Timestamp.ofMillis(100_000)));
 
-    /** The index in {@link #times} of the garbage collection threshold. */
+    /// The index in [#times] of the garbage collection threshold.
     private int collected;
 
     Run(Random random) {
@@ -111,7 +109,7 @@ class HistoryModelTest {
           .isEqualTo((reverse ? all.reversed() : all).stream().limit(limit).toList());
     }
 
-    /** What such a scan leaves in the caches must not hide the writes from later ones. */
+    /// What such a scan leaves in the caches must not hide the writes from later ones.
     private void scanSnapshotDuringWrites() {
       Timestamp at = time();
       try (RowCache.Filling filling = rig.cache.begin(KeySpan.ALL);
@@ -146,7 +144,7 @@ class HistoryModelTest {
       assertThat(rig.reader().hasForeignVersion(span, from, to, own)).isEqualTo(expected);
     }
 
-    /** Above the garbage collection threshold a deletion must be found as well. */
+    /// Above the garbage collection threshold a deletion must be found as well.
     private void lookUp() {
       Key key = key(random.nextInt(KEYS));
       Timestamp at = time();
@@ -177,7 +175,7 @@ class HistoryModelTest {
       return entry == null ? null : entry.getValue();
     }
 
-    /** At or above the garbage collection threshold, and mostly recent. */
+    /// At or above the garbage collection threshold, and mostly recent.
     private Timestamp time() {
       int back = random.nextInt(1 << random.nextInt(7));
       return times.get(Math.max(collected, times.size() - 1 - back));
@@ -204,14 +202,14 @@ class HistoryModelTest {
       return new KeySpans(spans);
     }
 
-    /** With every kind of bound that can lie among the versions of a row. */
+    /// With every kind of bound that can lie among the versions of a row.
     private KeySpan span(int from, int to) {
       Key start = random.nextBoolean() ? key(from) : key(from).next();
       Key guessed = Key.guessedEnd(Keys.append(key(to), new byte[1]).bytes());
       return new KeySpan(start, List.of(key(to), key(to).next(), guessed).get(random.nextInt(3)));
     }
 
-    /** Every fourth key ends in 0, like a successor. */
+    /// Every fourth key ends in 0, like a successor.
     private static Key key(int number) {
       return Key.of(4, number / 4, number % 4);
     }

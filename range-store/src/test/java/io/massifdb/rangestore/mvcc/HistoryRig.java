@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One range's engine, caches and history, wired as the applier does it. Counts iterator moves. */
+/// One range's engine, caches and history, wired as the applier does it. Counts iterator moves.
 final class HistoryRig implements EngineReader, AbsentKeys.Extent {
   private static final RangeId RANGE = new RangeId(2);
 
@@ -43,7 +43,7 @@ final class HistoryRig implements EngineReader, AbsentKeys.Extent {
     return new VirtualClock(timeline, new SimulatedScheduler(timeline, "test"));
   }
 
-  /** Forgets all that is in memory only. */
+  /// Forgets all that is in memory only.
   void restart() {
     cache = new RowCache(clock(), settings);
     history = new RangeHistory(RANGE, cache.deadSpans());
@@ -66,7 +66,7 @@ final class HistoryRig implements EngineReader, AbsentKeys.Extent {
     newest.applied(batch);
   }
 
-  /** One command of a move; returns what is left of the span. */
+  /// One command of a move; returns what is left of the span.
   @Nullable KeySpan move(KeySpan span, Timestamp horizon, int versions) {
     WriteBatch batch = new WriteBatch();
     HistoryScan.Progress progress = HistoryScan.next(engine, span, horizon, versions, 5_000, batch);
@@ -114,7 +114,7 @@ final class HistoryRig implements EngineReader, AbsentKeys.Extent {
     return iterators - before;
   }
 
-  /** The steps and seeks of all iterators during the work. */
+  /// The steps and seeks of all iterators during the work.
   long movesOf(Runnable work) {
     long before = moves;
     work.run();

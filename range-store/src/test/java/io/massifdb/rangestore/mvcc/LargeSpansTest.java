@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Parts of a large range are divided and measured without reading all of them. */
+/// Parts of a large range are divided and measured without reading all of them.
 class LargeSpansTest {
   private static final KeySpan RANGE = new KeySpan(Keys.TABLES_START, Key.MAX);
   private final Timeline timeline = new Timeline(new SeededRandom(1));
@@ -39,7 +39,7 @@ class LargeSpansTest {
     engine.close();
   }
 
-  /** Rows of 1 kB that do not compress. */
+  /// Rows of 1 kB that do not compress.
   private KeySpan fill(int table, int rows) {
     Random random = new Random(table);
     MvccWriter writer = new MvccWriter();

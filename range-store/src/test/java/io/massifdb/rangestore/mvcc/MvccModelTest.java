@@ -26,7 +26,7 @@ import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 import org.jspecify.annotations.Nullable;
 
-/** MVCC against the naive model: a map from key to a map from timestamp to value. */
+/// MVCC against the naive model: a map from key to a map from timestamp to value.
 class MvccModelTest {
   private MemoryEngine engine = new MemoryEngine();
   private MvccReader reader = new MvccReader(engine, new IntentIndex());
@@ -76,7 +76,7 @@ class MvccModelTest {
     assertThat(scanInPages(new KeySpans(spans), false, readAt, limit)).isEqualTo(expected);
   }
 
-  /** However far the deletions have come: reads at or above the threshold stay as they are. */
+  /// However far the deletions have come: reads at or above the threshold stay as they are.
   @Property(tries = 300)
   void collectingGarbageChangesNoReadAtOrAboveTheThreshold(
       @ForAll @Size(max = 40) List<@IntRange(max = 31) Integer> writes,
@@ -139,7 +139,7 @@ class MvccModelTest {
     });
   }
 
-  /** Write i commits at 2i + 2, or at 2i + 3 when pushed: then it stores its writer, 2i + 2. */
+  /// Write i commits at 2i + 2, or at 2i + 3 when pushed: then it stores its writer, 2i + 2.
   private void fill(List<Integer> writes) {
     engine = new MemoryEngine();
     reader = new MvccReader(engine, new IntentIndex());
@@ -220,7 +220,7 @@ class MvccModelTest {
     return value == null ? "" : new String(value, StandardCharsets.UTF_8);
   }
 
-  /** Between versions of the row, if it has some. */
+  /// Between versions of the row, if it has some.
   private static Key guessedAbove(Key row) {
     return Key.guessedEnd(Keys.append(row, new byte[1]).bytes());
   }

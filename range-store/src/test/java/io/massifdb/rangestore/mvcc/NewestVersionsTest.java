@@ -33,7 +33,7 @@ class NewestVersionsTest {
     return version == null ? null : version.timestamp();
   }
 
-  /** A deposed leaseholder's latches do not keep the new one's commands from being applied. */
+  /// A deposed leaseholder's latches do not keep the new one's commands from being applied.
   @Test
   void whatAnOlderViewOfTheEngineShowsIsNotKept() {
     write(1, new byte[1]);

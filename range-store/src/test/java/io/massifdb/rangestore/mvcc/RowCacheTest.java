@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Scans through the cache against scans of the engine, with writes before, during and after. */
+/// Scans through the cache against scans of the engine, with writes before, during and after.
 class RowCacheTest {
   private static final int KEYS = 40;
 
@@ -34,13 +34,13 @@ class RowCacheTest {
   private RowCache cache = cache(4, 1 << 20);
   private long now = 1;
 
-  /** Below it nobody reads: versions may be gone. */
+  /// Below it nobody reads: versions may be gone.
   private long threshold = 1;
 
-  /** What the reader has written itself. */
+  /// What the reader has written itself.
   private List<KeyValue> overlay = List.of();
 
-  /** Rows that did not come from the engine. */
+  /// Rows that did not come from the engine.
   private int rowsOfBlocks;
 
   private RowCache cache(int blockRows, long bytes) {
@@ -103,7 +103,7 @@ class RowCacheTest {
         .contains("10=v10", "21=v21");
   }
 
-  /** Every fifth key, as a join looks them up. */
+  /// Every fifth key, as a join looks them up.
   private static KeySpans manyKeys() {
     return new KeySpans(
         IntStream.range(0, KEYS / 5).mapToObj(i -> KeySpan.of(key(5 * i))).toList());
@@ -285,11 +285,9 @@ class RowCacheTest {
     return rows;
   }
 
-  /**
-   * In pages of at least {@code limit} rows.
-   *
-   * @param meanwhile after each row or block
-   */
+  /// In pages of at least `limit` rows.
+  ///
+  /// @param meanwhile after each row or block
   private List<String> scan(KeySpans spans, long at, int limit, Runnable meanwhile) {
     List<String> rows = new ArrayList<>();
     KeySpans rest = spans;

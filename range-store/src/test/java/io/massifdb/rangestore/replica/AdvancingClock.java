@@ -10,11 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The real clock with a hand to move it on. */
+/// The real clock with a hand to move it on.
 final class AdvancingClock implements Clock {
   private final AtomicLong advancedNanos = new AtomicLong();
 
-  /** Runs at the start of the next wait, on the waiting thread. */
+  /// Runs at the start of the next wait, on the waiting thread.
   final AtomicReference<@Nullable Runnable> duringNextWait = new AtomicReference<>();
 
   void advance(Duration duration) {

@@ -24,11 +24,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What leaseholders do between a commit point and the moment when the record says COMMITTED. */
+/// What leaseholders do between a commit point and the moment when the record says COMMITTED.
 class AnnouncedCommitTest {
   private final ReplicaHarness h = new ReplicaHarness();
 
-  /** Has "a", its anchor, and "z" in place in two ranges. */
+  /// Has "a", its anchor, and "z" in place in two ranges.
   private Client staged() {
     Client client = h.begin();
     client.send(lock("z"));
@@ -160,7 +160,7 @@ class AnnouncedCommitTest {
     assertThat(announce(client)).isInstanceOf(Answer.Refused.class);
   }
 
-  /** Lets the request wait for a command, and returns how many commands were applied in all. */
+  /// Lets the request wait for a command, and returns how many commands were applied in all.
   private int ride(Request request, Runnable meanwhile) throws InterruptedException {
     Replica replica = h.at(request.span().start());
     int before = commands();

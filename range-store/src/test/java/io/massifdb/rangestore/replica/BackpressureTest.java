@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Who waits while a range is overdue for its split. */
+/// Who waits while a range is overdue for its split.
 class BackpressureTest {
   private final ReplicaHarness harness = new ReplicaHarness();
   private final AtomicInteger looks = new AtomicInteger();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The first read of a transaction: the leaseholder draws B for it. */
+/// The first read of a transaction: the leaseholder draws B for it.
 class BeginningReadTest {
   private final ReplicaHarness h = new ReplicaHarness();
 
@@ -119,7 +119,7 @@ class BeginningReadTest {
         .isEqualTo(new Answer.Committed(itself.s));
   }
 
-  /** Nobody who waits behind it could ask for it. */
+  /// Nobody who waits behind it could ask for it.
   @Test
   void standsInNoQueueButIsToldItsName() {
     h.write("a", "1");
@@ -142,7 +142,7 @@ class BeginningReadTest {
     assertThat(refusal(read("a").answers().getFirst())).isEqualTo(Answer.Reason.LOCK_NOT_AVAILABLE);
   }
 
-  /** The gateway does not know the B of an answer that was lost, and says so. */
+  /// The gateway does not know the B of an answer that was lost, and says so.
   @Test
   void aLockWhoseAnswerWasLostGoesWhenSomebodyWaitsForIt() {
     h.write("a", "1");

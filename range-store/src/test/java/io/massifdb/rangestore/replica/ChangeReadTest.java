@@ -28,12 +28,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a range answers to a reader of changes, and what that does to writers. */
+/// What a range answers to a reader of changes, and what that does to writers.
 @Timeout(20)
 class ChangeReadTest {
   private static final KeySpan SPAN = new KeySpan(key("a"), key("l"));
 
-  /** Pages of 64 intents, and runs of two. */
+  /// Pages of 64 intents, and runs of two.
   private final ReplicaHarness h = new ReplicaHarness(new IntentLimits(8, 8, 4, 64, 1_000));
 
   private long pageBytes = 1 << 20;
@@ -86,7 +86,7 @@ class ChangeReadTest {
     return client;
   }
 
-  /** Commits at the record and leaves the intents. */
+  /// Commits at the record and leaves the intents.
   private static Timestamp commit(Client client) {
     Answer answer =
         client.end(new CommitForm.Commit(client.s, List.of(SPAN), ReplicaHarness.NEVER));

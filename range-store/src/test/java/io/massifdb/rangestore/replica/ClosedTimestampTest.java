@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Closed timestamps (R8) and the reads that followers serve beneath them. */
+/// Closed timestamps (R8) and the reads that followers serve beneath them.
 class ClosedTimestampTest {
   private static final Timestamp CHOSEN = Timestamp.endOfMillis(0);
 

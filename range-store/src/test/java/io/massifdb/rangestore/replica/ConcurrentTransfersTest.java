@@ -20,10 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Transfers between accounts from many threads, in one phase and in two, while readers add up: no
- * reader ever sees a sum that is not the whole.
- */
+/// Transfers between accounts from many threads, in one phase and in two, while readers add up: no
+/// reader ever sees a sum that is not the whole.
 @Timeout(60)
 class ConcurrentTransfersTest {
   private static final int ACCOUNTS = 6;
@@ -93,7 +91,7 @@ class ConcurrentTransfersTest {
     }
   }
 
-  /** Parallel commit as a coordinator drives it; what it lays is cleaned up by those it hinders. */
+  /// Parallel commit as a coordinator drives it; what it lays is cleaned up by those it hinders.
   private boolean staged(Client client, Request.Put debit, Request.Put credit) {
     Answer end = client.stage(List.of(debit, credit), debit, credit);
     Timestamp at = client.s;

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Garbage collection of a range: thresholds, versions, intents and records. */
+/// Garbage collection of a range: thresholds, versions, intents and records.
 class GarbageCollectionTest {
   private final ReplicaHarness h = new ReplicaHarness();
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nothing that raises a range's garbage collection threshold passes a hold that was granted. */
+/// Nothing that raises a range's garbage collection threshold passes a hold that was granted.
 @Timeout(20)
 class HistoryGuardTest {
   private static final KeySpan HELD = new KeySpan(key("b"), key("c"));

@@ -24,7 +24,7 @@ import io.massifdb.testkit.Timeline;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** The rules of transactions hold for versions that have moved to HISTORY. */
+/// The rules of transactions hold for versions that have moved to HISTORY.
 class HistoryMoveTest {
   private final ReplicaHarness h = new ReplicaHarness();
 

@@ -18,7 +18,7 @@ import io.massifdb.rangestore.replication.RangeStateMachine;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What a leaseholder remembers of single keys: the iterators it saves, and that it stays true. */
+/// What a leaseholder remembers of single keys: the iterators it saves, and that it stays true.
 class KeyLookupTest {
   private final ReplicaHarness harness = new ReplicaHarness();
 
@@ -39,7 +39,7 @@ class KeyLookupTest {
         .isInstanceOf(Answer.Committed.class);
   }
 
-  /** Afterwards the range of the prefix has a complete filter. */
+  /// Afterwards the range of the prefix has a complete filter.
   private void lookInVain(String prefix) {
     for (int i = 0; i < 100; i++) {
       assertThat(read(prefix + "?" + i)).isEqualTo("-");
@@ -127,7 +127,7 @@ class KeyLookupTest {
     assertThat(read("b") + read("c")).isEqualTo("23");
   }
 
-  /** Few versions are deleted one by one, many by a range tombstone. */
+  /// Few versions are deleted one by one, many by a range tombstone.
   @Test
   void aClearedSpanIsEmpty() {
     for (int rows : new int[] {2, 600}) {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a transaction of many pages of intents costs its leaseholder and its neighbours. */
+/// What a transaction of many pages of intents costs its leaseholder and its neighbours.
 class LargeTransactionTest {
   private static final int ROWS = 2_000;
   private static final int PAGE = 100;
@@ -48,7 +48,7 @@ class LargeTransactionTest {
     return new Request.Get(key(row(number)), LockStrength.EXCLUSIVE, WaitPolicy.WAIT);
   }
 
-  /** Its record is in the other range, so that this range's commands can be counted. */
+  /// Its record is in the other range, so that this range's commands can be counted.
   private Client loaded() {
     Client client = harness.begin();
     client.batch(new CommitForm.Prepare(), client.put("x", "anchor"));
@@ -63,7 +63,7 @@ class LargeTransactionTest {
     return at;
   }
 
-  /** Resolves the last row by span, as a gateway would: the store learns the fate. */
+  /// Resolves the last row by span, as a gateway would: the store learns the fate.
   private void beginResolving(Client client, Timestamp committedAt) {
     KeySpan last = new KeySpan(key(row(ROWS - 1)), SPAN.end());
     harness.ask(new Request.ResolveIntent(last, client.id, committedAt));
@@ -79,7 +79,7 @@ class LargeTransactionTest {
     return rows;
   }
 
-  /** Returns how many requests it took. */
+  /// Returns how many requests it took.
   private static int sweep(Function<KeySpan, Answer> send) {
     int requests = 1;
     Answer answer = send.apply(SPAN);

@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** The rules of the transaction protocol, as far as a leaseholder keeps them alone. */
+/// The rules of the transaction protocol, as far as a leaseholder keeps them alone.
 class LeaseholderRulesTest {
   private final ReplicaHarness h = new ReplicaHarness();
 

@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Locks stay held when their range or its lease moves on purpose (ADR 0021). */
+/// Locks stay held when their range or its lease moves on purpose (ADR 0021).
 class LockHandOverTest {
   private static final KeySpan EVERYTHING = new KeySpan(key("a"), key("z"));
 
@@ -44,7 +44,7 @@ class LockHandOverTest {
     return answer instanceof Answer.Value;
   }
 
-  /** The lease goes to another node and the same replica plays that node. */
+  /// The lease goes to another node and the same replica plays that node.
   private void transfer(String key) {
     Request transfer = new Request.TransferLease(key(key), new NodeId(2));
     assertThat(h.ask(transfer)).isEqualTo(new Answer.Done());

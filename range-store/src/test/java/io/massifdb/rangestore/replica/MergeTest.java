@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Two tables' ranges, left and right of {@code m}, become one, or do not. */
+/// Two tables' ranges, left and right of `m`, become one, or do not.
 @Timeout(20)
 class MergeTest {
   private final ReplicaHarness h = new ReplicaHarness();

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Write programs at the leaseholder. */
+/// Write programs at the leaseholder.
 class PointWriteTest {
   private static final CommitForm AT_ONCE = new CommitForm.OnePhase(List.of(), false, NEVER);
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Scenarios that break simpler protocols, by their number in the protocol's design. */
+/// Scenarios that break simpler protocols, by their number in the protocol's design.
 @Timeout(20)
 class ProtocolScenariosTest {
   private final ReplicaHarness h = new ReplicaHarness();
@@ -190,11 +190,9 @@ class ProtocolScenariosTest {
         .isEqualTo(new Answer.AlreadyCommitted(client.s));
   }
 
-  /**
-   * Seed 513215 of the simulation: of a staged transaction one write had never arrived. Once its
-   * range had collected beyond it, nobody could tell, and all readers of the others waited for
-   * ever.
-   */
+  /// Seed 513215 of the simulation: of a staged transaction one write had never arrived. Once its
+  /// range had collected beyond it, nobody could tell, and all readers of the others waited for
+  /// ever.
   @Test
   void f3AWriteThatIsMissingBelowTheThresholdIsMissing() {
     Client client = h.begin();
@@ -208,10 +206,8 @@ class ProtocolScenariosTest {
     assertThat(client.send(client.put("b", "2")).getFirst()).isNotInstanceOf(Answer.Placed.class);
   }
 
-  /**
-   * Seed 516049 of the simulation: a coordinator was cut off for longer than old versions are kept,
-   * asked for ABORTED, and told its client that a commit which others had seen was undone.
-   */
+  /// Seed 516049 of the simulation: a coordinator was cut off for longer than old versions are
+  /// kept, asked for ABORTED, and told its client that a commit which others had seen was undone.
   @Test
   void f8WhatMayHaveBeenCollectedIsNotCalledAborted() {
     Client client = h.begin();
@@ -430,7 +426,7 @@ class ProtocolScenariosTest {
         .containsExactly(key("b"));
   }
 
-  /** A client that knows of the end of one transaction does not hear of its locks in the next. */
+  /// A client that knows of the end of one transaction does not hear of its locks in the next.
   @Test
   void noWaitFailsForLivingHoldersOnly() {
     Client ended = h.begin();

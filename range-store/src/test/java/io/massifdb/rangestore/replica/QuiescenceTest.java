@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Transactions that have ended leave nothing behind, and those of dead gateways do not linger. */
+/// Transactions that have ended leave nothing behind, and those of dead gateways do not linger.
 class QuiescenceTest {
   private final ReplicaHarness harness = new ReplicaHarness();
 
@@ -74,7 +74,7 @@ class QuiescenceTest {
     assertThat(isIdle()).isTrue();
   }
 
-  /** Staged by a gateway that does not know it any more: nobody waits for the timeout. */
+  /// Staged by a gateway that does not know it any more: nobody waits for the timeout.
   @Test
   void theIntentOfAnEndedGatewayIsRecoveredAtOnce() {
     ReplicaHarness.Client dead = harness.begin();

@@ -51,9 +51,7 @@ class RecentWritesTest {
     assertThat(writes.isUnwrittenSince(key("k500"), at(40))).isFalse();
   }
 
-  /**
-   * A version that came by the resolution of an intent counts as one that was committed at once.
-   */
+  /// A version that came by the resolution of an intent counts as one that was committed at once.
   @Test
   void aResolvedIntentIsANewerVersion() {
     ReplicaHarness h = new ReplicaHarness();

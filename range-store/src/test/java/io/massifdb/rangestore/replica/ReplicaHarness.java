@@ -60,18 +60,16 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Replicas of two ranges, left of {@code m} and from it on, each in a group that applies at once;
- * an oracle that counts; and clients that send batches. Splits open more replicas. Node 2 has
- * replicas by name only: what it is asked is answered here.
- */
+/// Replicas of two ranges, left of `m` and from it on, each in a group that applies at once; an
+/// oracle that counts; and clients that send batches. Splits open more replicas. Node 2 has
+/// replicas by name only: what it is asked is answered here.
 final class ReplicaHarness implements ReplicaHost {
   volatile HistoryKeepers keepers = HistoryKeepers.NONE;
   static final Timestamp NEVER = Timestamp.MAX;
 
   final MemoryEngine engine = new MemoryEngine();
 
-  /** How many iterators the replicas have opened outside of snapshots. */
+  /// How many iterators the replicas have opened outside of snapshots.
   final AtomicLong iterators = new AtomicLong();
 
   final AdvancingClock clock = new AdvancingClock();
@@ -241,7 +239,7 @@ final class ReplicaHarness implements ReplicaHost {
     return new Client(draw());
   }
 
-  /** No record of an attempt at or below it is created any more in the key's range. */
+  /// No record of an attempt at or below it is created any more in the key's range.
   void raiseRecordThreshold(Key key, Timestamp threshold) {
     Replica replica = at(key);
     LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
@@ -258,7 +256,7 @@ final class ReplicaHarness implements ReplicaHost {
         .join();
   }
 
-  /** Commits one value in a transaction of its own. */
+  /// Commits one value in a transaction of its own.
   Timestamp write(String key, String value) {
     Client client = begin();
     Answer answer = client.onePhase(client.put(key, value));
@@ -343,7 +341,7 @@ final class ReplicaHarness implements ReplicaHost {
     groups.remove(right.id());
   }
 
-  /** One attempt of a transaction, as its coordinator would drive it. */
+  /// One attempt of a transaction, as its coordinator would drive it.
   final class Client {
     final TransactionId id;
     Timestamp s;
@@ -395,7 +393,7 @@ final class ReplicaHarness implements ReplicaHost {
       return new Request.Put(key(key), value.getBytes(UTF_8), ++sequence, readAt);
     }
 
-    /** The answer to the end of the batch. */
+    /// The answer to the end of the batch.
     Answer onePhase(Request... writes) {
       return onePhase(List.of(), false, writes);
     }
@@ -433,7 +431,7 @@ final class ReplicaHarness implements ReplicaHost {
     }
   }
 
-  /** Work on a thread of its own. */
+  /// Work on a thread of its own.
   static <T> CompletableFuture<T> async(java.util.function.Supplier<T> work) {
     CompletableFuture<T> done = new CompletableFuture<>();
     Thread.ofVirtual()
@@ -460,7 +458,7 @@ final class ReplicaHarness implements ReplicaHost {
     }
   }
 
-  /** Write programs of the tests: {@code +x} appends, {@code -} deletes, {@code !} fails. */
+  /// Write programs of the tests: `+x` appends, `-` deletes, `!` fails.
   private static final class TextPrograms implements ScanEvaluator {
     @Override
     public RowChange change(byte[] program, byte[] key, byte @Nullable [] value) {

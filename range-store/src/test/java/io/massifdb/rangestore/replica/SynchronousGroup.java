@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** A group of one that commits and applies at once, or holds proposals back when told to. */
+/// A group of one that commits and applies at once, or holds proposals back when told to.
 final class SynchronousGroup implements ReplicaGroup {
   private final ReentrantLock lock = new ReentrantLock();
   private final RangeId range;
@@ -51,12 +51,12 @@ final class SynchronousGroup implements ReplicaGroup {
     machine = stateMachine;
   }
 
-  /** The lease is lost and won again in the next term. */
+  /// The lease is lost and won again in the next term.
   void changeLease() {
     machine().leadershipChanged(term.incrementAndGet(), true);
   }
 
-  /** Another range took the state over: nothing applies any more. */
+  /// Another range took the state over: nothing applies any more.
   void end() {
     leads = false;
     machine = null;
@@ -66,12 +66,12 @@ final class SynchronousGroup implements ReplicaGroup {
     leads = false;
   }
 
-  /** Another one leads. */
+  /// Another one leads.
   void tellLost() {
     machine().leadershipChanged(term.get(), false);
   }
 
-  /** In the next term. */
+  /// In the next term.
   void winLease() {
     leads = true;
     changeLease();
@@ -86,7 +86,7 @@ final class SynchronousGroup implements ReplicaGroup {
     }
   }
 
-  /** Applies bytes as an entry of a term, as the log would. */
+  /// Applies bytes as an entry of a term, as the log would.
   ApplyResult applyEntry(long entryTerm, byte[] command) {
     lock.lock();
     try {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Small requests that meet large rows still have bounded answers and commands. */
+/// Small requests that meet large rows still have bounded answers and commands.
 class WideRowsTest {
   private final ReplicaHarness harness = new ReplicaHarness();
 

@@ -20,13 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** The leaseholder's part of transactions that write before they commit (F28 to F30). */
+/// The leaseholder's part of transactions that write before they commit (F28 to F30).
 class WriteThroughRulesTest {
   private static final KeySpan LEFT = new KeySpan(key("a"), key("m"));
 
   private final ReplicaHarness harness = new ReplicaHarness();
 
-  /** Lays three keys in two statements under a PENDING record. */
+  /// Lays three keys in two statements under a PENDING record.
   private ReplicaHarness.Client flushed() {
     ReplicaHarness.Client client = harness.begin();
     client.batch(new CommitForm.Prepare(), client.put("b", "b1"), client.put("c", "c1"));

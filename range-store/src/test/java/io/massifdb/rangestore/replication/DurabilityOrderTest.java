@@ -53,7 +53,7 @@ class DurabilityOrderTest {
     assertThat(order.durable(3)).isEmpty();
   }
 
-  /** A term heard of by a heartbeat brings no answer with it; the next one rests on it. */
+  /// A term heard of by a heartbeat brings no answer with it; the next one rests on it.
   @Test
   void aNewTermIsSyncedBeforeTheNextAnswer() {
     assertThat(order.add(write(new HardState(6, 0, 10), List.of())))

@@ -23,7 +23,7 @@ class PendingProposalsTest {
     assertThat(outcome).isCompletedWithValueMatching(ProposalOutcome.Applied.class::isInstance);
   }
 
-  /** A range that is merged applies nothing any more; its store stopped when a proposal waited. */
+  /// A range that is merged applies nothing any more; its store stopped when a proposal waited.
   @Test
   void nothingIsAppliedAfterAMerge() {
     PendingProposals.tell(proposed(), List.of());

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The transitions of a merge as pure values. */
+/// The transitions of a merge as pure values.
 class MergeChangeTest {
   private static final Timestamp FIRST = new Timestamp(10);
   private static final Timestamp SECOND = new Timestamp(20);
@@ -110,11 +110,9 @@ class MergeChangeTest {
     assertThat(new MergeChange.Freeze(new RangeId(3), SECOND).refusal(preparing)).isNotNull();
   }
 
-  /**
-   * Every order of every change, delivered any number of times, to both sides: the right side is
-   * part of the left one only while it is frozen for that attempt, and of a merge that was taken
-   * back to the end it is thawed.
-   */
+  /// Every order of every change, delivered any number of times, to both sides: the right side is
+  /// part of the left one only while it is frozen for that attempt, and of a merge that was taken
+  /// back to the end it is thawed.
   @Test
   void noOrderOfMessagesBreaksIt() {
     record Both(RangeState left, RangeState right, boolean thawed, Set<Timestamp> prepared) {}

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of {@code start} that say where a node listens and where others find it. */
+/// The options of `start` that say where a node listens and where others find it.
 final class AddressOptions {
   @Option(
       names = "--sql",
@@ -57,14 +57,14 @@ final class AddressOptions {
       description = "RPC addresses of all nodes that form the cluster, or of some that run")
   private List<String> join = List.of();
 
-  /** The addresses with their defaults filled in. */
+  /// The addresses with their defaults filled in.
   record Resolved(
       HostAndPort sql,
       HostAndPort rpc,
       HostAndPort http,
       List<HostAndPort> join,
       Advertised advertised) {
-    /** The first listening or joined address that is not on loopback, with its option. */
+    /// The first listening or joined address that is not on loopback, with its option.
     Optional<String> firstBeyondLoopback() {
       return Stream.concat(
               Stream.of(beyond("--sql", sql), beyond("--rpc", rpc), beyond("--http", http)),
@@ -88,9 +88,7 @@ final class AddressOptions {
     return !join.isEmpty();
   }
 
-  /**
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// @throws IllegalArgumentException with a message for the user
   Resolved resolve() {
     HostAndPort sqlAt = listening("sql", sql, advertiseSql, Hosts.SQL_PORT);
     HostAndPort rpcAt = listening("rpc", rpc, advertiseRpc, Hosts.RPC_PORT);

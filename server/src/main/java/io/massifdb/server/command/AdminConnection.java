@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options by which a command reaches a node, and the call. */
+/// The options by which a command reaches a node, and the call.
 final class AdminConnection {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
@@ -89,7 +89,7 @@ final class AdminConnection {
     return Hosts.parse(setting.origin(), setting.value(), defaultPort);
   }
 
-  /** Asks the node; a refusal or a lost connection is an exception with a clear message. */
+  /// Asks the node; a refusal or a lost connection is an exception with a clear message.
   ClusterReply call(ClusterRequest request, Duration timeout) throws InterruptedException {
     ClusterReply reply = ask(request, timeout);
     if (reply instanceof ClusterReply.Refused(String message)) {

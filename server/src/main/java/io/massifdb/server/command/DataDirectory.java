@@ -18,14 +18,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * The directory of {@code --data}, held by one process. The engine's own lock comes too late for
- * that: a node opens its engine only once it is in a cluster.
- */
+/// The directory of `--data`, held by one process. The engine's own lock comes too late for that: a
+/// node opens its engine only once it is in a cluster.
 final class DataDirectory implements AutoCloseable {
   private static final String LOCK = "node.lock";
 
-  /** Present if the last start had neither {@code --certs} nor {@code --join}. */
+  /// Present if the last start had neither `--certs` nor `--join`.
   private static final String SINGLE_NODE = "single-node";
 
   private static final String IDENTITY = "identity";
@@ -38,7 +36,7 @@ final class DataDirectory implements AutoCloseable {
     this.lock = lock;
   }
 
-  /** Creates it if it is absent. */
+  /// Creates it if it is absent.
   static DataDirectory lock(Path path) {
     requireWritable("data directory", path);
     if (!isMember(path) && isMember(path.resolve("node1"))) {
@@ -77,7 +75,7 @@ final class DataDirectory implements AutoCloseable {
             .formatted(path, pid.isEmpty() ? "" : " (process " + pid + ")"));
   }
 
-  /** Creates a directory that is absent, for its owner alone. */
+  /// Creates a directory that is absent, for its owner alone.
   static void requireWritable(String what, Path path) {
     try {
       if (!Files.isDirectory(path)) {
@@ -102,7 +100,7 @@ final class DataDirectory implements AutoCloseable {
     return Files.exists(path.resolve(IDENTITY));
   }
 
-  /** Whether a start that names no security option would open what was protected before. */
+  /// Whether a start that names no security option would open what was protected before.
   static boolean needsSecurityOption(Path path) {
     return isMember(path) && !Files.exists(path.resolve(SINGLE_NODE));
   }

@@ -26,13 +26,11 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/**
- * Writes the archive of {@code massif debug bundle}. One node passes on the parts of all others.
- */
+/// Writes the archive of `massif debug bundle`. One node passes on the parts of all others.
 final class DebugBundle {
   private static final Duration STATUS_CALL = Duration.ofSeconds(10);
 
-  /** Longer than the node waits for another. */
+  /// Longer than the node waits for another.
   private static final Duration NODE_CALL = Duration.ofSeconds(20);
 
   private final AdminConnection connection;
@@ -45,7 +43,7 @@ final class DebugBundle {
     this.zip = zip;
   }
 
-  /** Returns a sentence for each part that is missing. Leaves no file behind if it throws. */
+  /// Returns a sentence for each part that is missing. Leaves no file behind if it throws.
   static List<String> write(AdminConnection connection, Path file)
       throws IOException, InterruptedException {
     if (Files.exists(file)) {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code massif debug}: collects a bug report, or looks into the files of a stopped node. */
+/// `massif debug`: collects a bug report, or looks into the files of a stopped node.
 @Command(
     name = "debug",
     description = "Collect a bug report, or look into files of a node.",

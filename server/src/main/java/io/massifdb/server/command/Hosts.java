@@ -7,7 +7,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** Reads the addresses of options, and tells how a host relates to this machine. */
+/// Reads the addresses of options, and tells how a host relates to this machine.
 final class Hosts {
   static final String LOOPBACK = "127.0.0.1";
   static final int SQL_PORT = 7432;
@@ -16,7 +16,7 @@ final class Hosts {
 
   private Hosts() {}
 
-  /** Reads {@code HOST:PORT}, {@code HOST}, or a {@code PORT} of the loopback address. */
+  /// Reads `HOST:PORT`, `HOST`, or a `PORT` of the loopback address.
   static HostAndPort parse(String option, String text, int defaultPort) {
     String address = text.strip();
     if (address.matches("[0-9]+")) {
@@ -36,7 +36,7 @@ final class Hosts {
     return parsed;
   }
 
-  /** As {@code ::} or {@code ::1}; in {@code ::1:7532} the last part is a port. */
+  /// As `::` or `::1`; in `::1:7532` the last part is a port.
   private static boolean isBareIpv6(String address) {
     return address.matches("[0-9a-fA-F:]*::[0-9a-fA-F]*");
   }

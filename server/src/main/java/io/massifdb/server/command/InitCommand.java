@@ -22,12 +22,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/**
- * Initialises a cluster once. Run again it changes nothing.
- *
- * <p>It waits for the nodes with requests that change nothing, and shows a generated password
- * before the one request that sets it. So it can be interrupted at any point.
- */
+/// Initialises a cluster once. Run again it changes nothing.
+///
+/// It waits for the nodes with requests that change nothing, and shows a generated password before
+/// the one request that sets it. So it can be interrupted at any point.
 @Command(
     name = "init",
     description = {
@@ -116,7 +114,7 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns when all founders are there; true if the cluster is initialised already. */
+  /// Returns when all founders are there; true if the cluster is initialised already.
   private boolean awaitNodes() throws InterruptedException {
     try (SystemClock clock = new SystemClock()) {
       long began = clock.monotonicNanos();

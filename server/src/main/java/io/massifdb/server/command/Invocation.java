@@ -3,7 +3,7 @@ package io.massifdb.server.command;
 import java.util.Map;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The top command, which holds the environment that its subcommands read. */
+/// The top command, which holds the environment that its subcommands read.
 public interface Invocation {
   Map<String, String> environment();
 

@@ -23,9 +23,7 @@ final class LocalityOptions {
       description = "both at once, as region=eu,zone=eu-1a")
   private String locality = "";
 
-  /**
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// @throws IllegalArgumentException with a message for the user
   Locality resolve() {
     if (locality.isEmpty()) {
       StartCommand.checked("--region", () -> new Locality(region, ""));

@@ -17,7 +17,7 @@ import java.util.List;
 final class MaintenanceCalls {
   private static final Duration CALL = Duration.ofSeconds(60);
 
-  /** What a node of format version 4 answers to a request that it does not know. */
+  /// What a node of format version 4 answers to a request that it does not know.
   private static final String UNKNOWN_REQUEST = "empty cluster request";
 
   private MaintenanceCalls() {}

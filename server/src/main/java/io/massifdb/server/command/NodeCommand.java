@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code massif node status|list|drain|finalize|decommission|recommission}. */
+/// `massif node status|list|drain|finalize|decommission|recommission`.
 @Command(
     name = "node",
     description = "Nodes of the cluster.",
@@ -180,10 +180,8 @@ public final class NodeCommand {
     }
   }
 
-  /**
-   * Ranges that have a vote on the node and on every other live node. A learner does not count: one
-   * on the node is removed without a successor, and one elsewhere can become the successor.
-   */
+  /// Ranges that have a vote on the node and on every other live node. A learner does not count:
+  /// one on the node is removed without a successor, and one elsewhere can become the successor.
   static List<Long> stuck(NodeId leaver, StatusReport report) {
     List<NodeId> others =
         report.members().stream()

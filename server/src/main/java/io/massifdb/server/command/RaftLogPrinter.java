@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a Raft log, one line per segment and record. */
+/// Prints a Raft log, one line per segment and record.
 final class RaftLogPrinter implements LogInspection.Listener {
   private static final class Sum {
     private long records;
@@ -66,7 +66,7 @@ final class RaftLogPrinter implements LogInspection.Listener {
     }
   }
 
-  /** Prints the sums; false when there was no segment at all. */
+  /// Prints the sums; false when there was no segment at all.
   boolean end() {
     sums.forEach((id, sum) ->
         out.printf(

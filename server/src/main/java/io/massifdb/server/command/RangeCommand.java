@@ -16,13 +16,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code massif range list|check|move|transfer-lease}. */
+/// `massif range list|check|move|transfer-lease`.
 @Command(name = "range", description = "Ranges of the cluster.", mixinStandardHelpOptions = true)
 public final class RangeCommand {
   private static final Duration MOVE = Duration.ofMinutes(10);
   private static final Duration TRANSFER = Duration.ofSeconds(20);
 
-  /** Prints the ranges, one a line, in key order; learners with an asterisk. */
+  /// Prints the ranges, one a line, in key order; learners with an asterisk.
   @Command(name = "list", description = "List the ranges.", mixinStandardHelpOptions = true)
   int list(@Mixin AdminConnection connection) throws InterruptedException {
     List<RangeReport> ranges = NodeCommand.report(connection).ranges();

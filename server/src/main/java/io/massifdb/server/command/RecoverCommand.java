@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code massif node recover}: in one step on one machine, or in three on several. */
+/// `massif node recover`: in one step on one machine, or in three on several.
 @Command(
     name = "recover",
     description = {
@@ -63,7 +63,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  /** The plan of a run that was cut short, else a new one. */
+  /// The plan of a run that was cut short, else a new one.
   private static RecoveryPlan planFor(List<StoppedNode> nodes) throws IOException {
     List<Survey> surveys = new ArrayList<>();
     for (StoppedNode node : nodes) {
@@ -155,7 +155,7 @@ public final class RecoverCommand implements Callable<Integer> {
                 file + " is damaged, or was not written by massif node recover"));
   }
 
-  /** False if there is nothing to do. */
+  /// False if there is nothing to do.
   private boolean show(RecoveryPlan plan) {
     boolean needed = plan.ranges().changesSomething();
     out()

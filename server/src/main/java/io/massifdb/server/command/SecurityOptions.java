@@ -36,11 +36,9 @@ final class SecurityOptions {
     return certs != null;
   }
 
-  /**
-   * The certificates; null for a node without TLS.
-   *
-   * @throws IllegalArgumentException if the node must not start like this
-   */
+  /// The certificates; null for a node without TLS.
+  ///
+  /// @throws IllegalArgumentException if the node must not start like this
   @Nullable Certificates resolve(
       AddressOptions.Resolved addresses,
       Path data,

@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Runs one node until SIGTERM; prints {@code ready} when SQL is served. */
+/// Runs one node until SIGTERM; prints `ready` when SQL is served.
 @Command(
     name = "start",
     description = {
@@ -197,7 +197,7 @@ public final class StartCommand implements Callable<Integer> {
     }
   }
 
-  /** Returns once the node listens. */
+  /// Returns once the node listens.
   StartedNode start() {
     NodeConfiguration configuration = configuration();
     boolean fresh = !DataDirectory.isMember(configuration.data());
@@ -232,14 +232,14 @@ public final class StartCommand implements Callable<Integer> {
     }
   }
 
-  /** A secure node needs init for its password; --insecure with --rpc is the first of several. */
+  /// A secure node needs init for its password; --insecure with --rpc is the first of several.
   private boolean isAlone() {
     return !addresses.joins()
         && !security.hasCertificates()
         && !(security.saysInsecure() && addresses.namesRpc());
   }
 
-  /** From the command line, the environment and the file. A mistake in them is a usage error. */
+  /// From the command line, the environment and the file. A mistake in them is a usage error.
   NodeConfiguration configuration() {
     try {
       CommandSpec command = commandLine().getCommandSpec();

@@ -3,7 +3,7 @@ package io.massifdb.server.command;
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.process.NodeProcess;
 
-/** A node that listens, with the lock on its directory. */
+/// A node that listens, with the lock on its directory.
 record StartedNode(NodeProcess process, DataDirectory directory) implements AutoCloseable {
   static StartedNode start(NodeConfiguration configuration) {
     DataDirectory directory = DataDirectory.lock(configuration.data());
@@ -26,7 +26,7 @@ record StartedNode(NodeProcess process, DataDirectory directory) implements Auto
     }
   }
 
-  /** At SIGTERM. */
+  /// At SIGTERM.
   void shutDown() {
     process.shutDown();
     directory.close();

@@ -32,18 +32,16 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The data directory of a surviving node, locked. All work is done on a copy of its engine and its
- * Raft log, and a recovery puts that in their place:
- *
- * <pre>
- * recovery/            the copy; deleted at any time while it has no file READY
- * recovery.plan        a recovery has begun: the node does not start
- * recovery/READY       the copy is rewritten, and is moved into place
- * before-recovery.ID/  what it replaced and any damaged engines, for the operator to delete
- * identity             has the new cluster id: done
- * </pre>
- */
+/// The data directory of a surviving node, locked. All work is done on a copy of its engine and its
+/// Raft log, and a recovery puts that in their place:
+///
+/// ```
+/// recovery/            the copy; deleted at any time while it has no file READY
+/// recovery.plan        a recovery has begun: the node does not start
+/// recovery/READY       the copy is rewritten, and is moved into place
+/// before-recovery.ID/  what it replaced and any damaged engines, for the operator to delete
+/// identity             has the new cluster id: done
+/// ```
 final class StoppedNode implements AutoCloseable {
   private static final String PLAN = "recovery.plan";
   private static final String ENGINE = "engine";
@@ -77,7 +75,7 @@ final class StoppedNode implements AutoCloseable {
     return new IdentityFile(disk).read().orElseThrow();
   }
 
-  /** Changes nothing. */
+  /// Changes nothing.
   Survey survey() throws IOException {
     if (hasPlan(data)) {
       throw new IllegalStateException(
@@ -121,7 +119,7 @@ final class StoppedNode implements AutoCloseable {
     return identity().clusterId().equals(plan.newClusterId());
   }
 
-  /** Rewrites the copy, and then binds the directory to the plan. May be repeated. */
+  /// Rewrites the copy, and then binds the directory to the plan. May be repeated.
   void prepare(RecoveryPlan plan) throws IOException {
     if (hasPlan(data) && !Arrays.equals(Files.readAllBytes(planFile()), plan.file())) {
       throw new IllegalStateException(
@@ -153,7 +151,7 @@ final class StoppedNode implements AutoCloseable {
     return true;
   }
 
-  /** After {@link #prepare}. May be repeated. */
+  /// After [#prepare]. May be repeated.
   void apply(RecoveryPlan plan, String report) throws IOException {
     if (hasApplied(plan)) {
       return;
@@ -182,7 +180,7 @@ final class StoppedNode implements AutoCloseable {
     new IdentityFile(disk).write(new Identity(plan.newClusterId(), old.self(), old.founders()));
   }
 
-  /** After {@link #apply}: the node may start. */
+  /// After [#apply]: the node may start.
   void finish() throws IOException {
     Folders.delete(copy);
     Files.deleteIfExists(planFile());

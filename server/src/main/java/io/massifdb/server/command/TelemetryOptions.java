@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of {@code start} for the log and for traces. */
+/// The options of `start` for the log and for traces.
 final class TelemetryOptions {
   @Option(
       names = "--log-level",
@@ -79,7 +79,7 @@ final class TelemetryOptions {
         TraceSettings.of(endpoint, ratio(), environment, warn));
   }
 
-  /** As in PostgreSQL, a number without a unit means milliseconds. */
+  /// As in PostgreSQL, a number without a unit means milliseconds.
   private long slowMillis() {
     String text = slow.strip();
     if (text.equals("-1")) {

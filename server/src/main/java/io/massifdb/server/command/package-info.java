@@ -1,7 +1,4 @@
-/**
- * The subcommands of {@code massif} that run or administer nodes: start, init, cert, node, range,
- * debug.
- */
+/// The subcommands of `massif` that run or administer nodes: start, init, cert, node, range, debug.
 @NullMarked
 package io.massifdb.server.command;
 

@@ -14,25 +14,23 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How one node of production runs. It opens no listener for an empty address.
- *
- * @param data its directory; created if absent
- * @param sql {@code host:port} for SQL clients; port 0 takes a free one
- * @param rpc {@code host:port} for other nodes
- * @param http {@code host:port} for health, metrics and the page
- * @param join RPC addresses of the founders-to-be; empty for a cluster of this node alone
- * @param trust accept any user without password
- * @param certificates null for plain text
- * @param rangeSplitBytes a range above this size is split
- * @param gcTtl how long versions stay readable that are not the newest any more
- * @param deadAfter a node that is silent for so long is replaced
- * @param leases what leaseholders assume of clocks
- * @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
- * @param memory this node's share of the memory of its process
- * @param advertised the addresses that the node registers
- * @param backups where SQL may keep backups on this node's file system
- */
+/// How one node of production runs. It opens no listener for an empty address.
+///
+/// @param data its directory; created if absent
+/// @param sql `host:port` for SQL clients; port 0 takes a free one
+/// @param rpc `host:port` for other nodes
+/// @param http `host:port` for health, metrics and the page
+/// @param join RPC addresses of the founders-to-be; empty for a cluster of this node alone
+/// @param trust accept any user without password
+/// @param certificates null for plain text
+/// @param rangeSplitBytes a range above this size is split
+/// @param gcTtl how long versions stay readable that are not the newest any more
+/// @param deadAfter a node that is silent for so long is replaced
+/// @param leases what leaseholders assume of clocks
+/// @param acceptsClock the wall clock is right, though it be far beyond the last timestamp
+/// @param memory this node's share of the memory of its process
+/// @param advertised the addresses that the node registers
+/// @param backups where SQL may keep backups on this node's file system
 public record NodeConfiguration(
     Path data,
     String sql,

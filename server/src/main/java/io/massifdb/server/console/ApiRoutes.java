@@ -34,11 +34,9 @@ final class ApiRoutes {
   private final Node node;
   private final Shared shared;
 
-  /**
-   * What all requests share.
-   *
-   * @param sqlTurns limits the SQL sessions, which count against no other limit
-   */
+  /// What all requests share.
+  ///
+  /// @param sqlTurns limits the SQL sessions, which count against no other limit
   record Shared(
       ClusterWatch watch, AuditLog audit, Semaphore sqlTurns, @Nullable DemoControls demo) {}
 
@@ -49,7 +47,7 @@ final class ApiRoutes {
     this.shared = shared;
   }
 
-  /** Throws {@link Refusal} or {@link SqlException}. */
+  /// Throws [Refusal] or [SqlException].
   Object answer() {
     return request.isPost() ? post() : get();
   }
@@ -142,7 +140,7 @@ final class ApiRoutes {
     return viewer.databases(node.catalog().latest());
   }
 
-  /** For views that show the whole cluster from any database. */
+  /// For views that show the whole cluster from any database.
   private Object sql(Function<SqlAnswers, Object> question) {
     List<String> open = databases();
     if (open.isEmpty()) {

@@ -21,10 +21,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The HTTP routes of one node. Where SQL needs a password, every route but health, metrics and the
- * static files needs TLS and the login of a role. Thread-safe.
- */
+/// The HTTP routes of one node. Where SQL needs a password, every route but health, metrics and the
+/// static files needs TLS and the login of a role. Thread-safe.
 public final class Console implements AutoCloseable {
   private static final int SQL_SESSIONS_MAX = 8;
   private static final String DEFAULT_DATABASE = "massif";
@@ -43,13 +41,13 @@ public final class Console implements AutoCloseable {
   private volatile NodeFailure failure = new NodeFailure();
   private boolean closed;
 
-  /** What there is to see once the node is a running member, and who may see it. */
+  /// What there is to see once the node is a running member, and who may see it.
   public record View(NodeDescriptor self, Node node, Logins logins, AuditLog audit) {}
 
-  /** The login is null where none is needed. */
+  /// The login is null where none is needed.
   private record Running(View view, @Nullable HttpLogin login, ClusterWatch watch) {}
 
-  /** The answer to {@code /api/session}; {@code user} is null for somebody who must log in. */
+  /// The answer to `/api/session`; `user` is null for somebody who must log in.
   record Standing(
       boolean secure,
       @Nullable String user,
@@ -59,13 +57,11 @@ public final class Console implements AutoCloseable {
       @Nullable Integer node,
       String version) {}
 
-  /**
-   * Binds the port.
-   *
-   * @param listen {@code host:port}; port 0 takes a free one; empty for no listener
-   * @param tls null for plain HTTP
-   * @param trust SQL needs no passwords; without TLS the console then needs none either
-   */
+  /// Binds the port.
+  ///
+  /// @param listen `host:port`; port 0 takes a free one; empty for no listener
+  /// @param tls null for plain HTTP
+  /// @param trust SQL needs no passwords; without TLS the console then needs none either
   public Console(String listen, @Nullable SslContext tls, boolean trust, Metrics metrics) {
     this.metrics = metrics;
     this.secure = tls != null || !trust;
@@ -94,12 +90,12 @@ public final class Console implements AutoCloseable {
     }
   }
 
-  /** From now on {@code /health} answers 503 while {@code reason} gives one. It must not block. */
+  /// From now on `/health` answers 503 while `reason` gives one. It must not block.
   public void watch(Supplier<Optional<String>> reason) {
     trouble = reason;
   }
 
-  /** Adds the routes of {@code massif demo}. */
+  /// Adds the routes of `massif demo`.
   public void offer(DemoControls controls) {
     demo = controls;
   }
@@ -123,7 +119,7 @@ public final class Console implements AutoCloseable {
     return controls == null ? Objects.requireNonNull(running).view().node() : controls.viewpoint();
   }
 
-  /** Makes the liveness probe fail when the node has. */
+  /// Makes the liveness probe fail when the node has.
   public void watchFailure(NodeFailure ofNode) {
     failure = ofNode;
   }
@@ -242,7 +238,7 @@ public final class Console implements AutoCloseable {
             Version.NUMBER));
   }
 
-  /** Every healthy node will do for a database that has no home. */
+  /// Every healthy node will do for a database that has no home.
   private Response home(Request request, @Nullable View view) {
     if (view != null && trouble.get().isEmpty()) {
       NodeId home =

@@ -4,12 +4,12 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Keeps pages of other sites, open in an operator's browser, from using the console. */
+/// Keeps pages of other sites, open in an operator's browser, from using the console.
 final class CrossSiteGuard {
   /// A cross-site request with this header needs a CORS preflight, which is never granted.
   private static final String HEADER = "X-Massif-Console";
 
-  /** Addresses, and names that nobody can register: those without a dot and below localhost. */
+  /// Addresses, and names that nobody can register: those without a dot and below localhost.
   private static final Pattern UNREGISTERED =
       Pattern.compile("[\\d.]+|\\[[\\w:.%]+]|[\\w-]*|[\\w.-]+\\.localhost");
 
@@ -21,10 +21,8 @@ final class CrossSiteGuard {
     }
   }
 
-  /**
-   * Without TLS, a site can point its own name at this node and then counts as the console's origin
-   * (DNS rebinding). Its requests carry that name.
-   */
+  /// Without TLS, a site can point its own name at this node and then counts as the console's
+  /// origin (DNS rebinding). Its requests carry that name.
   static void requireOwnHost(Request request, String advertised) {
     String host = request.header("Host").replaceFirst(":\\d*$", "").toLowerCase(Locale.ROOT);
     if (!UNREGISTERED.matcher(host).matches()

@@ -2,12 +2,10 @@ package io.massifdb.server.console;
 
 import io.massifdb.server.node.Node;
 
-/**
- * What the console can do in {@code massif demo}, and nowhere else. An action that makes no sense
- * at the moment throws {@link IllegalStateException} with a reason for people.
- */
+/// What the console can do in `massif demo`, and nowhere else. An action that makes no sense at the
+/// moment throws [IllegalStateException] with a reason for people.
 public interface DemoControls {
-  /** What can be done to a node. {@code RESTORE} undoes each of the others. */
+  /// What can be done to a node. `RESTORE` undoes each of the others.
   enum NodeAction {
     KILL,
     PAUSE,
@@ -21,11 +19,11 @@ public interface DemoControls {
 
   int nodes();
 
-  /** Nodes are numbered from 1. */
+  /// Nodes are numbered from 1.
   void act(int node, NodeAction action);
 
   void runBank(boolean running);
 
-  /** A record that becomes the answer to {@code /api/demo}. */
+  /// A record that becomes the answer to `/api/demo`.
   Record state();
 }

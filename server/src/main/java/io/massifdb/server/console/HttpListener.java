@@ -53,10 +53,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Serves HTTP, and with a certificate HTTPS on the same port. A connection carries one request.
- * Connections are limited in number and age, so silent clients cannot use up the node's sockets.
- */
+/// Serves HTTP, and with a certificate HTTPS on the same port. A connection carries one request.
+/// Connections are limited in number and age, so silent clients cannot use up the node's sockets.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty reports in exceptionCaught and in closing
 final class HttpListener implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
@@ -75,7 +73,7 @@ final class HttpListener implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(
           1, new DefaultThreadFactory("http", true), NioIoHandler.newFactory());
 
-  /** Platform threads answer while the virtual ones are stuck; virtual ones take the overflow. */
+  /// Platform threads answer while the virtual ones are stuck; virtual ones take the overflow.
   private final ExecutorService executor =
       new ThreadPoolExecutor(
           0,
@@ -86,12 +84,12 @@ final class HttpListener implements AutoCloseable {
           Thread.ofPlatform().daemon().name("http-request-", 1).factory(),
           (request, _) -> Thread.startVirtualThread(request));
 
-  /** Oldest first. Confined to the loop. */
+  /// Oldest first. Confined to the loop.
   private final SequencedSet<Channel> connections = new LinkedHashSet<>();
 
   private final Channel listener;
 
-  /** Binds the port. {@code routes} may block. */
+  /// Binds the port. `routes` may block.
   HttpListener(String listen, @Nullable SslContext tls, Function<Request, Response> routes) {
     this.routes = routes;
     ChannelFuture bound =
@@ -122,7 +120,7 @@ final class HttpListener implements AutoCloseable {
     this.listener = bound.channel();
   }
 
-  /** The oldest connection makes room, so that a health probe always gets in. */
+  /// The oldest connection makes room, so that a health probe always gets in.
   private void limit(Channel channel) {
     if (connections.size() >= CONNECTIONS_MAX) {
       connections.removeFirst().close();
@@ -151,7 +149,7 @@ final class HttpListener implements AutoCloseable {
     executor.shutdownNow();
   }
 
-  /** Reads one request, answers and closes. */
+  /// Reads one request, answers and closes.
   private final class Exchange extends SimpleChannelInboundHandler<HttpObject> {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private @Nullable HttpRequest head;
@@ -223,7 +221,7 @@ final class HttpListener implements AutoCloseable {
     }
   }
 
-  /** The codec leaves out the body of an answer to HEAD. */
+  /// The codec leaves out the body of an answer to HEAD.
   private static void send(ChannelHandlerContext context, Response response) {
     FullHttpResponse message =
         new DefaultFullHttpResponse(

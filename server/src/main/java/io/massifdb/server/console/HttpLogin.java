@@ -33,22 +33,20 @@ final class HttpLogin {
   private final String cookie;
   private final SecureRandom random = new SecureRandom();
 
-  /** The roles as they were when they logged in, by token. */
+  /// The roles as they were when they logged in, by token.
   private final Cache<String, RoleDescriptor> sessions =
       Caffeine.newBuilder().maximumSize(SESSIONS_MAX).expireAfterWrite(LIFETIME).build();
 
-  /** A login, and the value of the {@code Set-Cookie} header that keeps it. */
+  /// A login, and the value of the `Set-Cookie` header that keeps it.
   record Opened(Viewer viewer, String cookie) {}
 
-  /**
-   * @param node part of the cookie's name, since nodes on one host share their cookies
-   */
+  /// @param node part of the cookie's name, since nodes on one host share their cookies
   HttpLogin(Logins logins, int node) {
     this.logins = logins;
     this.cookie = "__Host-massif-" + node;
   }
 
-  /** The answer to a request in plain text. It never asks for a password, and reads none. */
+  /// The answer to a request in plain text. It never asks for a password, and reads none.
   static Response redirectToTls(Request request) {
     Response response = Response.text(403, "this route needs HTTPS, on the same port");
     String host = request.header("Host");
@@ -60,7 +58,7 @@ final class HttpLogin {
     return response.withStatus(307).withHeader("Location", "https://" + host + request.path());
   }
 
-  /** Asks for a password. A browser is not asked, or its dialog would cover the login form. */
+  /// Asks for a password. A browser is not asked, or its dialog would cover the login form.
   static Response challenge(Request request, Response body) {
     boolean browser =
         !request.header("Sec-Fetch-Mode").isEmpty()
@@ -71,7 +69,7 @@ final class HttpLogin {
         : response.withHeader("WWW-Authenticate", "Basic realm=\"MassifDB\", charset=\"UTF-8\"");
   }
 
-  /** May block. */
+  /// May block.
   Optional<Viewer> viewer(Request request) {
     return token(request)
         .map(sessions::getIfPresent)
@@ -80,7 +78,7 @@ final class HttpLogin {
         .map(HttpLogin::viewerOf);
   }
 
-  /** Throws {@link SqlException} if the role may not log in. May block. */
+  /// Throws [SqlException] if the role may not log in. May block.
   Opened logIn(Request request) {
     RoleDescriptor role =
         logins.checkPassword(request.text("user"), request.text("password"), request.client());
@@ -92,7 +90,7 @@ final class HttpLogin {
     return new Opened(viewerOf(role), cookie + "=" + token + ATTRIBUTES);
   }
 
-  /** Returns the value of the {@code Set-Cookie} header that removes the cookie. */
+  /// Returns the value of the `Set-Cookie` header that removes the cookie.
   String logOut(Request request) {
     token(request).ifPresent(sessions::invalidate);
     return cookie + "=; Max-Age=0" + ATTRIBUTES;

@@ -6,12 +6,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.jspecify.annotations.Nullable;
 
-/** Records, maps and lists as JSON answers. The library is loaded with the first of them. */
+/// Records, maps and lists as JSON answers. The library is loaded with the first of them.
 final class Json {
   private static final ObjectMapper MAPPER =
       new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
-  /** The body of every refusal. */
+  /// The body of every refusal.
   record Failure(String error, @Nullable String sqlstate) {}
 
   private Json() {}

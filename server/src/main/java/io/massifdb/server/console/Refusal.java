@@ -1,6 +1,6 @@
 package io.massifdb.server.console;
 
-/** A request to {@code /api} that is not carried out, with its HTTP status and a reason. */
+/// A request to `/api` that is not carried out, with its HTTP status and a reason.
 final class Refusal extends RuntimeException {
   private final int status;
 

@@ -6,11 +6,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An HTTP request.
- *
- * @param parameters of the form in the body of a POST, else of the query string
- */
+/// An HTTP request.
+///
+/// @param parameters of the form in the body of a POST, else of the query string
 record Request(
     String method,
     String path,
@@ -18,7 +16,7 @@ record Request(
     HttpHeaders headers,
     boolean encrypted,
     InetSocketAddress client) {
-  /** Empty if it is absent. */
+  /// Empty if it is absent.
   String header(String name) {
     return headers.get(name, "");
   }
@@ -56,7 +54,7 @@ record Request(
     return optional(name) == null ? otherwise : number(name, min, max);
   }
 
-  /** Leaves out the credentials. */
+  /// Leaves out the credentials.
   @Override
   public String toString() {
     return method + " " + path;

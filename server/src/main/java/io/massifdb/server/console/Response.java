@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An HTTP response. */
+/// An HTTP response.
 @SuppressWarnings("ArrayRecordComponent") // Never compared or changed
 record Response(int status, String type, byte[] body, Map<String, String> headers) {
   static final String JSON = "application/json";

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The console's pages, from the jar. They hold no data, so they need no login. */
+/// The console's pages, from the jar. They hold no data, so they need no login.
 final class StaticFiles {
   private static final String PREFIX = "/console/";
   private static final String ICON = "/favicon.ico";

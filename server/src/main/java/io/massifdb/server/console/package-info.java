@@ -1,8 +1,5 @@
-/**
- * The HTTP port of a node: {@code /health}, {@code /metrics} in Prometheus text, and the console.
- * {@code StaticFiles} serves its pages, {@code ApiRoutes} its JSON, and {@code HttpLogin} decides
- * who may ask.
- */
+/// The HTTP port of a node: `/health`, `/metrics` in Prometheus text, and the console.
+/// `StaticFiles` serves its pages, `ApiRoutes` its JSON, and `HttpLogin` decides who may ask.
 @NullMarked
 package io.massifdb.server.console;
 

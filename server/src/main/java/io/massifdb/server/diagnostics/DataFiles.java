@@ -10,7 +10,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Lists the files of a data directory with their sizes; it opens none. */
+/// Lists the files of a data directory with their sizes; it opens none.
 final class DataFiles {
   private DataFiles() {}
 

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One node's part of a debug bundle. It asks no other node and no range, so it needs no quorum. */
+/// One node's part of a debug bundle. It asks no other node and no range, so it needs no quorum.
 public final class NodeDiagnostics {
-  /** All files together must fit one message. */
+  /// All files together must fit one message.
   private static final int FILE_CHARS_MAX = 8 << 20;
 
   private interface Source {
@@ -33,9 +33,7 @@ public final class NodeDiagnostics {
   private final Metrics metrics;
   private final Supplier<@Nullable Node> member;
 
-  /**
-   * @param member gives null until the node belongs to a cluster
-   */
+  /// @param member gives null until the node belongs to a cluster
   public NodeDiagnostics(
       NodeConfiguration configuration, Metrics metrics, Supplier<@Nullable Node> member) {
     this.configuration = configuration;

@@ -9,11 +9,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The stacks of this process. */
+/// The stacks of this process.
 final class ThreadDump {
   private ThreadDump() {}
 
-  /** The text may be longer than {@code bytesMax} by one byte, if it is cut. */
+  /// The text may be longer than `bytesMax` by one byte, if it is cut.
   static String take(int bytesMax) {
     try {
       return ofAllThreads(bytesMax);
@@ -23,7 +23,7 @@ final class ThreadDump {
     }
   }
 
-  /** Sessions and requests are virtual threads, which the JDK dumps only to a file. */
+  /// Sessions and requests are virtual threads, which the JDK dumps only to a file.
   private static String ofAllThreads(int bytesMax) throws IOException {
     Path folder = Files.createTempDirectory("massif-threads-").toAbsolutePath();
     Path file = folder.resolve("threads.txt");

@@ -10,10 +10,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One direction of an in-process connection: a bounded queue of bytes. As with a socket, an
- * interrupt does not end a wait. Thread-safe.
- */
+/// One direction of an in-process connection: a bounded queue of bytes. As with a socket, an
+/// interrupt does not end a wait. Thread-safe.
 final class BytePipe {
   private final int capacity;
   private final ReentrantLock lock = new ReentrantLock();
@@ -22,7 +20,7 @@ final class BytePipe {
   private int size;
   private boolean closed;
 
-  /** The last chunk that is added may exceed {@code capacity}. */
+  /// The last chunk that is added may exceed `capacity`.
   BytePipe(int capacity) {
     this.capacity = capacity;
   }
@@ -40,7 +38,7 @@ final class BytePipe {
     return size() >= capacity;
   }
 
-  /** Never waits. A closed pipe drops the chunk. */
+  /// Never waits. A closed pipe drops the chunk.
   void add(ByteBuffer chunk) {
     lock.lock();
     try {
@@ -82,11 +80,9 @@ final class BytePipe {
     }
   }
 
-  /**
-   * Waits for at least one byte; returns -1 when the pipe is closed and empty.
-   *
-   * @param timeoutMillis 0 for no limit
-   */
+  /// Waits for at least one byte; returns -1 when the pipe is closed and empty.
+  ///
+  /// @param timeoutMillis 0 for no limit
   int read(byte[] into, int offset, int length, int timeoutMillis) throws SocketTimeoutException {
     lock.lock();
     try {
@@ -132,7 +128,7 @@ final class BytePipe {
     }
   }
 
-  /** Ends all waits. What the pipe holds can still be read. */
+  /// Ends all waits. What the pipe holds can still be read.
   void close() {
     lock.lock();
     try {

@@ -7,15 +7,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The folder of a cluster that runs in one process: {@code node1}, {@code node2}, ... and the file
- * {@code rpc-addresses} with a line for each node.
- */
+/// The folder of a cluster that runs in one process: `node1`, `node2`, ... and the file
+/// `rpc-addresses` with a line for each node.
 record ClusterFolder(Path root) {
-  /** The line of a node that has no RPC listener. */
+  /// The line of a node that has no RPC listener.
   static final String NO_ADDRESS = "127.0.0.1:0";
 
-  /** Counted from 1. */
+  /// Counted from 1.
   Path node(int number) {
     return root.resolve("node" + number);
   }
@@ -24,7 +22,7 @@ record ClusterFolder(Path root) {
     return root.resolve("rpc-addresses");
   }
 
-  /** Empty if no cluster was ever started here. */
+  /// Empty if no cluster was ever started here.
   List<String> addresses() throws IOException {
     if (!Files.exists(file()) && Files.exists(root.resolve("identity"))) {
       throw new IllegalArgumentException(
@@ -37,10 +35,8 @@ record ClusterFolder(Path root) {
     return Files.readAllLines(file());
   }
 
-  /**
-   * Refuses to start another number of nodes than the folder has, or to connect them otherwise:
-   * nodes remember each other's addresses.
-   */
+  /// Refuses to start another number of nodes than the folder has, or to connect them otherwise:
+  /// nodes remember each other's addresses.
   void requireFit(List<String> addresses, int count, boolean listening) {
     if (addresses.size() != count) {
       throw new IllegalArgumentException(
@@ -60,7 +56,7 @@ record ClusterFolder(Path root) {
     protect();
   }
 
-  /** A root that also holds the application's files is left alone; each node protects its own. */
+  /// A root that also holds the application's files is left alone; each node protects its own.
   private void protect() throws IOException {
     try (Stream<Path> entries = Files.list(root)) {
       if (entries.allMatch(

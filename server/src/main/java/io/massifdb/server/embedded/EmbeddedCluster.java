@@ -28,10 +28,8 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Several nodes in one process on the loopback address, initialised and ready when {@link #start}
- * returns. Without a directory nothing is kept.
- */
+/// Several nodes in one process on the loopback address, initialised and ready when [#start]
+/// returns. Without a directory nothing is kept.
 public final class EmbeddedCluster implements AutoCloseable {
   private final List<NodeProcess> nodes;
   private final @Nullable Path temporary;
@@ -41,13 +39,11 @@ public final class EmbeddedCluster implements AutoCloseable {
     this.temporary = temporary;
   }
 
-  /**
-   * Starts or restarts a cluster.
-   *
-   * @param sqlPort of the first node, the next one has the next; 0 takes free ones; {@code
-   *     httpPort} likewise
-   * @param data null for a directory that is deleted in the end
-   */
+  /// Starts or restarts a cluster.
+  ///
+  /// @param sqlPort of the first node, the next one has the next; 0 takes free ones; `httpPort`
+  ///   likewise
+  /// @param data null for a directory that is deleted in the end
   public static EmbeddedCluster start(int count, int sqlPort, int httpPort, @Nullable Path data) {
     return start(count, sqlPort, httpPort, data, ProcessMemory.ofThisProcess());
   }
@@ -64,10 +60,8 @@ public final class EmbeddedCluster implements AutoCloseable {
         (_, node) -> NodeProcess.start(node));
   }
 
-  /**
-   * @param localities one for each node
-   * @param starter is given a node's place, counted from 0, and its configuration
-   */
+  /// @param localities one for each node
+  /// @param starter is given a node's place, counted from 0, and its configuration
   static EmbeddedCluster start(
       List<Locality> localities,
       int sqlPort,
@@ -147,7 +141,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
-  /** A cluster that is started again has to find itself under the addresses of its first start. */
+  /// A cluster that is started again has to find itself under the addresses of its first start.
   private static List<String> rpcAddresses(int count, ClusterFolder folder) {
     try {
       List<String> addresses = folder.addresses();
@@ -170,7 +164,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     nodes.set(place, restarted);
   }
 
-  /** The SQL port of a node, counted from 0. */
+  /// The SQL port of a node, counted from 0.
   public int sqlPort(int node) {
     return HostAndPort.parse(nodes.get(node).sqlAddress()).port();
   }

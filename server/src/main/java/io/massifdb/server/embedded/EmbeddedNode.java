@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// One run of a node inside an application, from its start until it is killed or closed. It
-/// corresponds to [io.massifdb.server.process.NodeProcess], but uses an [InProcessNetwork] and is given its
-/// identity. Thread-safe.
+/// corresponds to [io.massifdb.server.process.NodeProcess], but uses an [InProcessNetwork] and is
+/// given its identity. Thread-safe.
 final class EmbeddedNode {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedNode.class);
   private static final Duration RETRY = Duration.ofMillis(10);
@@ -49,7 +49,7 @@ final class EmbeddedNode {
   private final Set<InProcessChannel> clients = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
 
-  /** What to close, the last opened first. */
+  /// What to close, the last opened first.
   private final Deque<Runnable> opened = new ArrayDeque<>();
 
   private final Transport transport;
@@ -57,13 +57,13 @@ final class EmbeddedNode {
   private final Node node;
   private final Runnable beginServing;
 
-  /** It has loaded the catalog, without which no login finds its database. */
+  /// It has loaded the catalog, without which no login finds its database.
   private boolean ready;
 
   private boolean paused;
   private boolean stopped;
 
-  /** Opens the node; nothing runs before {@link Node#start}. */
+  /// Opens the node; nothing runs before [Node#start].
   EmbeddedNode(
       Identity identity,
       NodeDescriptor self,
@@ -131,7 +131,7 @@ final class EmbeddedNode {
     return node;
   }
 
-  /** Repeats a step on threads of the node until it succeeds, or the node's store fails. */
+  /// Repeats a step on threads of the node until it succeeds, or the node's store fails.
   void repeat(OperationDeadline patience, Runnable step) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     attempt(step, done);
@@ -158,12 +158,12 @@ final class EmbeddedNode {
         });
   }
 
-  /** Returns when the node has reached the system range, the oracle and the catalog. */
+  /// Returns when the node has reached the system range, the oracle and the catalog.
   void awaitServing(OperationDeadline patience) {
     repeat(patience, this::catchUp);
   }
 
-  /** For a node that cannot reach the others yet: it takes clients as soon as it can. */
+  /// For a node that cannot reach the others yet: it takes clients as soon as it can.
   void serveLater() {
     attempt(this::catchUp, new CompletableFuture<>());
   }
@@ -180,7 +180,7 @@ final class EmbeddedNode {
     }
   }
 
-  /** Ends all sessions, those of the SQL listener too, and waits for that. */
+  /// Ends all sessions, those of the SQL listener too, and waits for that.
   void endSessions(Duration limit) {
     sql.terminateAll(limit);
     if (sql.connections() > 0) {
@@ -210,7 +210,7 @@ final class EmbeddedNode {
     return stopped;
   }
 
-  /** Holds back the bytes from and to its clients, or lets them go. */
+  /// Holds back the bytes from and to its clients, or lets them go.
   synchronized void holdClients(boolean hold) {
     paused = hold;
     clients.forEach(client -> client.hold(hold));
@@ -220,10 +220,8 @@ final class EmbeddedNode {
     clients.forEach(InProcessChannel::sever);
   }
 
-  /**
-   * Clients and peers lose the node at once; what it does while it stops reaches neither. Its
-   * storage is left as after a crash of the process.
-   */
+  /// Clients and peers lose the node at once; what it does while it stops reaches neither. Its
+  /// storage is left as after a crash of the process.
   void kill() {
     synchronized (this) {
       if (stopped) {
@@ -239,7 +237,7 @@ final class EmbeddedNode {
     scheduler.interruptAll();
   }
 
-  /** Lets sessions end while the cluster still runs, before {@link #kill}. */
+  /// Lets sessions end while the cluster still runs, before [#kill].
   void closeSessions() {
     dropClients();
     sql.close();

@@ -32,14 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Found by the driver through the service loader: makes an {@link InProcessCluster} of a URL. It
- * listens on no port unless the properties ask for one.
- */
+/// Found by the driver through the service loader: makes an [InProcessCluster] of a URL. It listens
+/// on no port unless the properties ask for one.
 public final class EmbeddedNodes implements EmbeddedServerProvider {
   private static final String NODES = "massif.nodes";
 
-  /** The data of a {@code mem:} node leaves the heap at this size, or earlier on a small heap. */
+  /// The data of a `mem:` node leaves the heap at this size, or earlier on a small heap.
   private static final long ON_HEAP_BYTES_MAX = 64L << 20;
 
   @Override
@@ -103,11 +101,12 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     return () -> ProcessMemory.ofThisProcess().sharedWithApplication(count).engine();
   }
 
-  /** All nodes are founders and are known beforehand, so they need no protocol to meet. */
+  /// All nodes are founders and are known beforehand, so they need no protocol to meet.
   private static EmbeddedServer start(
       List<NodeStorage> storages, Properties properties, @Nullable String isolation) {
     int count = storages.size();
-    List<Locality> places = Locality.parseRoundRobin(properties.getProperty("massif.localities", ""), count);
+    List<Locality> places =
+        Locality.parseRoundRobin(properties.getProperty("massif.localities", ""), count);
     List<NodeDescriptor> members =
         IntStream.rangeClosed(1, count)
             .mapToObj(number -> describe(number, properties).in(places.get(number - 1)))
@@ -148,7 +147,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
         Version.NUMBER);
   }
 
-  /** The first node has the given port, the next one the next. */
+  /// The first node has the given port, the next one the next.
   private static String address(String firstPort, int number) {
     return firstPort.isEmpty() ? "" : "127.0.0.1:" + (Integer.parseInt(firstPort) + number - 1);
   }

@@ -20,7 +20,7 @@ public final class FreePorts {
   private static final int COUNT = 12_000;
   static final int BLOCK = 100;
 
-  /** The block in use, and the one before it, whose nodes may still run. */
+  /// The block in use, and the one before it, whose nodes may still run.
   private static final int KEPT_CLAIMS = 2;
 
   private static final Deque<Socket> CLAIMS = new ArrayDeque<>();
@@ -28,11 +28,9 @@ public final class FreePorts {
 
   private FreePorts() {}
 
-  /**
-   * Addresses of the form {@code 127.0.0.1:PORT}; no two calls give the same one soon.
-   *
-   * @throws IOException when no port is free
-   */
+  /// Addresses of the form `127.0.0.1:PORT`; no two calls give the same one soon.
+  ///
+  /// @throws IOException when no port is free
   public static synchronized List<String> addresses(int count) throws IOException {
     List<String> addresses = new ArrayList<>();
     for (int tried = 0; addresses.size() < count; tried++) {
@@ -49,7 +47,7 @@ public final class FreePorts {
     return addresses;
   }
 
-  /** The socket neither listens nor connects. */
+  /// The socket neither listens nor connects.
   private static boolean claim(int port) throws IOException {
     Socket claim = new Socket();
     try {

@@ -20,16 +20,13 @@ import java.util.Arrays;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 
-/**
- * The server's end of a connection inside this process; {@link InProcessSocket} is the client's.
- * Unlike Netty's local transport it has back-pressure, so COPY needs bounded memory in both
- * directions.
- */
+/// The server's end of a connection inside this process; [InProcessSocket] is the client's. Unlike
+/// Netty's local transport it has back-pressure, so COPY needs bounded memory in both directions.
 @SuppressWarnings("FutureReturnValueIgnored") // Netty reports in exceptionCaught and in closing
 final class InProcessChannel extends AbstractChannel {
   static final int CHUNK_BYTES = 64 << 10;
 
-  /** As much as TCP buffers on loopback: PgJDBC sends a batch before it reads the answers. */
+  /// As much as TCP buffers on loopback: PgJDBC sends a batch before it reads the answers.
   static final int BUFFER_BYTES = 4 << 20;
 
   private static final AtomicLong LAST_ID = new AtomicLong();
@@ -42,10 +39,10 @@ final class InProcessChannel extends AbstractChannel {
   private final BytePipe toClient = new BytePipe(BUFFER_BYTES);
   private volatile boolean open = true;
 
-  /** The server has more to write than the pipe took. */
+  /// The server has more to write than the pipe took.
   private volatile boolean stalled;
 
-  /** No bytes pass, and the server does not learn that the client has closed. */
+  /// No bytes pass, and the server does not learn that the client has closed.
   private volatile boolean held;
 
   private volatile boolean clientClosed;
@@ -84,7 +81,7 @@ final class InProcessChannel extends AbstractChannel {
     }
   }
 
-  /** Breaks the connection; what the server has not taken yet is lost. */
+  /// Breaks the connection; what the server has not taken yet is lost.
   void sever() {
     closePipes();
     onLoop(this::close);

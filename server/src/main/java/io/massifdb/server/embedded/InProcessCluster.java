@@ -24,12 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The cluster behind a {@code jdbc:massif:embedded:} URL: the nodes of production on a network in
- * memory. Thread-safe: faults come one at a time, and connecting waits only for a reset.
- */
+/// The cluster behind a `jdbc:massif:embedded:` URL: the nodes of production on a network in
+/// memory. Thread-safe: faults come one at a time, and connecting waits only for a reset.
 final class InProcessCluster implements EmbeddedServer, ClusterControl {
-  /** A folder may have much of its log to apply. */
+  /// A folder may have much of its log to apply.
   private static final Duration START = Duration.ofMinutes(10);
 
   private static final Duration SESSION_END = Duration.ofSeconds(30);
@@ -37,13 +35,13 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   private final List<NodeSlot> slots;
   private final InProcessNetwork network = new InProcessNetwork();
 
-  /** The latest run of each node, killed or not. */
+  /// The latest run of each node, killed or not.
   private final List<EmbeddedNode> runs = new CopyOnWriteArrayList<>();
 
   private final AtomicInteger commitsToFail = new AtomicInteger();
   private final ReadWriteLock resetting = new ReentrantReadWriteLock();
 
-  /** There was a fault since all nodes were last seen to serve. */
+  /// There was a fault since all nodes were last seen to serve.
   private boolean disturbed;
 
   private volatile boolean closed;
@@ -52,12 +50,10 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     this.slots = List.copyOf(slots);
   }
 
-  /**
-   * Returns when every node serves. The storages are the cluster's to close from then on.
-   *
-   * @param fresh none of the nodes has ever run
-   * @param isolation the default level to store; null keeps what the cluster has
-   */
+  /// Returns when every node serves. The storages are the cluster's to close from then on.
+  ///
+  /// @param fresh none of the nodes has ever run
+  /// @param isolation the default level to store; null keeps what the cluster has
   static InProcessCluster start(List<NodeSlot> slots, boolean fresh, @Nullable String isolation) {
     InProcessCluster cluster = new InProcessCluster(slots);
     boolean started = false;
@@ -110,7 +106,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     runs.forEach(run -> run.awaitServing(patience));
   }
 
-  /** The folder of an older release refuses the setting until it has finalized its upgrade. */
+  /// The folder of an older release refuses the setting until it has finalized its upgrade.
   private void setDefaultIsolation(String level) {
     OperationDeadline patience = new OperationDeadline("set the default isolation level");
     EmbeddedNode first = runs.getFirst();
@@ -206,7 +202,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
     }
   }
 
-  /** Whether every range has a majority of its replicas among the serving nodes. */
+  /// Whether every range has a majority of its replicas among the serving nodes.
   private boolean hasMajority() {
     int replicas = Math.min(nodes(), InitialRanges.REPLICATION_FACTOR);
     return nodes() - servingNodes().size() <= (replicas - 1) / 2;

@@ -8,10 +8,8 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.util.Objects;
 
-/**
- * The client's end of an {@link InProcessChannel}, in the form that PgJDBC takes. It overrides the
- * TCP options because the inherited methods would open a real socket.
- */
+/// The client's end of an [InProcessChannel], in the form that PgJDBC takes. It overrides the TCP
+/// options because the inherited methods would open a real socket.
 @SuppressWarnings("UnsynchronizedOverridesSynchronized") // The pipes have their own locks
 final class InProcessSocket extends Socket {
   private final InProcessChannel channel;

@@ -14,18 +14,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An {@link EmbeddedCluster} whose nodes can be killed, paused and cut off. One node always runs.
- * Nodes are numbered from 1, as in the cluster. Thread-safe: faults come one at a time, and reading
- * never waits for them.
- */
+/// An [EmbeddedCluster] whose nodes can be killed, paused and cut off. One node always runs. Nodes
+/// are numbered from 1, as in the cluster. Thread-safe: faults come one at a time, and reading
+/// never waits for them.
 public final class NodeFaults implements AutoCloseable {
   public enum State {
     RUNNING,
     KILLED,
-    /** Its messages and its clients wait until it is restored. */
+    /// Its messages and its clients wait until it is restored.
     PAUSED,
-    /** Its messages are lost; its clients still reach it. */
+    /// Its messages are lost; its clients still reach it.
     ISOLATED,
     STARTING;
 
@@ -38,13 +36,13 @@ public final class NodeFaults implements AutoCloseable {
   private final List<NodeNetworkFaults> cables;
   private final AtomicReferenceArray<State> states;
 
-  /** For each node its place in the cluster's list. */
+  /// For each node its place in the cluster's list.
   private final int[] places;
 
   private volatile Node viewpoint;
   private boolean closed;
 
-  /** Takes a locality for each node, and the other arguments of {@link EmbeddedCluster#start}. */
+  /// Takes a locality for each node, and the other arguments of [EmbeddedCluster#start].
   public NodeFaults(
       List<Locality> localities,
       int sqlPort,
@@ -90,12 +88,12 @@ public final class NodeFaults implements AutoCloseable {
         .toList();
   }
 
-  /** A running node: the same one until a fault strikes it. */
+  /// A running node: the same one until a fault strikes it.
   public Node viewpoint() {
     return viewpoint;
   }
 
-  /** The latest run of the node. */
+  /// The latest run of the node.
   public NodeProcess process(int node) {
     return cluster.nodes().get(places[node - 1]);
   }
@@ -127,7 +125,7 @@ public final class NodeFaults implements AutoCloseable {
     cable(node).cut();
   }
 
-  /** Undoes the node's fault. A killed node starts again from its files, in the background. */
+  /// Undoes the node's fault. A killed node starts again from its files, in the background.
   public synchronized void restore(int node) {
     State before = state(node);
     if (before == State.RUNNING || before == State.STARTING) {

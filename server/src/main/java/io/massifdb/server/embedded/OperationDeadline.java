@@ -15,9 +15,7 @@ final class OperationDeadline {
   private final String task;
   private final long endNanos;
 
-  /**
-   * @param task completes "cannot ..." in the message of the failure
-   */
+  /// @param task completes "cannot ..." in the message of the failure
   OperationDeadline(String task) {
     this(task, LIMIT);
   }
@@ -27,7 +25,7 @@ final class OperationDeadline {
     this.endNanos = System.nanoTime() + limit.toNanos();
   }
 
-  /** Repeats a step until it does not throw. */
+  /// Repeats a step until it does not throw.
   <T> T retry(Supplier<T> step) {
     while (true) {
       try {

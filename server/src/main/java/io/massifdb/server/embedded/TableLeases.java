@@ -10,7 +10,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.node.Node;
 import java.util.List;
 
-/** The leases of the ranges that hold one table, as a node finds them. */
+/// The leases of the ranges that hold one table, as a node finds them.
 public final class TableLeases {
   private final Node node;
   private final String name;
@@ -29,7 +29,8 @@ public final class TableLeases {
   }
 
   NodeId firstHolder() {
-    return new OperationDeadline("find the leaseholder of " + name).retry(() -> holder(ranges().getFirst()));
+    return new OperationDeadline("find the leaseholder of " + name)
+        .retry(() -> holder(ranges().getFirst()));
   }
 
   /// Blocks until a status report shows all leases on the target.

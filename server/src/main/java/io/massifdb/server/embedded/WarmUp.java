@@ -14,20 +14,16 @@ import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * Most of the first start in a JVM is the loading of classes, and half of those belong to the
- * planner and to libraries that the nodes need only late. They load here while the nodes start.
- */
+/// Most of the first start in a JVM is the loading of classes, and half of those belong to the
+/// planner and to libraries that the nodes need only late. They load here while the nodes start.
 final class WarmUp {
   private static final CompletableFuture<Void> DONE =
       CompletableFuture.allOf(inBackground(WarmUp::plan), inBackground(WarmUp::loadLibraries));
 
   private WarmUp() {}
 
-  /**
-   * Begins once for each JVM. No statement should run before it is done: two threads that enter
-   * Calcite's static initialisers from different ends could wait for each other.
-   */
+  /// Begins once for each JVM. No statement should run before it is done: two threads that enter
+  /// Calcite's static initialisers from different ends could wait for each other.
   static CompletableFuture<Void> begin() {
     return DONE;
   }

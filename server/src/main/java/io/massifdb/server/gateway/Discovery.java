@@ -11,16 +11,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells one client of the cluster's nodes, if its start-up options ask for it. The list travels as
- * a ParameterStatus behind answers that the client gets anyway, so a driver needs no connection and
- * no thread of its own to follow it.
- */
+/// Tells one client of the cluster's nodes, if its start-up options ask for it. The list travels as
+/// a ParameterStatus behind answers that the client gets anyway, so a driver needs no connection
+/// and no thread of its own to follow it.
 final class Discovery {
   private static final String IDENTIFY = "massif.identify=on";
   private static final String REPORT = "massif.report_nodes=on";
 
-  /** HikariCP checks a connection before use only when it has rested for half a second. */
+  /// HikariCP checks a connection before use only when it has rested for half a second.
   private static final long BUSY_NANOS = Duration.ofMillis(600).toNanos();
 
   private final NodeDirectory directory;
@@ -38,7 +36,7 @@ final class Discovery {
     this.answeredNanos = clock.monotonicNanos();
   }
 
-  /** Null for a client that does not ask. */
+  /// Null for a client that does not ask.
   static @Nullable Discovery of(
       Map<String, String> parameters, NodeDirectory directory, Clock clock) {
     return asks(parameters, REPORT)
@@ -51,14 +49,12 @@ final class Discovery {
     return asks(parameters, IDENTIFY);
   }
 
-  /** An error is the only message with a text that clients accept before they have logged in. */
+  /// An error is the only message with a text that clients accept before they have logged in.
   static SqlException identity(NodeDirectory directory) {
     return new SqlException(SqlState.CONNECTION_REJECTED, "this is node " + directory.identity());
   }
 
-  /**
-   * Ends an idle session. The routine tells our driver that it may send its statement elsewhere.
-   */
+  /// Ends an idle session. The routine tells our driver that it may send its statement elsewhere.
   static SqlException drained() {
     return new SqlException(
             SqlState.ADMIN_SHUTDOWN, "terminating connection due to administrator command")
@@ -70,12 +66,12 @@ final class Discovery {
     return parameters.getOrDefault("options", "").contains(option);
   }
 
-  /** Whether the client will likely be back in a moment, hear of a drain, and go by itself. */
+  /// Whether the client will likely be back in a moment, hear of a drain, and go by itself.
   boolean isBusy() {
     return inTransaction || clock.monotonicNanos() - answeredNanos < BUSY_NANOS;
   }
 
-  /** Writes what the client has not been told yet; from the session's thread. */
+  /// Writes what the client has not been told yet; from the session's thread.
   void report(MessageWriter writer, boolean idle) {
     answeredNanos = clock.monotonicNanos();
     inTransaction = !idle;

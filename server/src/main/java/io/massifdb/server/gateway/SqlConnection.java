@@ -45,11 +45,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One client: the event loop puts received bytes into an inbox, a virtual thread takes them out and
- * runs the protocol. Both directions have back-pressure: a full inbox stops reading from the
- * socket, a full socket stops the thread.
- */
+/// One client: the event loop puts received bytes into an inbox, a virtual thread takes them out
+/// and runs the protocol. Both directions have back-pressure: a full inbox stops reading from the
+/// socket, a full socket stops the thread.
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 final class SqlConnection extends ChannelInboundHandlerAdapter implements ConnectionHost {
@@ -76,7 +74,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   private @Nullable SessionAudit audit;
   private volatile @Nullable Discovery discovery;
 
-  /** Gives back the place that the session holds under the connection limits. */
+  /// Gives back the place that the session holds under the connection limits.
   private Runnable releaseSlot = () -> {};
 
   SqlConnection(SqlServer server, Channel channel, Scheduler threads) {
@@ -175,7 +173,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     };
   }
 
-  /** Waits for bytes and feeds them; false when the connection is to end. */
+  /// Waits for bytes and feeds them; false when the connection is to end.
   private boolean take() {
     Clock.Timer idle = startIdleTimer();
     try {
@@ -266,7 +264,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
         || (inbox.isEmpty() && !following.isBusy());
   }
 
-  /** Under the lock. */
+  /// Under the lock.
   private void feedInbox() {
     for (ByteBuffer bytes = inbox.poll(); bytes != null; bytes = inbox.poll()) {
       decoder.feed(bytes);
@@ -275,7 +273,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     channel.config().setAutoRead(true);
   }
 
-  /** The client as a change stream sees it. A stream never ends by itself, so a drain ends it. */
+  /// The client as a change stream sees it. A stream never ends by itself, so a drain ends it.
   private final class Streaming implements StreamingClient {
     private final Session open;
 
@@ -353,9 +351,8 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  /**
-   * Answers "S" and installs TLS in one task of the event loop, so that no read comes between them.
-   */
+  /// Answers "S" and installs TLS in one task of the event loop, so that no read comes between
+  /// them.
   private boolean startTls() {
     SslContext tls = server.tls();
     if (tls == null) {
@@ -407,7 +404,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> channel.close());
   }
 
-  /** Ends the connection when it is idle, now or as soon as its statement is done. */
+  /// Ends the connection when it is idle, now or as soon as its statement is done.
   void shutDown() {
     lock.lock();
     try {
@@ -418,7 +415,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
   }
 
-  /** Makes a waiting session check whether a drain ends it. */
+  /// Makes a waiting session check whether a drain ends it.
   void wakeToCheckDrain() {
     lock.lock();
     try {

@@ -27,10 +27,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Accepts SQL clients. Listens from the start and turns clients away with 57P03 until the node can
- * serve.
- */
+/// Accepts SQL clients. Listens from the start and turns clients away with 57P03 until the node can
+/// serve.
 @SuppressWarnings(
     "FutureReturnValueIgnored") // Netty's futures end in listeners or in channel closing
 public final class SqlServer implements AutoCloseable {
@@ -56,15 +54,13 @@ public final class SqlServer implements AutoCloseable {
   private volatile boolean driversMayMove = true;
   private volatile CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
-  /**
-   * Binds the port.
-   *
-   * @param listen {@code host:port}; port 0 takes a free one; empty for no listener
-   * @param trust any user without password
-   * @param tls null: no TLS
-   * @param sessions the threads on which sessions run
-   * @param shared loops that the caller closes afterwards; null: the server starts its own
-   */
+  /// Binds the port.
+  ///
+  /// @param listen `host:port`; port 0 takes a free one; empty for no listener
+  /// @param trust any user without password
+  /// @param tls null: no TLS
+  /// @param sessions the threads on which sessions run
+  /// @param shared loops that the caller closes afterwards; null: the server starts its own
   public SqlServer(
       String listen,
       boolean trust,
@@ -90,7 +86,7 @@ public final class SqlServer implements AutoCloseable {
     }
   }
 
-  /** Without sockets it needs no selector. */
+  /// Without sockets it needs no selector.
   private static EventLoops ownLoops(String listen) {
     return listen.isEmpty()
         ? EventLoops.portable(new DefaultEventLoop(new DefaultThreadFactory("massif-sql", true)))
@@ -131,7 +127,7 @@ public final class SqlServer implements AutoCloseable {
     };
   }
 
-  /** Serves a client of this process, whose channel came through no listener. */
+  /// Serves a client of this process, whose channel came through no listener.
   public void accept(Channel channel) {
     channel.pipeline().addLast(initializer());
     loops.group().register(channel).syncUninterruptibly();
@@ -144,7 +140,7 @@ public final class SqlServer implements AutoCloseable {
     return ((InetSocketAddress) listener.localAddress()).getPort();
   }
 
-  /** Clients are served from now on. */
+  /// Clients are served from now on.
   public void serve(SqlServices running, NodeDirectory nodes) {
     Logins gate = new Logins(running.catalog(), running.clock(), random, settings, audit);
     if (!trust) {
@@ -155,7 +151,7 @@ public final class SqlServer implements AutoCloseable {
     logins = gate;
   }
 
-  /** Null until clients are served. */
+  /// Null until clients are served.
   public @Nullable Logins logins() {
     return logins;
   }
@@ -173,7 +169,7 @@ public final class SqlServer implements AutoCloseable {
     return starting.get();
   }
 
-  /** While set, logins are refused and sessions end between their transactions. */
+  /// While set, logins are refused and sessions end between their transactions.
   public void drain(boolean now) {
     driversMayMove = true;
     draining = now;
@@ -183,11 +179,9 @@ public final class SqlServer implements AutoCloseable {
     return draining;
   }
 
-  /**
-   * Ends the idle sessions of a draining server.
-   *
-   * @param letDriversMove spares those whose client is about to hear of the drain and go by itself
-   */
+  /// Ends the idle sessions of a draining server.
+  ///
+  /// @param letDriversMove spares those whose client is about to hear of the drain and go by itself
   public void closeIdleSessions(boolean letDriversMove) {
     driversMayMove = letDriversMove;
     connections.forEach(SqlConnection::wakeToCheckDrain);
@@ -197,17 +191,17 @@ public final class SqlServer implements AutoCloseable {
     return driversMayMove;
   }
 
-  /** Connections that have logged in. */
+  /// Connections that have logged in.
   public int sessions() {
     return (int) connections.stream().filter(SqlConnection::hasSession).count();
   }
 
-  /** As {@code pg_terminate_backend} for each session. */
+  /// As `pg_terminate_backend` for each session.
   public void terminateSessions() {
     connections.forEach(SqlConnection::terminate);
   }
 
-  /** Closes the sockets of all sessions: a client that does not read cannot be told. */
+  /// Closes the sockets of all sessions: a client that does not read cannot be told.
   public void abortSessions() {
     connections.stream().filter(SqlConnection::hasSession).forEach(SqlConnection::abort);
   }
@@ -252,7 +246,7 @@ public final class SqlServer implements AutoCloseable {
     return random;
   }
 
-  /** Ends idle connections at once, busy ones after a short grace. */
+  /// Ends idle connections at once, busy ones after a short grace.
   @Override
   public void close() {
     if (listener != null) {
@@ -276,7 +270,7 @@ public final class SqlServer implements AutoCloseable {
     closeOwnLoops();
   }
 
-  /** Ends all connections at once, waits for their sessions, and goes on accepting others. */
+  /// Ends all connections at once, waits for their sessions, and goes on accepting others.
   public void terminateAll(Duration limit) {
     connections.forEach(SqlConnection::abort);
     awaitNoConnection(limit);

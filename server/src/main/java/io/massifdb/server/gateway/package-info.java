@@ -1,6 +1,4 @@
-/**
- * The SQL port: Netty sockets on one side, {@code PgConnection} on virtual threads on the other.
- */
+/// The SQL port: Netty sockets on one side, `PgConnection` on virtual threads on the other.
 @NullMarked
 package io.massifdb.server.gateway;
 

@@ -10,11 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tells when a node that has started has applied what its ranges had applied at that time. Before
- * that, a range that loses another node would have to wait for this one. Ranges without a majority
- * do not count: they could keep all nodes from getting ready. Confined to one thread.
- */
+/// Tells when a node that has started has applied what its ranges had applied at that time. Before
+/// that, a range that loses another node would have to wait for this one. Ranges without a majority
+/// do not count: they could keep all nodes from getting ready. Confined to one thread.
 public final class CatchUp {
   private final NodeId self;
   private @Nullable Map<Long, Long> goals;
@@ -43,11 +41,9 @@ public final class CatchUp {
     goals = now;
   }
 
-  /**
-   * How many ranges are still behind; -1 while that is not known.
-   *
-   * @param applied the applied index of each replica of the node, by range
-   */
+  /// How many ranges are still behind; -1 while that is not known.
+  ///
+  /// @param applied the applied index of each replica of the node, by range
   public int behind(Map<Long, Long> applied) {
     Map<Long, Long> open = goals;
     if (open == null) {

@@ -14,27 +14,25 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Takes the work off a node:
- *
- * <pre>
- * at once           not ready; logins get 57P03; drivers, peers and the allocator are told
- * from then on      leases go to nodes that serve; sessions end between their transactions
- * at the limit      the remaining sessions are terminated
- * last              commits finish their clean-up, flows of other nodes' queries end
- * </pre>
- *
- * <p>The node keeps its replicas and votes. It also stands for election, since it may be the only
- * one that can win, and then gives the lease away again. Nothing is stored, so a restart ends the
- * drain. Thread-safe.
- */
+/// Takes the work off a node:
+///
+/// ```
+/// at once           not ready; logins get 57P03; drivers, peers and the allocator are told
+/// from then on      leases go to nodes that serve; sessions end between their transactions
+/// at the limit      the remaining sessions are terminated
+/// last              commits finish their clean-up, flows of other nodes' queries end
+/// ```
+///
+/// The node keeps its replicas and votes. It also stands for election, since it may be the only one
+/// that can win, and then gives the lease away again. Nothing is stored, so a restart ends the
+/// drain. Thread-safe.
 public final class Drain implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Drain.class);
   private static final Backoff POLL = Backoff.constant("drain", Duration.ofMillis(10));
   private static final Duration LEASE_ROUND = Duration.ofSeconds(1);
   private static final Duration LEASE_WATCH = Duration.ofMillis(200);
 
-  /** For a driver's statement that is running at the limit, and for terminated sessions. */
+  /// For a driver's statement that is running at the limit, and for terminated sessions.
   private static final Duration LAST_MOMENT = Duration.ofMillis(500);
 
   /// The time allowed for redirecting requests that are in flight to a former leaseholder.
@@ -73,12 +71,10 @@ public final class Drain implements AutoCloseable {
     return current.get() != null;
   }
 
-  /**
-   * Begins the drain, unless it is under way, and blocks until it is done.
-   *
-   * @param limit for open transactions and running statements
-   * @param leaseLimit how much longer the leases may take
-   */
+  /// Begins the drain, unless it is under way, and blocks until it is done.
+  ///
+  /// @param limit for open transactions and running statements
+  /// @param leaseLimit how much longer the leases may take
   public Outcome run(Duration limit, Duration leaseLimit) throws InterruptedException {
     Object drain = begin();
     long deadline = after(limit);
@@ -114,7 +110,7 @@ public final class Drain implements AutoCloseable {
     return keepsLeases ? Outcome.KEEPS_LEASES : Outcome.DRAINED;
   }
 
-  /** The node serves again. */
+  /// The node serves again.
   public void undo() {
     switching.lock();
     try {
@@ -179,7 +175,7 @@ public final class Drain implements AutoCloseable {
     }
   }
 
-  /** Whether there was a lease to give away. */
+  /// Whether there was a lease to give away.
   private boolean handOver(Object drain) throws InterruptedException {
     handingOver.lock();
     try {

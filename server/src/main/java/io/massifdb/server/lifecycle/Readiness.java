@@ -32,7 +32,7 @@ public final class Readiness implements AutoCloseable {
     this.clock = clock;
   }
 
-  /** Why the node should get no clients, and no other node should be stopped. Never blocks. */
+  /// Why the node should get no clients, and no other node should be stopped. Never blocks.
   public Optional<String> trouble() {
     if (drain.isDraining()) {
       return Optional.of("the node is draining");
@@ -51,7 +51,7 @@ public final class Readiness implements AutoCloseable {
                         + (ranges < 0 ? "" : ": " + ranges + " of its replicas lag")));
   }
 
-  /** Why a member serves no SQL yet. */
+  /// Why a member serves no SQL yet.
   public String starting() {
     return node.settings().isLoaded()
         ? "the node is starting and waits for the catalog; if `massif init` was cut short, run it"

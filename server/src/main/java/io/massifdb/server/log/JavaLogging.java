@@ -9,11 +9,11 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 
-/** Passes the records of {@code java.util.logging} to the {@link ProcessLog}. */
+/// Passes the records of `java.util.logging` to the [ProcessLog].
 final class JavaLogging extends Handler {
   private final Formatter messages = new SimpleFormatter();
 
-  /** Held because a logger is weakly kept, and its level with it. */
+  /// Held because a logger is weakly kept, and its level with it.
   private final List<Logger> configured = new ArrayList<>();
 
   private JavaLogging() {}

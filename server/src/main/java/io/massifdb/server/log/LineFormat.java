@@ -12,11 +12,11 @@ import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** How an entry is written. Whatever its arguments hold, they cannot begin another line. */
+/// How an entry is written. Whatever its arguments hold, they cannot begin another line.
 public enum LineFormat {
-  /** {@code 2026-11-01T12:00:00.000Z WARN Peer message}; a stack trace follows, indented. */
+  /// `2026-11-01T12:00:00.000Z WARN Peer message`; a stack trace follows, indented.
   TEXT,
-  /** One object a line. */
+  /// One object a line.
   JSON;
 
   private static final DateTimeFormatter TIME =
@@ -35,9 +35,7 @@ public enum LineFormat {
     return this == JSON ? json(entry) : text(entry, LineFormat::title);
   }
 
-  /**
-   * @param title says what an exception is
-   */
+  /// @param title says what an exception is
   static String text(LogEntry entry, Function<Throwable, String> title) {
     String logger = entry.logger();
     TraceParent span = entry.span();
@@ -54,7 +52,7 @@ public enum LineFormat {
         + (thrown == null ? "" : StackTraces.of(thrown, title));
   }
 
-  /** Netty dumps what a client has sent to a TLS port without TLS, which may be its password. */
+  /// Netty dumps what a client has sent to a TLS port without TLS, which may be its password.
   private static String title(Throwable thrown) {
     return thrown.toString().replaceFirst("(?s)(not an SSL/TLS record).*", "$1");
   }

@@ -8,12 +8,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.helpers.MessageFormatter;
 
-/**
- * One call of a logger.
- *
- * @param template has {@code {}} for each argument
- * @param span in which the thread was
- */
+/// One call of a logger.
+///
+/// @param template has `{}` for each argument
+/// @param span in which the thread was
 record LogEntry(
     Instant time,
     Severity level,
@@ -27,7 +25,7 @@ record LogEntry(
     return MessageFormatter.basicArrayFormat(template, arguments.toArray());
   }
 
-  /** The arguments that the template names, as in {@code range={}}. */
+  /// The arguments that the template names, as in `range={}`.
   Map<String, @Nullable Object> fields() {
     Map<String, @Nullable Object> fields = new LinkedHashMap<>();
     int place = template.indexOf("{}");

@@ -4,11 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/**
- * Which entries are written: {@code LEVEL[,LOGGER=LEVEL]...}.
- *
- * @param byLogger by the name of a class or package, with or without {@code io.massifdb.}
- */
+/// Which entries are written: `LEVEL[,LOGGER=LEVEL]...`.
+///
+/// @param byLogger by the name of a class or package, with or without `io.massifdb.`
 public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   public static final LogLevels DEFAULT = new LogLevels(Severity.WARN, Map.of());
 
@@ -18,9 +16,7 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
     byLogger = Map.copyOf(byLogger);
   }
 
-  /**
-   * @throws IllegalArgumentException if a level or a logger is unknown
-   */
+  /// @throws IllegalArgumentException if a level or a logger is unknown
   public static LogLevels parse(String text) {
     Severity general = DEFAULT.general;
     Map<String, Severity> byLogger = new HashMap<>();

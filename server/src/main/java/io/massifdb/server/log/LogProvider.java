@@ -7,10 +7,8 @@ import org.slf4j.helpers.NOPMDCAdapter;
 import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
-/**
- * Binds SLF4J to the {@link ProcessLog}. The launcher names it in {@code slf4j.provider}; it is no
- * service, since an application that embeds the database has its own binding.
- */
+/// Binds SLF4J to the [ProcessLog]. The launcher names it in `slf4j.provider`; it is no service,
+/// since an application that embeds the database has its own binding.
 public final class LogProvider implements SLF4JServiceProvider {
   private final IMarkerFactory markers = new BasicMarkerFactory();
   private final MDCAdapter context = new NOPMDCAdapter();

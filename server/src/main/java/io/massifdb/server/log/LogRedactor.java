@@ -9,11 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes an entry without user data. It keeps only what is known to be free of it, so a new call of
- * a logger cannot leak: templates from our source code, numbers and ids, and the classes and frames
- * of exceptions.
- */
+/// Writes an entry without user data. It keeps only what is known to be free of it, so a new call
+/// of a logger cannot leak: templates from our source code, numbers and ids, and the classes and
+/// frames of exceptions.
 final class LogRedactor {
   private static final String HIDDEN = "?";
 

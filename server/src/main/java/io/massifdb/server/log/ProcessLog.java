@@ -59,14 +59,14 @@ public final class ProcessLog {
     javaLogging = bridge;
   }
 
-  /** For {@link #recent} only: a warning that the caller prints in its own way. */
+  /// For [#recent] only: a warning that the caller prints in its own way.
   public static void keep(Class<?> logger, String warning) {
     RECENT.add(
         new LogEntry(
             Instant.now(), Severity.WARN, logger.getName(), "{}", List.of(warning), null, null));
   }
 
-  /** The last entries from INFO up, whatever the levels are, without user data. */
+  /// The last entries from INFO up, whatever the levels are, without user data.
   public static String recent() {
     return RECENT.text();
   }
@@ -75,7 +75,7 @@ public final class ProcessLog {
     return LOGGERS.computeIfAbsent(name, ProcessLogger::new);
   }
 
-  /** Entries below this are neither written nor kept. */
+  /// Entries below this are neither written nor kept.
   static Severity leastWanted(String logger) {
     Severity written = levels.of(logger);
     return LogLevels.isOwn(logger) && written.isAtLeast(Severity.INFO) ? Severity.INFO : written;

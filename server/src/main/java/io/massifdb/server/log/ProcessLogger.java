@@ -7,7 +7,7 @@ import org.slf4j.Marker;
 import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 
-/** A logger of SLF4J that hands template and arguments to the {@link ProcessLog} apart. */
+/// A logger of SLF4J that hands template and arguments to the [ProcessLog] apart.
 final class ProcessLogger extends LegacyAbstractLogger {
   private volatile Severity least;
 

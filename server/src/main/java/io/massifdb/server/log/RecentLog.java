@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The last entries, without user data. Routine ones never push warnings out. Thread-safe. */
+/// The last entries, without user data. Routine ones never push warnings out. Thread-safe.
 final class RecentLog {
   /// Applies separately to warnings and to routine entries.
   static final int CHARS_MAX = 256 << 10;

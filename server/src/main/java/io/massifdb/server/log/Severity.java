@@ -3,7 +3,7 @@ package io.massifdb.server.log;
 import java.util.Locale;
 import java.util.logging.Level;
 
-/** The levels of the log, from the most detailed one. */
+/// The levels of the log, from the most detailed one.
 public enum Severity {
   TRACE,
   DEBUG,
@@ -12,7 +12,7 @@ public enum Severity {
   ERROR,
   OFF;
 
-  /** Also reads the names of {@code java.util.logging}. */
+  /// Also reads the names of `java.util.logging`.
   static Severity parse(String text) {
     String name = text.strip().toUpperCase(Locale.ROOT);
     for (Severity severity : values()) {

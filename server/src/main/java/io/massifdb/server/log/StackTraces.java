@@ -6,7 +6,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Stack traces in which every line is indented, so that none passes for an entry of the log. */
+/// Stack traces in which every line is indented, so that none passes for an entry of the log.
 final class StackTraces {
   private static final int FRAMES_MAX = 64;
   private static final int EXCEPTIONS_MAX = 16;

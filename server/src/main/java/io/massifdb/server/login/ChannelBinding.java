@@ -8,14 +8,12 @@ import java.util.Locale;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** The channel binding {@code tls-server-end-point} of RFC 5929. */
+/// The channel binding `tls-server-end-point` of RFC 5929.
 public final class ChannelBinding {
   private ChannelBinding() {}
 
-  /**
-   * The hash of the server's certificate; null when the name of its signature algorithm gives no
-   * hash function (Ed25519, RSASSA-PSS), since clients then fail or disagree.
-   */
+  /// The hash of the server's certificate; null when the name of its signature algorithm gives no
+  /// hash function (Ed25519, RSASSA-PSS), since clients then fail or disagree.
   public static byte @Nullable [] of(SSLSession session) {
     Certificate[] chain = session.getLocalCertificates();
     if (chain == null || chain.length == 0 || !(chain[0] instanceof X509Certificate certificate)) {

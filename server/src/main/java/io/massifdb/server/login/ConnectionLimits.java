@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the sessions of one node against its limit and those of roles and databases. */
+/// Counts the sessions of one node against its limit and those of roles and databases.
 final class ConnectionLimits {
-  /** A client that closes and reconnects at once may overtake the end of its old session. */
+  /// A client that closes and reconnects at once may overtake the end of its old session.
   private static final Backoff RETRY = Backoff.constant("connection-limit", Duration.ofMillis(25));
 
   private static final int PAUSES = 8;
@@ -31,12 +31,10 @@ final class ConnectionLimits {
     this.clock = clock;
   }
 
-  /**
-   * Counts a session until the caller runs the result.
-   *
-   * @param role null for a trusted user without a role, who counts as a superuser
-   * @throws SqlException 53300 when a limit is reached
-   */
+  /// Counts a session until the caller runs the result.
+  ///
+  /// @param role null for a trusted user without a role, who counts as a superuser
+  /// @throws SqlException 53300 when a limit is reached
   Runnable acquire(@Nullable RoleDescriptor role, DatabaseDescriptor database) {
     String refusal = tryAcquire(role, database);
     for (int i = 0; refusal != null && i < PAUSES && RETRY.tryPause(clock); i++) {

@@ -3,14 +3,12 @@ package io.massifdb.server.login;
 import io.massifdb.cluster.rpc.FileLimit;
 import java.time.Duration;
 
-/**
- * The limits of a node on SQL clients.
- *
- * @param maxConnections sessions at once, of which the last few are reserved for superusers
- * @param timeout a socket that has not logged in by then is closed
- */
+/// The limits of a node on SQL clients.
+///
+/// @param maxConnections sessions at once, of which the last few are reserved for superusers
+/// @param timeout a socket that has not logged in by then is closed
 public record LoginSettings(int maxConnections, Duration timeout) {
-  /** PostgreSQL's {@code superuser_reserved_connections}. */
+  /// PostgreSQL's `superuser_reserved_connections`.
   public static final int RESERVED_CONNECTIONS = 3;
 
   public static final LoginSettings DEFAULT =

@@ -9,11 +9,9 @@ import java.util.SequencedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/**
- * Slows password guessing. After a failure, the attempts of that address for that user are checked
- * one per delay, right ones too, so that parallel connections gain nothing. Other addresses are not
- * affected: nobody can lock a role out from elsewhere. Thread-safe.
- */
+/// Slows password guessing. After a failure, the attempts of that address for that user are checked
+/// one per delay, right ones too, so that parallel connections gain nothing. Other addresses are
+/// not affected: nobody can lock a role out from elsewhere. Thread-safe.
 final class LoginThrottle {
   private static final long FIRST_DELAY_NANOS = Duration.ofMillis(100).toNanos();
   private static final long DELAY_NANOS_MAX = Duration.ofSeconds(2).toNanos();
@@ -34,11 +32,9 @@ final class LoginThrottle {
     this.clock = clock;
   }
 
-  /**
-   * Runs the check when its turn has come; a failure returns only after its delay.
-   *
-   * @throws SqlException 53300 when too many attempts wait
-   */
+  /// Runs the check when its turn has come; a failure returns only after its delay.
+  ///
+  /// @throws SqlException 53300 when too many attempts wait
   boolean check(String address, String user, BooleanSupplier check) {
     Source source = new Source(address, user.substring(0, Math.min(user.length(), NAME_CHARS_MAX)));
     long deadline = clock.monotonicNanos() + WAIT_NANOS_MAX;
@@ -54,7 +50,7 @@ final class LoginThrottle {
     return passed;
   }
 
-  /** Returns 0 when the caller may check now, else the time until the next turn. */
+  /// Returns 0 when the caller may check now, else the time until the next turn.
   private long takeTurn(Source source) {
     lock.lock();
     try {
@@ -74,7 +70,7 @@ final class LoginThrottle {
     }
   }
 
-  /** Returns the delay of the answer. */
+  /// Returns the delay of the answer.
   private long settle(Source source, boolean passed) {
     lock.lock();
     try {

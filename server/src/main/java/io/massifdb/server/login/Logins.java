@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides who may log in to a node, over SQL and HTTP. Thread-safe; its checks may block. */
+/// Decides who may log in to a node, over SQL and HTTP. Thread-safe; its checks may block.
 public final class Logins {
   private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
   private static final long WARNING_INTERVAL_NANOS = 1_000_000_000;
@@ -50,7 +50,7 @@ public final class Logins {
     this.nextWarning = new AtomicLong(clock.monotonicNanos());
   }
 
-  /** Reads now what password checks need from other nodes, so that they work without a quorum. */
+  /// Reads now what password checks need from other nodes, so that they work without a quorum.
   public void prepare() {
     try {
       var _ = salts.secret();
@@ -83,11 +83,9 @@ public final class Logins {
     };
   }
 
-  /**
-   * Checks the clear password of an HTTP request, and records the outcome in the audit log.
-   *
-   * @throws SqlException when the user may not log in
-   */
+  /// Checks the clear password of an HTTP request, and records the outcome in the audit log.
+  ///
+  /// @throws SqlException when the user may not log in
   public RoleDescriptor checkPassword(String user, String password, InetSocketAddress client) {
     RoleDescriptor role = catalog.latest().role(user).orElse(null);
     String stored = role == null ? null : role.scramVerifier();
@@ -102,7 +100,7 @@ public final class Logins {
     }
   }
 
-  /** Whether a role that logged in earlier could do so now with the same password. */
+  /// Whether a role that logged in earlier could do so now with the same password.
   public boolean isStillValid(RoleDescriptor then) {
     return catalog
         .latest()
@@ -136,7 +134,7 @@ public final class Logins {
     return until != null && until < clock.wallMillis() * 1000;
   }
 
-  /** At most one line a second: the node's log has no bound, and the audit log has them all. */
+  /// At most one line a second: the node's log has no bound, and the audit log has them all.
   private void warn(String user, String address, boolean expired) {
     long now = clock.monotonicNanos();
     long due = nextWarning.get();
@@ -149,12 +147,10 @@ public final class Logins {
     }
   }
 
-  /**
-   * Counts the session of an authenticated user until the caller runs the result.
-   *
-   * @throws SqlException 3D000 for an unknown database, 55000 for one that accepts no connections,
-   *     53300 when a limit is reached
-   */
+  /// Counts the session of an authenticated user until the caller runs the result.
+  ///
+  /// @throws SqlException 3D000 for an unknown database, 55000 for one that accepts no connections,
+  ///   53300 when a limit is reached
   public Runnable admit(String user, String databaseName) {
     CatalogSnapshot now = catalog.latest();
     DatabaseDescriptor database =

@@ -12,10 +12,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Salts for users who do not exist. They derive from a random secret in the system range, so that
- * they look like stored salts on every node and after every restart. Thread-safe.
- */
+/// Salts for users who do not exist. They derive from a random secret in the system range, so that
+/// they look like stored salts on every node and after every restart. Thread-safe.
 final class MockSalts {
   private static final Key SECRET = Key.of(0x01, 0x42);
   private static final String ALGORITHM = "HmacSHA256";
@@ -39,7 +37,7 @@ final class MockSalts {
     }
   }
 
-  /** Reads the secret once; the first node that needs it makes it. */
+  /// Reads the secret once; the first node that needs it makes it.
   SecretKeySpec secret() {
     SecretKeySpec known = secret;
     if (known == null) {

@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Prints the {@code -Xmx} with which the launcher starts a command. It reads the command line by
- * itself, since loading picocli would delay every start.
- */
+/// Prints the `-Xmx` with which the launcher starts a command. It reads the command line by itself,
+/// since loading picocli would delay every start.
 public final class HeapOption {
   private HeapOption() {}
 
-  /** The arguments are {@code start} or {@code demo}, and that command's options. */
+  /// The arguments are `start` or `demo`, and that command's options.
   public static void main(String[] arguments) {
     System.out.println(of(MemoryPlan.machineBytes(), System.getenv(), arguments));
   }
@@ -22,7 +20,7 @@ public final class HeapOption {
     return of(machineBytes, Map.of(), arguments);
   }
 
-  /** Only {@code start} reads the environment and a configuration file. */
+  /// Only `start` reads the environment and a configuration file.
   static String of(long machineBytes, Map<String, String> environment, String... arguments) {
     boolean demo = arguments[0].equals("demo");
     int percent = demo ? MemoryPlan.DEMO_PERCENT : MemoryPlan.NODE_PERCENT;

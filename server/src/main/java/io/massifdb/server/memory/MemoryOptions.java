@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of {@code start} and {@code demo} that set memory. */
+/// The options of `start` and `demo` that set memory.
 public final class MemoryOptions {
   @Spec(Spec.Target.MIXEE)
   private @Nullable CommandSpec spec;
@@ -31,7 +31,7 @@ public final class MemoryOptions {
           "block cache and write buffers, as 1GiB or 10%% (default: a quarter of --memory)")
   private @Nullable String cache;
 
-  /** The memory of this process; bad values are a usage error. */
+  /// The memory of this process; bad values are a usage error.
   public ProcessMemory budget(int defaultPercent) {
     try {
       return new MemoryPlan(MemoryPlan.machineBytes(), defaultPercent, memory, cache)

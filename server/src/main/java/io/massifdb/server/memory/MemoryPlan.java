@@ -7,16 +7,14 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Divides the memory of a process into the heap, RocksDB's cache, and a reserve for what the JVM
- * needs beside its heap. The launcher asks for the heap to set; the running process asks again with
- * the heap that it really has, which {@code -Xmx} may have set otherwise.
- */
+/// Divides the memory of a process into the heap, RocksDB's cache, and a reserve for what the JVM
+/// needs beside its heap. The launcher asks for the heap to set; the running process asks again
+/// with the heap that it really has, which `-Xmx` may have set otherwise.
 public final class MemoryPlan {
-  /** Three nodes on one machine leave a quarter of it to everything else. */
+  /// Three nodes on one machine leave a quarter of it to everything else.
   public static final int NODE_PERCENT = 25;
 
-  /** All nodes of a demo are in one process. */
+  /// All nodes of a demo are in one process.
   public static final int DEMO_PERCENT = 40;
 
   private static final long DEFAULT_TOTAL_MIN = 640 * MIB;
@@ -30,10 +28,8 @@ public final class MemoryPlan {
   private final boolean totalGiven;
   private final boolean cacheGiven;
 
-  /**
-   * @param memory the option {@code --memory}, null if absent; {@code cache} likewise
-   * @throws IllegalArgumentException with a message for the user
-   */
+  /// @param memory the option `--memory`, null if absent; `cache` likewise
+  /// @throws IllegalArgumentException with a message for the user
   MemoryPlan(
       long machineBytes, int defaultPercent, @Nullable String memory, @Nullable String cache) {
     this.machineBytes = machineBytes;
@@ -57,32 +53,28 @@ public final class MemoryPlan {
     return bytes;
   }
 
-  /** The limit of the container, or else the physical memory. */
+  /// The limit of the container, or else the physical memory.
   static long machineBytes() {
     return ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
         .getTotalMemorySize();
   }
 
-  /** The heap to start the JVM with. Without {@code --memory}, a larger cache comes on top. */
+  /// The heap to start the JVM with. Without `--memory`, a larger cache comes on top.
   long heapBytes() {
     long cache = totalGiven ? cacheBytes : totalBytes / 4;
     return Math.max(HEAP_MIN, totalBytes - reserveBytes() - cache);
   }
 
-  /**
-   * Large loads need native memory beside the cache, for write batches, compactions and what the
-   * allocator keeps. A budget of 1 GiB or less cannot spare that from its heap.
-   */
+  /// Large loads need native memory beside the cache, for write batches, compactions and what the
+  /// allocator keeps. A budget of 1 GiB or less cannot spare that from its heap.
   private long reserveBytes() {
     long forLoads = Math.clamp((totalBytes - 1024 * MIB) / 4, 0, 320 * MIB);
     return 128 * MIB + totalBytes / 16 + forLoads;
   }
 
-  /**
-   * The memory of a process that has this heap.
-   *
-   * @throws IllegalArgumentException if the options contradict each other or the heap
-   */
+  /// The memory of a process that has this heap.
+  ///
+  /// @throws IllegalArgumentException if the options contradict each other or the heap
   ProcessMemory withHeap(long heapBytes) {
     if (!totalGiven && !cacheGiven) {
       // A small heap implies a small process; a large one leaves little memory beside it.

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Amounts of memory as users write and read them. */
+/// Amounts of memory as users write and read them.
 final class MemorySize {
   static final long MIB = 1L << 20;
 
@@ -13,7 +13,7 @@ final class MemorySize {
 
   private MemorySize() {}
 
-  /** The bytes of {@code 512MiB}, {@code 1.5g} or {@code 25%}. All units are powers of 1024. */
+  /// The bytes of `512MiB`, `1.5g` or `25%`. All units are powers of 1024.
   static long parse(String option, String text, long machineBytes) {
     Matcher size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
     if (!size.matches()) {

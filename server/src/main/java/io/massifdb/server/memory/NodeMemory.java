@@ -7,19 +7,17 @@ import io.massifdb.rangestore.engine.RocksSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The memory of one node.
- *
- * @param heapBytes its share of the heap
- * @param cacheBytes RocksDB's block cache, to which the write buffers are charged
- */
+/// The memory of one node.
+///
+/// @param heapBytes its share of the heap
+/// @param cacheBytes RocksDB's block cache, to which the write buffers are charged
 public record NodeMemory(long heapBytes, long cacheBytes) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
 
   /// Bounds recovery time: after a crash, unflushed writes are replayed from the Raft log.
   private static final long WRITE_BUFFERS_MAX = 256 * MIB;
 
-  /** What all queries may hold before they spill or fail. */
+  /// What all queries may hold before they spill or fail.
   public long queryBytes() {
     return heapBytes / 4;
   }

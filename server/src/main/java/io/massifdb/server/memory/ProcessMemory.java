@@ -1,12 +1,10 @@
 package io.massifdb.server.memory;
 
-/**
- * What all nodes of a process may take together.
- *
- * @param cacheBytes RocksDB's block caches and write buffers, outside the heap
- */
+/// What all nodes of a process may take together.
+///
+/// @param cacheBytes RocksDB's block caches and write buffers, outside the heap
 public record ProcessMemory(long heapBytes, long cacheBytes) {
-  /** For nodes within an application, which has chosen the heap. */
+  /// For nodes within an application, which has chosen the heap.
   public static ProcessMemory ofThisProcess() {
     return new MemoryPlan(MemoryPlan.machineBytes(), MemoryPlan.NODE_PERCENT, null, null)
         .withHeap(Runtime.getRuntime().maxMemory());

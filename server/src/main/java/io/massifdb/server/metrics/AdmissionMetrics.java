@@ -5,7 +5,7 @@ import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.Load;
 
-/** The state of a node's admission control. */
+/// The state of a node's admission control.
 public record AdmissionMetrics(Admission admission) implements MetricSource {
   @Override
   public void report(Scrape scrape) {

@@ -20,12 +20,10 @@ import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what a node sends to others, by channel. Thread-safe. */
+/// Counts what a node sends to others, by channel. Thread-safe.
 public final class CountingTransport implements Transport {
-  /**
-   * Timing every call would cost a read by key several objects. A prime, so that the sample does
-   * not fall in step with the calls of a transaction.
-   */
+  /// Timing every call would cost a read by key several objects. A prime, so that the sample does
+  /// not fall in step with the calls of a transaction.
   private static final int TIMED_ONE_IN = 17;
 
   private final Transport transport;

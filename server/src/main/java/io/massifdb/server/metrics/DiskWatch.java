@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells how full the disk of the data directory is, and warns before it is full. Thread-safe. */
+/// Tells how full the disk of the data directory is, and warns before it is full. Thread-safe.
 public final class DiskWatch implements MetricSource, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
   private static final long USED_VALID_NANOS = Duration.ofSeconds(1).toNanos();
   private static final double LOW = 0.15;
 
-  /** Above {@link #LOW}, so that the files of a compaction do not flip the warning. */
+  /// Above [#LOW], so that the files of a compaction do not flip the warning.
   private static final double ENOUGH = 0.18;
 
   private final Disk disk;
@@ -30,7 +30,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
   private volatile @Nullable Used used;
   private final PeriodicTask checks;
 
-  /** Confined to the thread that checks. */
+  /// Confined to the thread that checks.
   private boolean warned;
 
   private record Used(OptionalLong bytes, long atNanos) {}
@@ -47,12 +47,12 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
             e -> LOG.warn("the disk was not checked", e));
   }
 
-  /** The data directory may take no more than this, whatever its file system says; 0 for none. */
+  /// The data directory may take no more than this, whatever its file system says; 0 for none.
   public void quota(long bytes) {
     quotaBytes = bytes;
   }
 
-  /** Empty for a node without a file system, or one that cannot be read. */
+  /// Empty for a node without a file system, or one that cannot be read.
   public Optional<Disk.Space> space() {
     try {
       return disk.space().map(this::underQuota);
@@ -72,7 +72,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
         Math.min(quota, whole.capacityBytes()), Math.min(left, whole.availableBytes()));
   }
 
-  /** Anybody may ask for metrics, so the files are listed once a second at most. */
+  /// Anybody may ask for metrics, so the files are listed once a second at most.
   private OptionalLong usedBytes() {
     long now = clock.monotonicNanos();
     Used known = used;
@@ -115,7 +115,7 @@ public final class DiskWatch implements MetricSource, AutoCloseable {
     checks.start(scheduler);
   }
 
-  /** Returns whether the warning stands. */
+  /// Returns whether the warning stands.
   boolean check(Disk.Space space) {
     double free = (double) space.availableBytes() / space.capacityBytes();
     if (!warned && free < LOW) {

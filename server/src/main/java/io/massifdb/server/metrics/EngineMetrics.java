@@ -5,7 +5,7 @@ import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineStatistics;
 
-/** RocksDB's state; a node that keeps its data in memory has none of these. */
+/// RocksDB's state; a node that keeps its data in memory has none of these.
 public record EngineMetrics(Engine engine) implements MetricSource {
   @Override
   public void report(Scrape scrape) {

@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** How backups and restores have ended. */
+/// How backups and restores have ended.
 public record JobMetrics(JobCounts counts) implements MetricSource {
   /// Reported only by nodes that know of a successful backup.
   public record LastBackup(long millis) implements MetricSource {

@@ -9,7 +9,7 @@ import io.massifdb.rangestore.replication.RaftActivity;
 import io.massifdb.rangestore.replication.RaftActivity.Event;
 import java.util.Map;
 
-/** The Raft groups of a store and their snapshots. */
+/// The Raft groups of a store and their snapshots.
 public final class RaftMetrics implements MetricSource {
   private final Store store;
 

@@ -7,7 +7,7 @@ import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.replication.RaftActivity.Event;
 import java.util.List;
 
-/** The replicas of a store, summed: a series for each range would grow with the data. */
+/// The replicas of a store, summed: a series for each range would grow with the data.
 public record ReplicaMetrics(Store store) implements MetricSource {
   @Override
   public void report(Scrape scrape) {

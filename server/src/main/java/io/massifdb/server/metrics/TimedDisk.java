@@ -12,7 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 
-/** Measures the writes and syncs of the Raft log, for which every commit waits. */
+/// Measures the writes and syncs of the Raft log, for which every commit waits.
 public final class TimedDisk implements Disk {
   private final Disk disk;
   private final Clock clock;

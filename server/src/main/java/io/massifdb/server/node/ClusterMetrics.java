@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The metrics of all members. Asking takes a second at most and needs no quorum. */
+/// The metrics of all members. Asking takes a second at most and needs no quorum.
 public final class ClusterMetrics {
   private static final String TOPIC = "metrics";
 
@@ -25,16 +25,14 @@ public final class ClusterMetrics {
     questions.answer(TOPIC, names -> metrics.text(new String(names, UTF_8).lines().toList()));
   }
 
-  /**
-   * Empty for a node that does not answer, or whose version does not know the question.
-   *
-   * @param names none for all metrics
-   */
+  /// Empty for a node that does not answer, or whose version does not know the question.
+  ///
+  /// @param names none for all metrics
   public SortedMap<NodeId, Optional<MetricValues>> gather(String... names) {
     return values(ask(names));
   }
 
-  /** For {@code massif_metrics}. As in Prometheus, {@code up} tells who has answered. */
+  /// For `massif_metrics`. As in Prometheus, `up` tells who has answered.
   NodeMetrics table() {
     NodeQuestions.Answers answers = ask();
     List<NodeMetrics.Sample> rows = new ArrayList<>();

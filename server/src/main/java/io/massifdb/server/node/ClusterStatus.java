@@ -60,7 +60,7 @@ final class ClusterStatus {
     this.isStalled = isStalled;
   }
 
-  /** Serves channel STATUS: this node's replicas, or its presence to a call with a payload. */
+  /// Serves channel STATUS: this node's replicas, or its presence to a call with a payload.
   Transport.Handler handler(NodeDirectory directory) {
     return (_, payload, reply) ->
         reply.ok(payload.length == 0 ? ClusterMessageCodec.encode(local()) : directory.answer());
@@ -91,7 +91,7 @@ final class ClusterStatus {
         List.of(self), ranges, List.of(), Map.of(), stalled, Map.of(self.id(), condition.get()));
   }
 
-  /** Asks all members; blocks for a second at most. */
+  /// Asks all members; blocks for a second at most.
   StatusReport gather() {
     Map<NodeId, CompletableFuture<byte[]>> calls = new LinkedHashMap<>();
     List<NodeDescriptor> members = addresses.all();

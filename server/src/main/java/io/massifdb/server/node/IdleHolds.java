@@ -20,7 +20,7 @@ public final class IdleHolds {
 
   private IdleHolds() {}
 
-  /** Blocks. */
+  /// Blocks.
   public static void revoke(Holds holds, Supplier<StatusReport> status, List<Waiting> waiting) {
     if (waiting.isEmpty()) {
       return;
@@ -46,7 +46,7 @@ public final class IdleHolds {
     }
   }
 
-  /** A range gives up its history as a whole, so holds on the neighbours count too. */
+  /// A range gives up its history as a whole, so holds on the neighbours count too.
   private static List<Hold> keepers(Waiting dropped, List<Hold> held, List<RangeReport> ranges) {
     List<KeySpan> affected =
         Stream.concat(

@@ -16,7 +16,7 @@ import io.massifdb.txnlayer.changes.ChangeReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The registry of cluster settings: SQL can set and show those that are listed here. */
+/// The registry of cluster settings: SQL can set and show those that are listed here.
 public final class KnownSettings {
   private KnownSettings() {}
 

@@ -45,22 +45,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A member of a cluster from storage to sessions, built by plain constructors:
- *
- * <pre>
- * sessions -> catalog store -> transactions -> range sender -> transport and own store
- *                                    ^                               |
- *                              oracle client <- oracle server <- lease of the system range
- * </pre>
- *
- * <p>It consists of {@link StoragePart}, {@link ClusterPart}, {@link SqlPart} and {@link
- * HealthPart}, each built on those before it. The order in which they are built, started and closed
- * decides which run a seed of the simulation gives.
- *
- * <p>Everything with an effect comes in through {@link NodeSeams}: the same class runs in
- * production and in simulation.
- */
+/// A member of a cluster from storage to sessions, built by plain constructors:
+///
+/// ```
+/// sessions -> catalog store -> transactions -> range sender -> transport and own store
+///                                    ^                               |
+///                              oracle client <- oracle server <- lease of the system range
+/// ```
+///
+/// It consists of [StoragePart], [ClusterPart], [SqlPart] and [HealthPart], each built on those
+/// before it. The order in which they are built, started and closed decides which run a seed of the
+/// simulation gives.
+///
+/// Everything with an effect comes in through [NodeSeams]: the same class runs in production and in
+/// simulation.
 public final class Node implements ClusterService, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
   private static final Backoff STARTING = Backoff.constant("start-up", Duration.ofMillis(50));
@@ -71,12 +69,10 @@ public final class Node implements ClusterService, AutoCloseable {
   private final HealthPart health;
   private volatile boolean closed;
 
-  /**
-   * Opens what the seams hold; nothing runs before {@link #start}.
-   *
-   * @param addresses is kept up to date from the registry
-   * @param failure the store cannot go on: the process should end
-   */
+  /// Opens what the seams hold; nothing runs before [#start].
+  ///
+  /// @param addresses is kept up to date from the registry
+  /// @param failure the store cannot go on: the process should end
   public Node(
       NodeSeams seams,
       Identity identity,
@@ -97,7 +93,7 @@ public final class Node implements ClusterService, AutoCloseable {
 
   // ---- lifecycle
 
-  /** Starts replicas and background work; returns at once. */
+  /// Starts replicas and background work; returns at once.
   public void start() {
     storage.start();
     sql.start();
@@ -111,26 +107,24 @@ public final class Node implements ClusterService, AutoCloseable {
     storage.oracleServer.confirmClock(storage.seams.clock().wallMillis());
   }
 
-  /** Tells drivers, other stores and the allocator whether to keep away from this node. */
+  /// Tells drivers, other stores and the allocator whether to keep away from this node.
   public void drain(boolean draining) {
     storage.directory.drain(draining);
     storage.condition.setDraining(draining);
     storage.store.declineLeases(draining);
   }
 
-  /** False once the node knows that its transactions cannot end. */
+  /// False once the node knows that its transactions cannot end.
   public boolean hasMajority() {
     return !storage.directory.isCutOff() && health.monitor.trouble().isEmpty();
   }
 
-  /** Whether transactions that have ended here still have intents to resolve. */
+  /// Whether transactions that have ended here still have intents to resolve.
   public boolean isCleaningUp() {
     return storage.transactions.cleanupsRunning() > 0;
   }
 
-  /**
-   * Blocks until statements can be served: the system range is led and the first catalog is there.
-   */
+  /// Blocks until statements can be served: the system range is led and the first catalog is there.
   public void awaitReady() throws InterruptedException {
     STARTING.await(storage.seams.clock(), () -> storage.catalog.isInitialised() || closed);
     health.monitor.markReady();
@@ -143,7 +137,7 @@ public final class Node implements ClusterService, AutoCloseable {
     }
   }
 
-  /** Blocks until {@link #readSettings} has worked. */
+  /// Blocks until [#readSettings] has worked.
   public void awaitSettings() throws InterruptedException {
     while (!closed) {
       try {
@@ -204,7 +198,7 @@ public final class Node implements ClusterService, AutoCloseable {
     return storage.identity;
   }
 
-  /** Gates what older members would not understand. */
+  /// Gates what older members would not understand.
   public ClusterVersion version() {
     return storage.version;
   }

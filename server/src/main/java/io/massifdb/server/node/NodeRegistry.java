@@ -87,7 +87,7 @@ final class NodeRegistry {
     return known;
   }
 
-  /** As read last; nodes that never started have none. */
+  /// As read last; nodes that never started have none.
   Map<NodeId, NodeStanding> standings() {
     return standings;
   }
@@ -134,7 +134,7 @@ final class NodeRegistry {
     }
   }
 
-  /** The registered members, from the system range. Blocks. */
+  /// The registered members, from the system range. Blocks.
   List<NodeDescriptor> read() {
     List<NodeDescriptor> nodes = new ArrayList<>();
     for (KeyValue pair : entries.scan(Keys.NODE_REGISTRY)) {

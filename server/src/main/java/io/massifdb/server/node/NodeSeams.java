@@ -50,10 +50,8 @@ public record NodeSeams(
     return new NodeSeams(clock, random, scheduler, transport, disk, engine, tracer, storage);
   }
 
-  /**
-   * The same seams, with waits and background jobs known to the admission control, and messages and
-   * syncs measured.
-   */
+  /// The same seams, with waits and background jobs known to the admission control, and messages
+  /// and syncs measured.
   NodeSeams under(Admission admission, Metrics metrics) {
     return new NodeSeams(
         new AdmittingClock(clock, metrics),

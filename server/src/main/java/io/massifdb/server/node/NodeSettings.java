@@ -15,26 +15,25 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * @param rangeSplitBytes a range above this is split
- * @param splitCheckInterval how often sizes are looked at
- * @param queryMemoryBytes what all queries of the node may hold together
- * @param recordTimeout silence after which a transaction's gateway counts as gone; the same on all
- *     nodes
- * @param transactions bounds of each transaction at its gateway
- * @param timestampCacheEntries reads remembered per range before the low-water mark rises
- * @param log sizes of the Raft log's files
- * @param loop times and limits of its groups
- * @param mvcc how long old versions are kept and how far behind ranges close
- * @param rows how much of what scans read stays in memory
- * @param allocator when and how replicas and leases move
- * @param catalogLease how long a dead node holds a schema change up, at most; the same on all nodes
- * @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
- *     garbage collection; the same on all nodes
- * @param admission how long statements share the processors
- * @param slowStatementMillis the default of {@code log_min_duration_statement}
- * @param overrides this node's defaults of cluster settings
- */
+/// @param rangeSplitBytes a range above this is split
+/// @param splitCheckInterval how often sizes are looked at
+/// @param queryMemoryBytes what all queries of the node may hold together
+/// @param recordTimeout silence after which a transaction's gateway counts as gone; the same on all
+///   nodes
+/// @param transactions bounds of each transaction at its gateway
+/// @param timestampCacheEntries reads remembered per range before the low-water mark rises
+/// @param log sizes of the Raft log's files
+/// @param loop times and limits of its groups
+/// @param mvcc how long old versions are kept and how far behind ranges close
+/// @param rows how much of what scans read stays in memory
+/// @param allocator when and how replicas and leases move
+/// @param catalogLease how long a dead node holds a schema change up, at most; the same on all
+///   nodes
+/// @param snapshotLease how long the snapshots of a gateway that is silent are protected from the
+///   garbage collection; the same on all nodes
+/// @param admission how long statements share the processors
+/// @param slowStatementMillis the default of `log_min_duration_statement`
+/// @param overrides this node's defaults of cluster settings
 public record NodeSettings(
     long rangeSplitBytes,
     Duration splitCheckInterval,
@@ -84,7 +83,7 @@ public record NodeSettings(
     return with(it -> it.queryMemoryBytes = bytes);
   }
 
-  /** Gateways trust a heartbeat for three fifths of the timeout and send five in it. */
+  /// Gateways trust a heartbeat for three fifths of the timeout and send five in it.
   public NodeSettings withRecordTimeout(Duration timeout) {
     return with(it -> {
       it.recordTimeout = timeout;
@@ -137,7 +136,7 @@ public record NodeSettings(
     return with(it -> it.slowStatementMillis = millis);
   }
 
-  /** Another default of a cluster setting; a value that was set for the cluster still wins. */
+  /// Another default of a cluster setting; a value that was set for the cluster still wins.
   public <T extends Comparable<T>> NodeSettings withDefault(ClusterSetting<T> setting, T value) {
     List<SettingOverride<?>> more = new ArrayList<>(overrides);
     more.add(new SettingOverride<>(setting, value));

@@ -139,7 +139,7 @@ final class NodeSystemState implements SystemState {
             () -> node.settings().get(StoreSettings.GC_TTL)));
   }
 
-  /** A node of an earlier release registers no locality, but tells its zone. */
+  /// A node of an earlier release registers no locality, but tells its zone.
   private Locality locality(NodeDescriptor member) {
     Presence presence = node.directory().presence(member.id());
     return presence == null || !member.locality().equals(Locality.NONE)
@@ -191,7 +191,7 @@ final class NodeSystemState implements SystemState {
             load.mostlyOneKey());
   }
 
-  /** The table whose keys the range starts with. */
+  /// The table whose keys the range starts with.
   private static @Nullable String table(Key start, CatalogSnapshot catalog) {
     for (Relation relation : catalog.relations()) {
       if (relation instanceof TableDescriptor table

@@ -8,7 +8,7 @@ import io.massifdb.kvapi.NodeId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The members that have a say in the active version, from the registry. */
+/// The members that have a say in the active version, from the registry.
 record RegisteredMembers(NodeRegistry registry, List<NodeDescriptor> founders, ClusterStatus status)
     implements ClusterVersion.Members {
   @Override

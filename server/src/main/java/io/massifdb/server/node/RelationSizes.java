@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the ranges for the uncompressed size of a table's rows or of an index, in one replica. */
+/// Asks the ranges for the uncompressed size of a table's rows or of an index, in one replica.
 public final class RelationSizes {
   private static final Duration BUDGET = Duration.ofSeconds(30);
 
@@ -27,9 +27,7 @@ public final class RelationSizes {
 
   private final RangeSender sender;
 
-  /**
-   * @param rows null when a node of an older release leads one of the ranges
-   */
+  /// @param rows null when a node of an older release leads one of the ranges
   public record Sizes(long tableBytes, long indexBytes, @Nullable Long rows) {}
 
   RelationSizes(RangeSender sender) {
@@ -40,7 +38,7 @@ public final class RelationSizes {
     return bytes(measure(table, index, BUDGET));
   }
 
-  /** Null when a node of an older release leads one of the ranges. */
+  /// Null when a node of an older release leads one of the ranges.
   @Nullable RowCounts rows(TableDescriptor table) {
     return counts(measure(table, table.primary(), ROWS_BUDGET));
   }
@@ -53,7 +51,7 @@ public final class RelationSizes {
             parts.stream().mapToLong(Answer.Size::deadVersions).sum());
   }
 
-  /** Null if a range gives no answer within the budget, which is for each index. */
+  /// Null if a range gives no answer within the budget, which is for each index.
   public @Nullable Sizes of(TableDescriptor table, Duration budget) {
     try {
       List<Answer.Size> rows = measure(table, table.primary(), budget);

@@ -25,7 +25,7 @@ public final class CatalogPlacements {
     this.catalogs = catalogs;
   }
 
-  /** Null until the node has read the catalog: nothing may be merged, moved or discarded yet. */
+  /// Null until the node has read the catalog: nothing may be merged, moved or discarded yet.
   public @Nullable SpanPlacements current() {
     CatalogSnapshot catalog = catalogs.get();
     if (catalog.version() == 0) {
@@ -56,13 +56,13 @@ public final class CatalogPlacements {
     return Objects.requireNonNullElse(current(), SpanPlacements.DEFAULT);
   }
 
-  /** Whether the ranges on both sides of the key must stay apart. */
+  /// Whether the ranges on both sides of the key must stay apart.
   public boolean isBoundary(Key key) {
     SpanPlacements placements = current();
     return placements == null || placements.isBoundary(key);
   }
 
-  /** The name of the database whose table has the key; null if there is none. */
+  /// The name of the database whose table has the key; null if there is none.
   public @Nullable String databaseOf(Key key) {
     if (key.compareTo(Keys.TABLES_START) <= 0) {
       return null;

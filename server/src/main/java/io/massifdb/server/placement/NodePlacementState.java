@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Judges the ranges of the whole cluster, as the nodes report them. */
+/// Judges the ranges of the whole cluster, as the nodes report them.
 public record NodePlacementState(
     Supplier<StatusReport> status,
     Supplier<CatalogSnapshot> catalogs,

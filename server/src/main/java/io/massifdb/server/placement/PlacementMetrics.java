@@ -11,7 +11,7 @@ import io.massifdb.rangestore.Store;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Each leaseholder judges its ranges, so the sum over the nodes has each range once. */
+/// Each leaseholder judges its ranges, so the sum over the nodes has each range once.
 public record PlacementMetrics(Store store, Supplier<Conformance> conformance)
     implements MetricSource {
   private static final String NAME = "massif_placement_violations";

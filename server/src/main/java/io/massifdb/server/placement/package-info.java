@@ -1,7 +1,5 @@
-/**
- * Connects the catalog's zone configurations with the allocator, the store, the views and the
- * metrics.
- */
+/// Connects the catalog's zone configurations with the allocator, the store, the views and the
+/// metrics.
 @NullMarked
 package io.massifdb.server.placement;
 

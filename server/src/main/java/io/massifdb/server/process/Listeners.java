@@ -9,11 +9,11 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.concurrent.Callable;
 import java.util.function.IntSupplier;
 
-/** Opens the ports of a node, and says which one failed and why. */
+/// Opens the ports of a node, and says which one failed and why.
 final class Listeners {
   private Listeners() {}
 
-  /** Netty throws a failed bind undeclared, so {@code bind} is taken to throw anything. */
+  /// Netty throws a failed bind undeclared, so `bind` is taken to throw anything.
   static <T> T open(String kind, String address, Callable<T> bind) {
     try {
       return bind.call();
@@ -48,7 +48,7 @@ final class Listeners {
     return message;
   }
 
-  /** The address to tell others, with the port that was really taken unless it names another. */
+  /// The address to tell others, with the port that was really taken unless it names another.
   static String advertised(String listening, String advertised, IntSupplier port) {
     if (listening.isEmpty()) {
       return "";

@@ -68,10 +68,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node of production: sockets, files and clocks around a {@link Node}. Listens at once; becomes
- * ready when the cluster is initialised and SQL is served. Thread-safe.
- */
+/// A node of production: sockets, files and clocks around a [Node]. Listens at once; becomes ready
+/// when the cluster is initialised and SQL is served. Thread-safe.
 public final class NodeProcess implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
   private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
@@ -218,14 +216,13 @@ public final class NodeProcess implements AutoCloseable {
     return log;
   }
 
-  /** Binds the ports and goes on in the background. */
+  /// Binds the ports and goes on in the background.
   public static NodeProcess start(NodeConfiguration configuration) {
     return start(configuration, null);
   }
 
-  /**
-   * @param routes where the other nodes listen, if not at the addresses that the cluster has stored
-   */
+  /// @param routes where the other nodes listen, if not at the addresses that the cluster has
+  ///   stored
   public static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
     return start(configuration, routes, null, null);
   }
@@ -251,7 +248,7 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** A node of the demo, whose messages pass through {@code cable}. */
+  /// A node of the demo, whose messages pass through `cable`.
   public static NodeProcess startBehind(NodeNetworkFaults cable, NodeConfiguration configuration) {
     return start(configuration, null, cable, null);
   }
@@ -318,7 +315,7 @@ public final class NodeProcess implements AutoCloseable {
     };
   }
 
-  /** The node's own default of {@link MemberSettings#DRAIN_TIMEOUT}. */
+  /// The node's own default of [MemberSettings#DRAIN_TIMEOUT].
   public void drainTimeout(Duration timeout) {
     life.lock();
     try {
@@ -446,12 +443,12 @@ public final class NodeProcess implements AutoCloseable {
     ready.completeExceptionally(reason);
   }
 
-  /** Completes with the node's number when SQL is served. */
+  /// Completes with the node's number when SQL is served.
   public CompletableFuture<NodeId> ready() {
     return ready;
   }
 
-  /** Blocks until the node cannot go on, and tells why. */
+  /// Blocks until the node cannot go on, and tells why.
   public String awaitFailure() {
     return failure.await();
   }
@@ -461,7 +458,7 @@ public final class NodeProcess implements AutoCloseable {
     return repair.wantsRestart();
   }
 
-  /** Null until it is a member of a cluster. */
+  /// Null until it is a member of a cluster.
   public @Nullable Node node() {
     return node;
   }
@@ -470,7 +467,7 @@ public final class NodeProcess implements AutoCloseable {
     return ready.join();
   }
 
-  /** Serves an SQL client of this process. */
+  /// Serves an SQL client of this process.
   public void accept(Channel client) {
     sql.accept(client);
   }
@@ -487,12 +484,12 @@ public final class NodeProcess implements AutoCloseable {
     return self.httpAddress();
   }
 
-  /** Initialises the cluster through this node, as {@code massif init} does. Blocks. */
+  /// Initialises the cluster through this node, as `massif init` does. Blocks.
   public void initialise(String password) {
     membership.initialiseHere(password);
   }
 
-  /** Drains and stops. Open transactions get a short grace; what was acknowledged stays. */
+  /// Drains and stops. Open transactions get a short grace; what was acknowledged stays.
   @Override
   public void close() {
     close(CLOSE_LIMIT);
@@ -512,10 +509,8 @@ public final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /**
-   * Clients and peers lose the node at once, as in a crash: it hands over no lease. Only the HTTP
-   * port stays open, until {@link #close} or for {@link #restart}.
-   */
+  /// Clients and peers lose the node at once, as in a crash: it hands over no lease. Only the HTTP
+  /// port stays open, until [#close] or for [#restart].
   public void kill() {
     life.lock();
     try {
@@ -537,7 +532,7 @@ public final class NodeProcess implements AutoCloseable {
     return start(configuration, null, cable, this);
   }
 
-  /** Lets the SQL clients wait, or serves them again. */
+  /// Lets the SQL clients wait, or serves them again.
   public void holdClients(boolean hold) {
     sql.hold(hold);
   }
@@ -546,7 +541,7 @@ public final class NodeProcess implements AutoCloseable {
     return console;
   }
 
-  /** As {@link #close}, but open transactions get the time of {@code drain.timeout}. */
+  /// As [#close], but open transactions get the time of `drain.timeout`.
   public void shutDown() {
     Node member = node;
     close(member == null ? CLOSE_LIMIT : member.settings().get(MemberSettings.DRAIN_TIMEOUT));

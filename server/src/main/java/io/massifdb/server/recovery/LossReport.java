@@ -35,7 +35,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** A plan in words: what is done, what may have been lost, and what to run afterwards. */
+/// A plan in words: what is done, what may have been lost, and what to run afterwards.
 public final class LossReport {
   private final RecoveryPlan plan;
   private final CatalogSnapshot catalog;
@@ -43,7 +43,7 @@ public final class LossReport {
   private final List<RangePlan.Part> doubtful;
   private final StringBuilder text = new StringBuilder();
 
-  /** What to run, by database. */
+  /// What to run, by database.
   private final Map<String, Set<String>> statements = new TreeMap<>();
 
   private LossReport(RecoveryPlan plan) {

@@ -27,12 +27,10 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes the entries of the system range safe for a recovered cluster. The surviving copy may lack
- * the last writes, or there may be none, and nothing that was given out may be given out again.
- */
+/// Makes the entries of the system range safe for a recovered cluster. The surviving copy may lack
+/// the last writes, or there may be none, and nothing that was given out may be given out again.
 public final class SystemRangeRepair {
-  /** Closed timestamps lag 3 s behind the oracle, whose window reaches 3 s ahead. */
+  /// Closed timestamps lag 3 s behind the oracle, whose window reaches 3 s ahead.
   private static final long TIME_MARGIN_MILLIS = 10_000;
 
   private static final long OBJECT_ID_MARGIN = 100_000;
@@ -47,7 +45,7 @@ public final class SystemRangeRepair {
     this.engine = engine;
   }
 
-  /** After the store was rewritten. Does nothing on a node that does not get the system range. */
+  /// After the store was rewritten. Does nothing on a node that does not get the system range.
   public static void apply(RecoveryPlan plan, NodeId node, Engine engine) {
     RangePlan.Part system = plan.ranges().parts().getFirst();
     if (Objects.requireNonNull(system.next()).replicaOn(node).isPresent()) {

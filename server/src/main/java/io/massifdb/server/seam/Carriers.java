@@ -5,14 +5,12 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Changes how many carrier threads run the JVM's virtual threads. The JDK's management bean does
- * that without a JVM flag, so it works in embedded mode too. Thread-safe.
- */
+/// Changes how many carrier threads run the JVM's virtual threads. The JDK's management bean does
+/// that without a JVM flag, so it works in embedded mode too. Thread-safe.
 final class Carriers {
   private static final Logger LOG = LoggerFactory.getLogger(Carriers.class);
 
-  /** Carriers that callers have asked for, and how many of them the scheduler has granted. */
+  /// Carriers that callers have asked for, and how many of them the scheduler has granted.
   private static int wanted;
 
   private static int granted;
@@ -20,7 +18,7 @@ final class Carriers {
 
   private Carriers() {}
 
-  /** A negative count gives carriers back. A refusal leaves later calls to try again. */
+  /// A negative count gives carriers back. A refusal leaves later calls to try again.
   static synchronized void add(int count) {
     wanted += count;
     try {

@@ -12,16 +12,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The scheduler of nodes inside an application: pooled daemon threads. The stack of a virtual
- * thread is bounded by {@code -Xss}, which is not ours to set there, and the nesting that SQL
- * allows needs more than its default. This also leaves the application's carrier threads alone.
- * Thread-safe.
- */
+/// The scheduler of nodes inside an application: pooled daemon threads. The stack of a virtual
+/// thread is bounded by `-Xss`, which is not ours to set there, and the nesting that SQL allows
+/// needs more than its default. This also leaves the application's carrier threads alone.
+/// Thread-safe.
 public final class DeepStackScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(DeepStackScheduler.class);
 
-  /** What the launcher gives with {@code -Xss}; only the part in use takes memory. */
+  /// What the launcher gives with `-Xss`; only the part in use takes memory.
   private static final long STACK_BYTES = 8L << 20;
 
   private static final String IDLE = "massif-idle";
@@ -58,12 +56,12 @@ public final class DeepStackScheduler implements Scheduler {
     return spawn(name, body);
   }
 
-  /** Failures of tasks are no longer errors in the log. */
+  /// Failures of tasks are no longer errors in the log.
   public void abandon() {
     abandoned = true;
   }
 
-  /** Ends the sleeps of background jobs, which would keep a stopped node in memory. */
+  /// Ends the sleeps of background jobs, which would keep a stopped node in memory.
   public void interruptAll() {
     running.forEach(Task::interrupt);
   }

@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 
-/** Puts failures of the file system into words: the JDK's message is often only a path. */
+/// Puts failures of the file system into words: the JDK's message is often only a path.
 public final class FileFailures {
   private FileFailures() {}
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** The system's clocks; monotonic time is {@link ElapsedTime}. Thread-safe. */
+/// The system's clocks; monotonic time is [ElapsedTime]. Thread-safe.
 public final class SystemClock implements Clock, AutoCloseable {
 
   /// Waits up to this long use precise timers, despite their cost.
@@ -23,7 +23,7 @@ public final class SystemClock implements Clock, AutoCloseable {
     this(new NodeFailure());
   }
 
-  /** A node's clock, which reports the death of its threads. */
+  /// A node's clock, which reports the death of its threads.
   public SystemClock(NodeFailure failure) {
     this.failure = failure;
     waits = new TimedWaits(failure);

@@ -53,7 +53,7 @@ final class TimedWaits implements AutoCloseable {
     }
   }
 
-  /** True when the future is done, normally or not. */
+  /// True when the future is done, normally or not.
   boolean await(CompletableFuture<?> future, long nanos) throws InterruptedException {
     if (future.isDone() || nanos <= 0) {
       return future.isDone();

@@ -4,16 +4,14 @@ import io.massifdb.kvapi.seam.Scheduler;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Virtual threads for what waits, platform threads for what holds its carrier (JNI, fsync).
- * Thread-safe.
- */
+/// Virtual threads for what waits, platform threads for what holds its carrier (JNI, fsync).
+/// Thread-safe.
 public class VirtualThreadScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadScheduler.class);
 
   private final NodeFailure failure = new NodeFailure();
 
-  /** Where the death of a {@linkplain #vital vital} thread is reported. */
+  /// Where the death of a [vital][#vital] thread is reported.
   public NodeFailure failure() {
     return failure;
   }

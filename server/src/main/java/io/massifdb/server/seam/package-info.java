@@ -1,4 +1,4 @@
-/** The production twins of the seams: the system's clocks, threads and randomness. */
+/// The production twins of the seams: the system's clocks, threads and randomness.
 @NullMarked
 package io.massifdb.server.seam;
 

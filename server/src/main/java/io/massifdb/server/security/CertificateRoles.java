@@ -14,12 +14,10 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 import javax.net.ssl.X509TrustManager;
 
-/**
- * Tells what a certificate of the cluster's authority stands for. A node's certificate is one that
- * other nodes would accept when they connect to it: it is valid for a server and names a host.
- */
+/// Tells what a certificate of the cluster's authority stands for. A node's certificate is one that
+/// other nodes would accept when they connect to it: it is valid for a server and names a host.
 public final class CertificateRoles {
-  /** The common name of an administrator's client certificate. */
+  /// The common name of an administrator's client certificate.
   public static final String ADMINISTRATOR = "massif";
 
   private static final int DNS_NAME = 2;
@@ -36,7 +34,7 @@ public final class CertificateRoles {
   private final X509Certificate own;
   private final Predicate<String> resolves;
 
-  /** {@code own} is this node's certificate. */
+  /// `own` is this node's certificate.
   public CertificateRoles(X509TrustManager authority, X509Certificate own) {
     this(authority, own, CertificateRoles::resolves);
   }
@@ -47,7 +45,7 @@ public final class CertificateRoles {
     this.resolves = resolves;
   }
 
-  /** The role of a chain that the TLS handshake has verified. */
+  /// The role of a chain that the TLS handshake has verified.
   Role of(List<X509Certificate> chain) {
     X509Certificate certificate = chain.getFirst();
     if (certificate.equals(own) || (isValidForServer(chain) && namesHost(certificate))) {
@@ -66,7 +64,7 @@ public final class CertificateRoles {
     }
   }
 
-  /** Without alternative names, host name verification falls back to the common name. */
+  /// Without alternative names, host name verification falls back to the common name.
   private boolean namesHost(X509Certificate certificate) {
     try {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();

@@ -8,30 +8,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLException;
 
-/**
- * The folder of {@code --certs}: {@code ca.crt}, {@code node.crt}, {@code node.key} (PEM, PKCS#8).
- * On the RPC port both sides present a certificate of the authority; SQL and HTTP clients need
- * none.
- */
+/// The folder of `--certs`: `ca.crt`, `node.crt`, `node.key` (PEM, PKCS#8). On the RPC port both
+/// sides present a certificate of the authority; SQL and HTTP clients need none.
 public final class Certificates {
   private static final String ADMINISTRATOR = "client." + CertificateRoles.ADMINISTRATOR;
 
   private final Path directory;
   private final Credentials node;
 
-  /**
-   * @throws IllegalArgumentException with the file and what is wrong with it
-   */
+  /// @throws IllegalArgumentException with the file and what is wrong with it
   public Certificates(Path directory) {
     requireDirectory(directory);
     this.directory = directory;
     this.node = Credentials.read(directory, "node");
   }
 
-  /**
-   * For admin commands: presents {@code client.massif.crt} if the folder has it, or else the node's
-   * certificate.
-   */
+  /// For admin commands: presents `client.massif.crt` if the folder has it, or else the node's
+  /// certificate.
   public static SslContext administrator(Path directory) {
     requireDirectory(directory);
     boolean own = Files.exists(directory.resolve(ADMINISTRATOR + ".crt"));
@@ -67,12 +60,12 @@ public final class Certificates {
     return client(directory, node);
   }
 
-  /** For SQL and HTTP clients. */
+  /// For SQL and HTTP clients.
   public SslContext sqlServer() {
     return build(directory, server());
   }
 
-  /** Tells nodes from administrators and other clients. */
+  /// Tells nodes from administrators and other clients.
   public CertificateRoles roles() {
     return new CertificateRoles(node.trust(), node.certificate());
   }

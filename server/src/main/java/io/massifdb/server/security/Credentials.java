@@ -15,7 +15,7 @@ import java.util.Locale;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** A certificate with its key and the authorities of {@code ca.crt}, known to fit together. */
+/// A certificate with its key and the authorities of `ca.crt`, known to fit together.
 public record Credentials(
     List<X509Certificate> chain, PrivateKey key, List<X509Certificate> authorities) {
   private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
@@ -24,11 +24,9 @@ public record Credentials(
   private static final int DNS_NAME = 2;
   private static final int IP_ADDRESS = 7;
 
-  /**
-   * Reads {@code ca.crt}, {@code OWNER.crt} and {@code OWNER.key}.
-   *
-   * @throws IllegalArgumentException with the file and what is wrong with it
-   */
+  /// Reads `ca.crt`, `OWNER.crt` and `OWNER.key`.
+  ///
+  /// @throws IllegalArgumentException with the file and what is wrong with it
   public static Credentials read(Path directory, String owner) {
     Path authority = directory.resolve("ca.crt");
     Path file = directory.resolve(owner + ".crt");
@@ -84,7 +82,7 @@ public record Credentials(
     }
   }
 
-  /** Nodes call each other, so a node's certificate must serve on both ends of TLS. */
+  /// Nodes call each other, so a node's certificate must serve on both ends of TLS.
   public boolean servesBothEnds() {
     try {
       List<String> usages = certificate().getExtendedKeyUsage();
@@ -96,7 +94,7 @@ public record Credentials(
     }
   }
 
-  /** The DNS names and IP addresses among the alternative names. */
+  /// The DNS names and IP addresses among the alternative names.
   public static List<String> hosts(X509Certificate certificate) {
     try {
       Collection<List<?>> names = certificate.getSubjectAlternativeNames();
@@ -111,7 +109,7 @@ public record Credentials(
     }
   }
 
-  /** Whether a client that connects to this host would reject the certificate for its names. */
+  /// Whether a client that connects to this host would reject the certificate for its names.
   public boolean excludes(String host) {
     List<String> names = hosts(certificate());
     if (isAddress(host)) {

@@ -24,10 +24,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads certificates and keys. A file may also hold comments and other blocks. Each failure is an
- * {@link IllegalArgumentException} that names the file and the cause.
- */
+/// Reads certificates and keys. A file may also hold comments and other blocks. Each failure is an
+/// [IllegalArgumentException] that names the file and the cause.
 public final class PemFiles {
   private static final Pattern CERTIFICATE =
       Pattern.compile("-+BEGIN\\s[^-]*CERTIFICATE[^-]*-+([A-Za-z0-9+/=\\s]+)-+END");
@@ -37,7 +35,7 @@ public final class PemFiles {
 
   private PemFiles() {}
 
-  /** At least one, in the order of the file. */
+  /// At least one, in the order of the file.
   public static List<X509Certificate> certificates(Path file) {
     List<X509Certificate> certificates = new ArrayList<>();
     Matcher block = CERTIFICATE.matcher(text(file));
@@ -58,7 +56,7 @@ public final class PemFiles {
     return List.copyOf(certificates);
   }
 
-  /** The key in {@code file}, which must be that of the first certificate in {@code owner}. */
+  /// The key in `file`, which must be that of the first certificate in `owner`.
   public static PrivateKey keyOf(Path owner, Path file) {
     PrivateKey key = key(file);
     if (!isPair(key, certificates(owner).getFirst().getPublicKey())) {

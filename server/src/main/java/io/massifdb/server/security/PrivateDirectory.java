@@ -13,7 +13,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps other users of the machine out of a data directory. */
+/// Keeps other users of the machine out of a data directory.
 public final class PrivateDirectory {
   private static final Logger LOG = LoggerFactory.getLogger(PrivateDirectory.class);
   private static final Set<PosixFilePermission> OWNER =
@@ -22,11 +22,9 @@ public final class PrivateDirectory {
 
   private PrivateDirectory() {}
 
-  /**
-   * Creates the directory if it is absent, and takes all rights of group and others from it and
-   * from what it holds. Links inside it are not followed. What cannot be changed, such as a mount
-   * point of another owner, is logged and does not keep the data from opening.
-   */
+  /// Creates the directory if it is absent, and takes all rights of group and others from it and
+  /// from what it holds. Links inside it are not followed. What cannot be changed, such as a mount
+  /// point of another owner, is logged and does not keep the data from opening.
   public static void prepare(Path directory) throws IOException {
     Files.createDirectories(directory);
     Path root = directory.toRealPath();

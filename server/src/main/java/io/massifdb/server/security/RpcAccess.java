@@ -18,16 +18,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Who may do what on the RPC port: a node everything, an administrator the admin commands, any
- * other client nothing. Admin commands and refusals go to the audit log.
- */
+/// Who may do what on the RPC port: a node everything, an administrator the admin commands, any
+/// other client nothing. Admin commands and refusals go to the audit log.
 public final class RpcAccess implements CallerPolicy {
   private final @Nullable CertificateRoles roles;
   private final AuditLog audit;
   private final Scheduler scheduler;
 
-  /** {@code roles} is null on an insecure cluster, where every caller counts as a node. */
+  /// `roles` is null on an insecure cluster, where every caller counts as a node.
   public RpcAccess(@Nullable CertificateRoles roles, AuditLog audit, Scheduler scheduler) {
     this.roles = roles;
     this.audit = audit;
@@ -54,7 +52,7 @@ public final class RpcAccess implements CallerPolicy {
     return new Refused(reason);
   }
 
-  /** The command line of an admin command; null for what only nodes may ask. */
+  /// The command line of an admin command; null for what only nodes may ask.
   private static @Nullable String command(ClusterRequest request) {
     return switch (request) {
       case ClusterRequest.Identify _, ClusterRequest.Bootstrap _, ClusterRequest.Join _ -> null;
@@ -112,13 +110,13 @@ public final class RpcAccess implements CallerPolicy {
       }
     }
 
-    /** The audit log may wait for the disk, which an event loop must not. */
+    /// The audit log may wait for the disk, which an event loop must not.
     void deny(String reason) {
       AuditEvent event = event(AuditEvent.Kind.DENIED).with("reason", reason);
       scheduler.spawn("audit", () -> audit.record(event));
     }
 
-    /** The handler of admin commands answers from a thread that may block. */
+    /// The handler of admin commands answers from a thread that may block.
     private Reply audited(String command, Reply reply) {
       AuditEvent event = event(AuditEvent.Kind.ADMIN).with("command", command);
       return new Reply() {

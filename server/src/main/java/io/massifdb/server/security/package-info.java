@@ -1,4 +1,4 @@
-/** Who may use a node's RPC port, its HTTP port and its files. SQL logins are decided elsewhere. */
+/// Who may use a node's RPC port, its HTTP port and its files. SQL logins are decided elsewhere.
 @NullMarked
 package io.massifdb.server.security;
 

@@ -19,10 +19,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records spans with the OpenTelemetry SDK. Its own thread sends them in batches from a bounded
- * queue, so a collector that is slow or gone loses spans and delays no statement.
- */
+/// Records spans with the OpenTelemetry SDK. Its own thread sends them in batches from a bounded
+/// queue, so a collector that is slow or gone loses spans and delays no statement.
 final class OtlpTracer implements Tracer {
   private static final int TRACES_PER_SECOND = 1;
   private static final int TRACES_BURST = 100;

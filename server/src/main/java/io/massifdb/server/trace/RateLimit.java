@@ -7,7 +7,7 @@ final class RateLimit {
   private final long intervalNanos;
   private final long burstNanos;
 
-  /** From this moment on the next event may pass. */
+  /// From this moment on the next event may pass.
   private final AtomicLong next;
 
   RateLimit(int perSecond, int burst, long nowNanos) {
@@ -16,7 +16,7 @@ final class RateLimit {
     this.next = new AtomicLong(nowNanos - burstNanos);
   }
 
-  /** A refusal writes nothing, so busy threads do not contend here. */
+  /// A refusal writes nothing, so busy threads do not contend here.
   boolean admits(long nowNanos) {
     for (long due = next.get(); nowNanos - due >= 0; due = next.get()) {
       long saved = Math.min(nowNanos - due, burstNanos);

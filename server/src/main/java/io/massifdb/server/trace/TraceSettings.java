@@ -13,11 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Where traces go, and which statements are traced.
- *
- * @param properties for the OpenTelemetry SDK, as {@code otel.service.name}; none if tracing is off
- */
+/// Where traces go, and which statements are traced.
+///
+/// @param properties for the OpenTelemetry SDK, as `otel.service.name`; none if tracing is off
 public record TraceSettings(Map<String, String> properties) {
   public static final TraceSettings OFF = new TraceSettings(Map.of());
 
@@ -110,7 +108,7 @@ public record TraceSettings(Map<String, String> properties) {
         : withPath(checked("OTEL_EXPORTER_OTLP_ENDPOINT", Objects.requireNonNull(base)));
   }
 
-  /** The message does not repeat the URL, which may hold a password. */
+  /// The message does not repeat the URL, which may hold a password.
   private static String checked(String origin, String url) {
     if (!url.matches("https?://[^/@?#]+(/[^?#]*)?") || !isUri(url)) {
       throw new IllegalArgumentException(
@@ -137,7 +135,7 @@ public record TraceSettings(Map<String, String> properties) {
     return !properties.isEmpty();
   }
 
-  /** The tracer of a node, which runs without traces if the SDK refuses a variable. */
+  /// The tracer of a node, which runs without traces if the SDK refuses a variable.
   public Tracer open(Identity node) {
     if (!isOn()) {
       return Tracer.OFF;
@@ -152,7 +150,7 @@ public record TraceSettings(Map<String, String> properties) {
     }
   }
 
-  /** Without the properties, which may hold credentials. */
+  /// Without the properties, which may hold credentials.
   @Override
   public String toString() {
     return isOn() ? "on" : "off";

@@ -1,7 +1,5 @@
-/**
- * Traces over OTLP. Only {@link io.massifdb.server.trace.OtlpTracer} touches the OpenTelemetry SDK,
- * and it is not loaded unless a collector is named.
- */
+/// Traces over OTLP. Only [io.massifdb.server.trace.OtlpTracer] touches the OpenTelemetry SDK, and
+/// it is not loaded unless a collector is named.
 @NullMarked
 package io.massifdb.server.trace;
 

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What becomes of an engine with a corrupt file. */
+/// What becomes of an engine with a corrupt file.
 class StoreRepairTest {
   private static final RocksSettings SETTINGS = new RocksSettings(8 << 20, 8 << 20, 2);
   private static final RangeId SOUND = new RangeId(5);
@@ -164,7 +164,7 @@ class StoreRepairTest {
     assertThat(canSpare(3, peer, List.of())).isFalse();
   }
 
-  /** What node 1 makes of the status that node 2 sends. */
+  /// What node 1 makes of the status that node 2 sends.
   private static boolean canSpare(int voters, NodeCondition second, List<NodeId> silent) {
     Map<NodeId, NodeReport> said = Map.of(new NodeId(2), second.report(null));
     byte[] sent =
@@ -179,7 +179,7 @@ class StoreRepairTest {
     return new StoreRepair(data, new FileDisk(data), clock);
   }
 
-  /** Returns the corrupt file. */
+  /// Returns the corrupt file.
   private Path build(int voters) throws IOException {
     try (RocksEngine engine = repair().open(SETTINGS)) {
       write(engine, SOUND, voters, 1000);

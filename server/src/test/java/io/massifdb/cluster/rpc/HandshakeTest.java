@@ -106,7 +106,7 @@ class HandshakeTest {
     }
   }
 
-  /** A node of version 1 closes the connection when it reads our greeting. */
+  /// A node of version 1 closes the connection when it reads our greeting.
   @Test
   void silenceAfterTheGreetingIsExplained() throws IOException {
     try (ServerSocket old = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -39,7 +39,7 @@ class NettyTransportTest {
 
   private final SystemClock clock = new SystemClock();
 
-  /** Threads write into the socket beside each other: each of them keeps its order. */
+  /// Threads write into the socket beside each other: each of them keeps its order.
   @Test
   void sendsKeepTheirOrder() throws Exception {
     sendsKeepTheirOrder(null, null);
@@ -119,9 +119,7 @@ class NettyTransportTest {
     }
   }
 
-  /**
-   * Nobody waits for an answer that cannot come any more, and nobody is told that it was not sent.
-   */
+  /// Nobody waits for an answer that cannot come any more, and nobody is told that it was not sent.
   @Test
   void callsEndWithTheConnection() throws Exception {
     List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -184,7 +182,7 @@ class NettyTransportTest {
     CompletableFuture.allOf(threads.toArray(CompletableFuture[]::new)).get(90, TimeUnit.SECONDS);
   }
 
-  /** Made by the JDK's tool: its classes for that are not open. */
+  /// Made by the JDK's tool: its classes for that are not open.
   private static KeyStore certificate(Path directory)
       throws IOException, InterruptedException, GeneralSecurityException {
     Path file = directory.resolve("keys.p12");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of {@code massif cert}; {@link StartingTest} runs nodes with them. */
+/// The files of `massif cert`; [StartingTest] runs nodes with them.
 class CertCommandTest {
   @TempDir Path folder;
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which ranges keep a node from being decommissioned. */
+/// Which ranges keep a node from being decommissioned.
 class DecommissionTest {
   @Test
   void aReplicaOnItsWayIsNoObstacle() {

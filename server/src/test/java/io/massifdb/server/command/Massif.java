@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** One command line, run in this process. In its words, {@code @} stands for a test's folder. */
+/// One command line, run in this process. In its words, `@` stands for a test's folder.
 final class Massif {
   static final String FREE_PORTS = " --sql 0 --rpc 0 --http 0";
 
@@ -40,24 +40,24 @@ final class Massif {
     return this;
   }
 
-  /** Returns the standard output. */
+  /// Returns the standard output.
   String succeeds() {
     assertThat(commands.execute(words)).as("%s", err).isZero();
     return out.toString();
   }
 
-  /** Returns the standard error. */
+  /// Returns the standard error.
   String fails(int status) {
     assertThat(commands.execute(words)).as("%s%s", out, err).isEqualTo(status);
     return err.toString();
   }
 
-  /** What {@code start} would run with. */
+  /// What `start` would run with.
   NodeConfiguration configuration() {
     return startCommand().configuration();
   }
 
-  /** As {@code start}, but returns when it would wait. */
+  /// As `start`, but returns when it would wait.
   StartedNode start() {
     StartCommand command = startCommand();
     StartedNode node = command.start();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Corrupt files and a lost majority, with real files under three nodes of this process. */
+/// Corrupt files and a lost majority, with real files under three nodes of this process.
 @Tag("long")
 @Tag("repair")
 @Timeout(90)
@@ -108,7 +108,7 @@ class RepairCommandsTest {
         .isEqualTo("consistent");
   }
 
-  /** Returns the folder of what was replaced. */
+  /// Returns the folder of what was replaced.
   private Path recoverNodeThree() throws IOException {
     assertThat(massif("node recover --data @1 --data @2").succeeds()).contains("just start them");
     assertThat(massif("node recover --data @nowhere").fails(1)).contains("not the data directory");

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.ParameterException;
 
-/** What the flags, the environment and the file resolve to. No port is opened. */
+/// What the flags, the environment and the file resolve to. No port is opened.
 class StartOptionsTest {
   private static final Map<String, String> OPEN = Map.of("MASSIF_INSECURE_LISTEN", "1");
 

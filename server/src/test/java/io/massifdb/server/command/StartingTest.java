@@ -62,7 +62,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Starts nodes as a user does, and makes each mistake beside a secure and a plain one. */
+/// Starts nodes as a user does, and makes each mistake beside a secure and a plain one.
 @Timeout(120)
 class StartingTest {
   private static final List<AutoCloseable> OPEN = new ArrayList<>();
@@ -77,7 +77,7 @@ class StartingTest {
   private static String nobody;
   private static String expiredNode;
 
-  /** A node or command that goes to {@code address} with {@code certs}, or with none. */
+  /// A node or command that goes to `address` with `certs`, or with none.
   record Mistake(String address, String certs, String message) {}
 
   @BeforeAll
@@ -264,7 +264,7 @@ class StartingTest {
     }
   }
 
-  /** As after a crash between the founding and the first catalog. */
+  /// As after a crash between the founding and the first catalog.
   @Test
   void anInitAfterOneThatWasCutShortSetsItsPassword() throws Exception {
     try (StartedNode node = massif("start --data @cut --certs @good" + FREE_PORTS).start();
@@ -444,7 +444,7 @@ class StartingTest {
     Files.copy(folder.resolve(from), folder.resolve(to), REPLACE_EXISTING);
   }
 
-  /** Holds a port on which nothing listens. */
+  /// Holds a port on which nothing listens.
   private static Socket unusedPort() throws IOException {
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two nodes send their spans to a collector of this test, and give a bundle in any state. */
+/// Two nodes send their spans to a collector of this test, and give a bundle in any state.
 @Timeout(120)
 class TelemetryTest {
   private static final String TRACE = "4bf92f3577b34da6a3ce929d0e0e4736";
@@ -40,7 +40,7 @@ class TelemetryTest {
 
   private final List<StartedNode> nodes = new ArrayList<>();
 
-  /** The bytes of all exports, by their path and header. */
+  /// The bytes of all exports, by their path and header.
   private final Map<String, String> exports = new ConcurrentHashMap<>();
 
   private final Logger splitLog = Logger.getLogger("io.massifdb.rangestore.SplitQueue");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 import org.postgresql.PGStatement;
 
-/** What applications do with JDBC, through our delegates. */
+/// What applications do with JDBC, through our delegates.
 class DelegatesTest {
   private static final String URL = "jdbc:massif:embedded:mem:delegates";
   private static Connection keepsItOpen;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
-/** The driver is given one address of a cluster of three. */
+/// The driver is given one address of a cluster of three.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Tag("slow")
 class DiscoveryTest {
@@ -83,7 +83,7 @@ class DiscoveryTest {
     return new HikariDataSource(config);
   }
 
-  /** Borrows every connection, and counts them by node. */
+  /// Borrows every connection, and counts them by node.
   private static Map<Integer, Integer> spread(HikariDataSource pool) throws SQLException {
     List<Connection> all = new ArrayList<>();
     Map<Integer, Integer> counts = new TreeMap<>();
@@ -260,7 +260,7 @@ class DiscoveryTest {
     awaitAllUp();
   }
 
-  /** At every node, or the others would learn of it only seconds later. */
+  /// At every node, or the others would learn of it only seconds later.
   private static void setStanding(int node, NodeStanding standing) {
     for (int each = 1; each <= 3; each++) {
       var _ = nodes.process(each).node().setStanding(new NodeId(node), standing);

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A URL of two hosts, without discovery; sessions break and one host dies under the driver. */
+/// A URL of two hosts, without discovery; sessions break and one host dies under the driver.
 class FailoverTest {
   private static Nodes nodes;
   private List<Relay> hosts;
@@ -64,7 +64,7 @@ class FailoverTest {
         both() + "?massif.connectionsTogether=1&massif.discover=false" + properties);
   }
 
-  /** Ends every session without a word, as the death of its node would. */
+  /// Ends every session without a word, as the death of its node would.
   private void terminate() {
     try {
       hosts.get(0).leadTo(nodes.listening(1));

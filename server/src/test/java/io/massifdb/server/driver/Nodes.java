@@ -25,10 +25,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.function.Executable;
 
-/**
- * A cluster in this process. Node {@code n} is in zone {@code zn}, and advertises a {@link Relay}
- * in front of its SQL port.
- */
+/// A cluster in this process. Node `n` is in zone `zn`, and advertises a [Relay] in front of its
+/// SQL port.
 final class Nodes implements AutoCloseable {
   private final Path directory;
   private final List<String> free;
@@ -77,13 +75,13 @@ final class Nodes implements AutoCloseable {
                 DirectoryRules.ANYWHERE)));
   }
 
-  /** Restarts a node, or joins the fourth. */
+  /// Restarts a node, or joins the fourth.
   void start(int node) throws IOException {
     launch(node);
     process(node).ready().join();
   }
 
-  /** Its clients hear nothing of it but the end of their connections. */
+  /// Its clients hear nothing of it but the end of their connections.
   void kill(int node, Relay... fronts) throws IOException {
     advertised(node).leadTo(Relay.NOWHERE);
     for (Relay front : fronts) {
@@ -104,14 +102,14 @@ final class Nodes implements AutoCloseable {
     return advertised.get(node);
   }
 
-  /** A new address of the node, of which the driver remembers nothing. */
+  /// A new address of the node, of which the driver remembers nothing.
   Relay relayTo(int node) throws IOException {
     Relay relay = new Relay(listening(node));
     relays.add(relay);
     return relay;
   }
 
-  /** The URL of exactly this node. */
+  /// The URL of exactly this node.
   String pinned(int node) {
     return "jdbc:massif://" + listening(node) + "/massif?massif.discover=false";
   }
@@ -135,7 +133,7 @@ final class Nodes implements AutoCloseable {
     }
   }
 
-  /** Repeats assertions until they hold. */
+  /// Repeats assertions until they hold.
   static void eventually(Executable assertions) throws Throwable {
     long deadline = System.nanoTime() + 60_000_000_000L;
     while (true) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The driver and load balancers learn the home that the allocator has published. */
+/// The driver and load balancers learn the home that the allocator has published.
 @Tag("slow")
 class PreferHomeTest {
   @Test

@@ -11,12 +11,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A port of the loopback address that forwards to another, as a tunnel or load balancer does. */
+/// A port of the loopback address that forwards to another, as a tunnel or load balancer does.
 final class Relay implements AutoCloseable {
-  /** Connections are accepted and never answered. */
+  /// Connections are accepted and never answered.
   static final String SILENCE = "silence";
 
-  /** Connections are closed at once. */
+  /// Connections are closed at once.
   static final String NOWHERE = "nowhere";
 
   private final ServerSocket listener;
@@ -34,7 +34,7 @@ final class Relay implements AutoCloseable {
     return "127.0.0.1:" + listener.getLocalPort();
   }
 
-  /** Breaks the open connections without a word, and sends new ones elsewhere. */
+  /// Breaks the open connections without a word, and sends new ones elsewhere.
   void leadTo(String next) throws IOException {
     target = next;
     for (Socket socket : sockets) {
@@ -43,7 +43,7 @@ final class Relay implements AutoCloseable {
     received.reset();
   }
 
-  /** What clients have sent since the last {@link #leadTo}. */
+  /// What clients have sent since the last [#leadTo].
   String received() {
     return received.toString(StandardCharsets.ISO_8859_1);
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
-/** A rival commits between the statements of a transaction, which then gets 40001. */
+/// A rival commits between the statements of a transaction, which then gets 40001.
 class TransactionReplayTest {
   private static final String URL = "jdbc:massif:embedded:mem:replay?options=-c%20lock_timeout=5s";
   private static Connection rival;
@@ -64,7 +64,7 @@ class TransactionReplayTest {
     return connection;
   }
 
-  /** The transaction reads row 5, the rival changes it, and the transaction goes on to write it. */
+  /// The transaction reads row 5, the rival changes it, and the transaction goes on to write it.
   private static void meetRival(Connection connection) throws SQLException {
     assertThat(ask(connection, "SELECT v >= 0 FROM t WHERE k = 5")).isEqualTo("t");
     run(rival, "UPDATE t SET v = v + 10 WHERE k = 5");
@@ -118,7 +118,7 @@ class TransactionReplayTest {
     assertThat(values()).isEqualTo("1 20 0 0 0");
   }
 
-  /** Each reads what the other writes. */
+  /// Each reads what the other writes.
   private void skew(String read) throws SQLException {
     ask(c, read);
     rival.setAutoCommit(false);

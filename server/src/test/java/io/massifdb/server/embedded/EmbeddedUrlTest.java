@@ -117,7 +117,7 @@ class EmbeddedUrlTest {
     }
   }
 
-  /** The TCP sockets of this process that are in the state LISTEN. */
+  /// The TCP sockets of this process that are in the state LISTEN.
   private static Set<String> listeningSockets() throws IOException {
     Set<String> own = new HashSet<>();
     try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {

@@ -56,7 +56,7 @@ class FreePortsTest {
     }
   }
 
-  /** Takes ports up to the first one that a block gives. */
+  /// Takes ports up to the first one that a block gives.
   private static int startOfANewBlock() throws Exception {
     int port;
     do {

@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The background work of a drain. */
+/// The background work of a drain.
 class DrainTest {
   @Test
   void theHandOverOfLeasesOutlastsAFailure() throws InterruptedException {

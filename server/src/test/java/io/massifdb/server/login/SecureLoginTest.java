@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logins, their limits and the audit log, on a cluster with certificates and passwords. */
+/// Logins, their limits and the audit log, on a cluster with certificates and passwords.
 class SecureLoginTest {
   private static final byte[] SSL_REQUEST =
       ByteBuffer.allocate(8).putInt(8).putInt(80877103).array();
@@ -305,7 +305,7 @@ class SecureLoginTest {
     return in.readNBytes(in.readInt() - 4);
   }
 
-  /** "ready", or the fields of the error. */
+  /// "ready", or the fields of the error.
   private static String endOfLogin(Socket socket) throws IOException {
     DataInputStream in = new DataInputStream(socket.getInputStream());
     while (true) {
@@ -317,7 +317,7 @@ class SecureLoginTest {
     }
   }
 
-  /** The salt and the iterations of the server-first message. */
+  /// The salt and the iterations of the server-first message.
   private static String salt(int node, String user) throws IOException {
     try (Socket socket = encrypted(node)) {
       String answer = serverFirst(socket, user);
@@ -337,7 +337,7 @@ class SecureLoginTest {
     return new String(answer, 4, answer.length - 4, UTF_8);
   }
 
-  /** The proof of RFC 5802. */
+  /// The proof of RFC 5802.
   private static String clientFinal(String serverFirst, String password)
       throws GeneralSecurityException {
     String[] fields = serverFirst.split(",", -1);

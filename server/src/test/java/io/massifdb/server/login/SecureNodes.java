@@ -29,7 +29,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
-/** Two nodes in this process, with a certificate and passwords. */
+/// Two nodes in this process, with a certificate and passwords.
 final class SecureNodes implements AutoCloseable {
   static final String PASSWORD = "root-secret";
   static final int MAX_CONNECTIONS = 10;
@@ -38,7 +38,7 @@ final class SecureNodes implements AutoCloseable {
   private final List<NodeProcess> nodes = new ArrayList<>();
   private final SSLContext tls = SSLContext.getInstance("TLS");
 
-  /** Node 1 has a short login timeout. */
+  /// Node 1 has a short login timeout.
   SecureNodes(Path root) throws Exception {
     this.root = root;
     writeCertificates();
@@ -100,9 +100,7 @@ final class SecureNodes implements AutoCloseable {
             .formatted(label, Base64.getMimeEncoder().encodeToString(content), label));
   }
 
-  /**
-   * @param path the database, and parameters of the URL
-   */
+  /// @param path the database, and parameters of the URL
   Connection connect(String user, String password, String path) throws SQLException {
     Properties properties = new Properties();
     properties.setProperty("user", user);

@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Who gets which number, above all who comes back with an empty directory. */
+/// Who gets which number, above all who comes back with an empty directory.
 class NodeRegistryTest {
   private static final List<NodeDescriptor> FOUNDERS = List.of(node(1), node(2), node(3));
 
@@ -52,7 +52,7 @@ class NodeRegistryTest {
         () -> system);
   }
 
-  /** The node starts, as far as the registry is concerned. */
+  /// The node starts, as far as the registry is concerned.
   private void start(NodeDescriptor self) {
     SimulatedScheduler scheduler = new SimulatedScheduler(timeline, "start of " + self.id());
     registryOf(self).start(scheduler);
@@ -94,7 +94,7 @@ class NodeRegistryTest {
     assertThat(admit("host3:1")).isEqualTo(5);
   }
 
-  /** It became a founder by another way while its request was under way. */
+  /// It became a founder by another way while its request was under way.
   @Test
   void aLateRequestOfANodeThatRunsRetiresNobody() {
     FOUNDERS.forEach(this::start);

@@ -1,4 +1,4 @@
-/** Tests of a node's parts. */
+/// Tests of a node's parts.
 @NullMarked
 package io.massifdb.server.node;
 

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.jdbc.PgConnection;
 
-/** The driver's new session has the role and settings of the lost one, or there is none. */
+/// The driver's new session has the role and settings of the lost one, or there is none.
 @Timeout(120)
 @Tag("slow")
 class ReconnectTest {
@@ -48,7 +48,7 @@ class ReconnectTest {
     }
   }
 
-  /** A slash separates calls; a call that divides by zero fails. */
+  /// A slash separates calls; a call that divides by zero fails.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

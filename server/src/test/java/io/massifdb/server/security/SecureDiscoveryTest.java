@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Discovered nodes pass the TLS checks of the URL, or are not used. */
+/// Discovered nodes pass the TLS checks of the URL, or are not used.
 @Timeout(120)
 @Tag("slow")
 public class SecureDiscoveryTest {
   private static final AtomicInteger REFUSED = new AtomicInteger();
 
-  /** As if the certificates named the URL's host, and not the advertised one. */
+  /// As if the certificates named the URL's host, and not the advertised one.
   public static final class OnlyLocalhost implements HostnameVerifier {
     @Override
     public boolean verify(String host, SSLSession session) {
@@ -72,7 +72,7 @@ public class SecureDiscoveryTest {
     return DriverManager.getConnection("jdbc:massif://" + address, "massif", SecureNodes.PASSWORD);
   }
 
-  /** After the check with which a pool lets a connection move. */
+  /// After the check with which a pool lets a connection move.
   private static int nodeOf(Connection connection) throws SQLException {
     assertThat(connection.isValid(10)).isTrue();
     try (Statement statement = connection.createStatement();

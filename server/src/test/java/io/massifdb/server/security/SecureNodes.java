@@ -25,7 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An initialised secure cluster in this process. Clients talk to its first node. */
+/// An initialised secure cluster in this process. Clients talk to its first node.
 final class SecureNodes implements AutoCloseable {
   static final String PASSWORD = "se:cret";
   private static final Duration LONG = Duration.ofSeconds(90);
@@ -34,7 +34,7 @@ final class SecureNodes implements AutoCloseable {
   final Path adminCerts;
   private final List<NodeProcess> nodes = new ArrayList<>();
 
-  /** Starts one node for each text of certificate extensions. */
+  /// Starts one node for each text of certificate extensions.
   SecureNodes(Path directory, String... extensions) throws Exception {
     authority = new TestAuthority(directory);
     adminCerts = authority.issue("client.massif", "massif", TestAuthority.CLIENT);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The RPC and HTTP ports of a secure cluster whose two nodes have different certificates. */
+/// The RPC and HTTP ports of a secure cluster whose two nodes have different certificates.
 @Timeout(120)
 @Tag("slow")
 class SecurePortsTest {
@@ -178,7 +178,7 @@ class SecurePortsTest {
     }
   }
 
-  /** Returns the header with the cookie. */
+  /// Returns the header with the cookie.
   private static String logIn(String form) throws IOException {
     String response = post(tls, "/api/login", "", form);
     assertThat(response).contains("; Secure; HttpOnly; SameSite=Strict");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a role that logged in with its password cannot reach on a cluster with certificates. */
+/// What a role that logged in with its password cannot reach on a cluster with certificates.
 @Timeout(120)
 @Tag("slow")
 class SecurePrivilegesTest {
@@ -142,14 +142,14 @@ class SecurePrivilegesTest {
     failure(connection, sql, "42501");
   }
 
-  /** The message with its detail. */
+  /// The message with its detail.
   private static String failure(Connection connection, String sql, String state) {
     SQLException error = catchThrowableOfType(SQLException.class, () -> run(connection, sql));
     assertThat(error == null ? "no error" : error.getSQLState()).as(sql).isEqualTo(state);
     return error.getMessage();
   }
 
-  /** One by one, so that the node repeats DDL that meets the cleanup of a closed session. */
+  /// One by one, so that the node repeats DDL that meets the cleanup of a closed session.
   private static void run(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       for (String part : sql.split("; ", -1)) {

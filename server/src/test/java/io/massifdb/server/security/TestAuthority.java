@@ -17,7 +17,7 @@ import java.util.List;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** A certificate authority made with openssl; a test that uses it is skipped without that tool. */
+/// A certificate authority made with openssl; a test that uses it is skipped without that tool.
 final class TestAuthority {
   static final String NODE = "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth";
   static final String CLIENT = "extendedKeyUsage=clientAuth";
@@ -33,7 +33,7 @@ final class TestAuthority {
         root, "req -x509 " + NEW_KEY + " -days 2 -keyout ca.key -out ca.crt -subj", "/CN=test CA");
   }
 
-  /** A new folder with {@code ca.crt}, {@code FILE.crt} and {@code FILE.key}. */
+  /// A new folder with `ca.crt`, `FILE.crt` and `FILE.key`.
   Path issue(String file, String commonName, String extensions) throws Exception {
     Path folder = Files.createDirectory(root.resolve("certs" + ++issued));
     Files.copy(root.resolve("ca.crt"), folder.resolve("ca.crt"));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** What options and variables resolve to. No exporter is made. */
+/// What options and variables resolve to. No exporter is made.
 class TraceSettingsTest {
   private static final String GENERAL = "OTEL_EXPORTER_OTLP_ENDPOINT";
   private static final String URL = "http://collector.invalid:4318";

@@ -19,7 +19,7 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Says why a connection could not be made, and what to do about it. */
+/// Says why a connection could not be made, and what to do about it.
 final class ConnectFailure {
   private ConnectFailure() {}
 

@@ -19,14 +19,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** libpq's password file and service file. */
+/// libpq's password file and service file.
 final class ConnectionFiles {
   private static final Pattern PASSWORD_LINE =
       Pattern.compile("((?:[^:\\\\]|\\\\.)*+):".repeat(4) + "((?:[^:\\\\]|\\\\.)*+).*");
 
   private ConnectionFiles() {}
 
-  /** The password of the first line that matches host, port, database and user. */
+  /// The password of the first line that matches host, port, database and user.
   static @Nullable String password(
       Host host, String file, List<String> wanted, Consumer<String> warnings)
       throws ShellException {
@@ -67,7 +67,7 @@ final class ConnectionFiles {
     }
   }
 
-  /** The keywords of a section of the service file. */
+  /// The keywords of a section of the service file.
   static Map<String, String> service(Host host, String name) throws ShellException {
     String file = Objects.requireNonNullElse(host.variable("PGSERVICEFILE"), "~/.pg_service.conf");
     Map<String, String> values = new HashMap<>();

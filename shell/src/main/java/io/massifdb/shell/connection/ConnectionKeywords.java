@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** libpq's connection keywords: their environment variables and PgJDBC's names for them. */
+/// libpq's connection keywords: their environment variables and PgJDBC's names for them.
 final class ConnectionKeywords {
-  /** Keywords that pass to the driver as they are, and the property that takes each. */
+  /// Keywords that pass to the driver as they are, and the property that takes each.
   static final Map<String, String> PROPERTIES =
       Map.ofEntries(
           Map.entry("user", "user"),
@@ -21,7 +21,7 @@ final class ConnectionKeywords {
           Map.entry("channel_binding", "channelBinding"),
           Map.entry("gssencmode", "gssEncMode"));
 
-  /** Keywords that the shell acts on itself. */
+  /// Keywords that the shell acts on itself.
   private static final Set<String> OWN =
       Set.of(
           "host",
@@ -34,7 +34,7 @@ final class ConnectionKeywords {
           "connect_timeout",
           "client_encoding");
 
-  /** Keywords that are supported only with the values that describe what happens anyway. */
+  /// Keywords that are supported only with the values that describe what happens anyway.
   private static final Map<String, List<String>> CHOICES =
       Map.of(
           "sslmode", List.of("disable", "allow", "prefer", "require", "verify-ca", "verify-full"),
@@ -76,7 +76,7 @@ final class ConnectionKeywords {
 
   private ConnectionKeywords() {}
 
-  /** Refuses what would otherwise be ignored; {@code label} is what the user wrote. */
+  /// Refuses what would otherwise be ignored; `label` is what the user wrote.
   static void check(String keyword, String value, String label) throws ShellException {
     List<String> choices = CHOICES.get(keyword);
     if (choices == null && !OWN.contains(keyword) && !PROPERTIES.containsKey(keyword)) {

@@ -12,9 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a {@code postgresql://} URI, a {@code jdbc:massif:} URL or {@code keyword=value} pairs. */
+/// Reads a `postgresql://` URI, a `jdbc:massif:` URL or `keyword=value` pairs.
 public final class ConnectionString {
-  /** Beside libpq's keywords: the address of an embedded server and the driver's properties. */
+  /// Beside libpq's keywords: the address of an embedded server and the driver's properties.
   static final String EMBEDDED = "embedded";
 
   static final String PROPERTIES = "properties";
@@ -28,12 +28,12 @@ public final class ConnectionString {
 
   private ConnectionString() {}
 
-  /** Whether this is more than the name of a database. */
+  /// Whether this is more than the name of a database.
   public static boolean isOne(String text) {
     return text.startsWith("jdbc:") || text.contains("://") || text.contains("=");
   }
 
-  /** The keywords that the text sets. */
+  /// The keywords that the text sets.
   public static Map<String, String> parse(String text) throws ShellException {
     Map<String, String> values = new HashMap<>();
     Matcher uri = URI_PARTS.matcher(text);
@@ -70,7 +70,7 @@ public final class ConnectionString {
     put(values, "dbname", decoded(uri.group(4)));
   }
 
-  /** User and password are taken out, since {@code \c} and a prompt may replace them. */
+  /// User and password are taken out, since `\c` and a prompt may replace them.
   private static void jdbcProperties(String query, Map<String, String> values)
       throws ShellException {
     List<String> others = new ArrayList<>();

@@ -16,13 +16,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Where to connect and as whom, by libpq's keywords. Immutable. */
+/// Where to connect and as whom, by libpq's keywords. Immutable.
 public final class ConnectionTarget {
   static final String DEFAULT_PORT = "7432";
   private static final String DEFAULT_NAME = "massif";
   private static final String LOGIN_TIMEOUT_SECONDS = "30";
 
-  /** PgJDBC sends its own values of these, which would win over the user's. */
+  /// PgJDBC sends its own values of these, which would win over the user's.
   private static final Map<String, String> SET_BY_DRIVER =
       Map.of("timezone", "PGTZ", "datestyle", "PGDATESTYLE");
 
@@ -34,11 +34,9 @@ public final class ConnectionTarget {
     this.addresses = addresses(values);
   }
 
-  /**
-   * Completes what was given: from the service file, then from the environment.
-   *
-   * @param useEnvironment false where a program has started the server and knows all about it
-   */
+  /// Completes what was given: from the service file, then from the environment.
+  ///
+  /// @param useEnvironment false where a program has started the server and knows all about it
   public static ConnectionTarget of(Map<String, String> given, Host host, boolean useEnvironment)
       throws ShellException {
     Map<String, String> values = new HashMap<>(given);
@@ -112,7 +110,7 @@ public final class ConnectionTarget {
     return List.copyOf(addresses);
   }
 
-  /** The target of {@code \c}. The password is kept only for the same user at the same place. */
+  /// The target of `\c`. The password is kept only for the same user at the same place.
   public ConnectionTarget changed(Map<String, String> changes, Host host) throws ShellException {
     Map<String, String> all = new HashMap<>(values);
     Map<String, String> given = new HashMap<>(changes);
@@ -153,7 +151,7 @@ public final class ConnectionTarget {
     return new ConnectionTarget(all);
   }
 
-  /** With the password from the password file, unless it has one. */
+  /// With the password from the password file, unless it has one.
   ConnectionTarget withStoredPassword(Host host, Consumer<String> warnings) throws ShellException {
     String file = values.getOrDefault("passfile", "~/.pgpass");
     for (String address : hasPassword() ? List.<String>of() : addresses) {
@@ -187,7 +185,7 @@ public final class ConnectionTarget {
     return addresses.isEmpty();
   }
 
-  /** The URL without properties, which may be secret. */
+  /// The URL without properties, which may be secret.
   @Override
   public String toString() {
     return values.getOrDefault(
@@ -234,7 +232,7 @@ public final class ConnectionTarget {
     return properties;
   }
 
-  /** What a new session must be told because the driver overrides it at the start. */
+  /// What a new session must be told because the driver overrides it at the start.
   List<String> firstStatements() {
     List<String> statements = new ArrayList<>();
     for (String setting : SET_BY_DRIVER.keySet()) {

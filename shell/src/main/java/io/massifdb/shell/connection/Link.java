@@ -30,11 +30,9 @@ import org.postgresql.core.SqlCommand;
 import org.postgresql.core.Tuple;
 import org.postgresql.util.ServerErrorMessage;
 
-/**
- * One connection to one node. Statements go to PgJDBC's protocol layer, below JDBC: so the text is
- * sent untouched, the server's own command tags come back, notices are shown when they arrive, and
- * the driver exchanges no connection behind the user's back.
- */
+/// One connection to one node. Statements go to PgJDBC's protocol layer, below JDBC: so the text is
+/// sent untouched, the server's own command tags come back, notices are shown when they arrive, and
+/// the driver exchanges no connection behind the user's back.
 public final class Link implements AutoCloseable {
   private static final int FLAGS =
       QueryExecutor.QUERY_EXECUTE_AS_SIMPLE
@@ -70,13 +68,13 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Adds an answer for each statement of the text, up to the one that fails. */
+  /// Adds an answer for each statement of the text, up to the one that fails.
   void execute(String sql, List<Answer> answers, Consumer<SQLWarning> notices) throws SQLException {
     Query query = executor.wrap(List.of(new NativeQuery(sql, SqlCommand.BLANK)));
     executor.execute(query, null, new Collector(answers, notices), 0, 0, FLAGS);
   }
 
-  /** Runs a statement of the shell's own and returns its last result, or an empty table. */
+  /// Runs a statement of the shell's own and returns its last result, or an empty table.
   public ResultTable run(String sql) throws SQLException {
     List<Answer> answers = new ArrayList<>();
     execute(sql, answers, _ -> {});
@@ -100,7 +98,7 @@ public final class Link implements AutoCloseable {
     return executor.getHostSpec().getHost() + ":" + executor.getHostSpec().getPort();
   }
 
-  /** Whether the failure has ended the connection, and not just the statement. */
+  /// Whether the failure has ended the connection, and not just the statement.
   boolean isLostBy(SQLException e) {
     ServerErrorMessage server = ErrorText.serverMessage(e);
     return executor.isClosed()
@@ -154,7 +152,7 @@ public final class Link implements AutoCloseable {
     }
   }
 
-  /** Decodes a value when it is asked for, so that a large result is held only once. */
+  /// Decodes a value when it is asked for, so that a large result is held only once.
   private static final class Rows extends AbstractList<List<@Nullable String>> {
     private final List<Tuple> tuples;
 

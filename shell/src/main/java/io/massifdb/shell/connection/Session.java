@@ -19,18 +19,15 @@ import org.postgresql.PGNotification;
 import org.postgresql.core.TransactionState;
 import org.postgresql.util.ServerErrorMessage;
 
-/**
- * The shell's session with the cluster, which outlives a node.
- *
- * <p>When the connection is lost, a new one is made and given the old one's settings. A transaction
- * that was open goes on as a failed one, so that what follows is refused up to its ROLLBACK or
- * COMMIT and never runs outside of it. A statement is sent again only where that is harmless. Used
- * by the shell's thread; only {@link #cancel} may come from another.
- */
+/// The shell's session with the cluster, which outlives a node.
+///
+/// When the connection is lost, a new one is made and given the old one's settings. A transaction
+/// that was open goes on as a failed one, so that what follows is refused up to its ROLLBACK or
+/// COMMIT and never runs outside of it. A statement is sent again only where that is harmless. Used
+/// by the shell's thread; only [#cancel] may come from another.
 public final class Session implements AutoCloseable {
-  /**
-   * After such a pause the connection is tried first, so that no statement is sent into a dead one.
-   */
+  /// After such a pause the connection is tried first, so that no statement is sent into a dead
+  /// one.
   private static final Duration IDLE = Duration.ofMillis(200);
 
   private static final Duration CANCEL_PATIENCE = Duration.ofSeconds(3);
@@ -48,17 +45,17 @@ public final class Session implements AutoCloseable {
   private volatile boolean cancelled;
   private volatile long cancelledNanos;
 
-  /** Something that is done with the connection. */
+  /// Something that is done with the connection.
   public interface Work<T> {
     T on(Link link) throws SQLException;
   }
 
-  /** {@code token} lets another node tell what became of the transaction. */
+  /// `token` lets another node tell what became of the transaction.
   private record Loss(String reason, TransactionState transaction, @Nullable String token) {}
 
   private record Login(ConnectionTarget target, Link link) {}
 
-  /** Connects; {@code askFirst} asks for the password before the server does. */
+  /// Connects; `askFirst` asks for the password before the server does.
   public Session(
       ConnectionTarget target,
       Host host,
@@ -103,7 +100,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Begins a new session elsewhere; stays where it is when that is refused. */
+  /// Begins a new session elsewhere; stays where it is when that is refused.
   public void moveTo(Map<String, String> changes) throws ShellException {
     Login login = login(target.changed(changes, host), host, passwords, warnings);
     link.close();
@@ -113,12 +110,12 @@ public final class Session implements AutoCloseable {
     loss = null;
   }
 
-  /** Lets a reconnection succeed after the user has changed their own password. */
+  /// Lets a reconnection succeed after the user has changed their own password.
   public void passwordChanged(String password) throws ShellException {
     target = target.withPassword(password);
   }
 
-  /** Opens a second connection with the same settings, from any thread. */
+  /// Opens a second connection with the same settings, from any thread.
   public Callable<Link> sideConnections() {
     ConnectionTarget to = target;
     List<String> settings = history.settings();
@@ -136,7 +133,7 @@ public final class Session implements AutoCloseable {
     };
   }
 
-  /** Sends a text of the user's, and adds the answers that come before an error. */
+  /// Sends a text of the user's, and adds the answers that come before an error.
   public void execute(String sql, List<Answer> answers, Consumer<SQLWarning> notices)
       throws SQLException {
     call(
@@ -156,12 +153,12 @@ public final class Session implements AutoCloseable {
         });
   }
 
-  /** Runs a query of the shell's own, which only reads. */
+  /// Runs a query of the shell's own, which only reads.
   public ResultTable query(String sql) throws SQLException {
     return call("SELECT", to -> to.run(sql));
   }
 
-  /** Does work that sends {@code sql}, by the rules of this class. */
+  /// Does work that sends `sql`, by the rules of this class.
   public <T> T call(String sql, Work<T> work) throws SQLException {
     cancelled = false;
     busy = true;
@@ -226,7 +223,7 @@ public final class Session implements AutoCloseable {
         : String.valueOf((cause == null ? e : cause).getMessage());
   }
 
-  /** Returns when the statement is to be sent on the new connection, else tells why it is not. */
+  /// Returns when the statement is to be sent on the new connection, else tells why it is not.
   private void recover(Loss lost, StatementEffect effect, boolean sent) throws SQLException {
     boolean inTransaction = lost.transaction() != TransactionState.IDLE;
     boolean ends = effect == StatementEffect.COMMIT || effect == StatementEffect.ROLLBACK;
@@ -321,7 +318,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** The server then refuses and ends it as it does any failed transaction. */
+  /// The server then refuses and ends it as it does any failed transaction.
   private void holdFailedTransaction() throws SQLException {
     link.run("BEGIN");
     try {
@@ -333,12 +330,12 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Whether a loss has left the session unlike what a script relies on. */
+  /// Whether a loss has left the session unlike what a script relies on.
   public boolean scriptMustStop() {
     return scriptMustStop;
   }
 
-  /** The user has read of the loss. */
+  /// The user has read of the loss.
   public void scriptGoesOn() {
     scriptMustStop = false;
   }
@@ -364,7 +361,7 @@ public final class Session implements AutoCloseable {
     return loss == null;
   }
 
-  /** Empty, {@code *} in a transaction, {@code !} in a failed one, {@code ?} without connection. */
+  /// Empty, `*` in a transaction, `!` in a failed one, `?` without connection.
   public String transactionMark() {
     return !isConnected() ? "?" : transactionFailed() ? "!" : inTransaction() ? "*" : "";
   }
@@ -377,7 +374,7 @@ public final class Session implements AutoCloseable {
     return link.executor().getDatabase();
   }
 
-  /** The node of the moment. */
+  /// The node of the moment.
   public String address() {
     return target.isEmbedded() ? target.toString() : link.address();
   }
@@ -394,7 +391,7 @@ public final class Session implements AutoCloseable {
     return link.executor().getBackendPID();
   }
 
-  /** Notices that came outside of {@link #execute}, as in COPY. */
+  /// Notices that came outside of [#execute], as in COPY.
   public @Nullable SQLWarning takeNotices() {
     return link.executor().getWarnings();
   }
@@ -407,7 +404,7 @@ public final class Session implements AutoCloseable {
     return cancelled;
   }
 
-  /** Asks the server to cancel what runs. Asked again after a while, gives the connection up. */
+  /// Asks the server to cancel what runs. Asked again after a while, gives the connection up.
   public void cancel() {
     if (!busy) {
       return;

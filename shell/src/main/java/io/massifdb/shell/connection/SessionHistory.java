@@ -9,10 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/**
- * What the user has made of the session: the settings, which a new session is given again, and the
- * things that it cannot be given.
- */
+/// What the user has made of the session: the settings, which a new session is given again, and the
+/// things that it cannot be given.
 final class SessionHistory {
   private static final int SETTINGS_MAX = 1000;
   private static final String SOME_SETTINGS = "some settings";
@@ -26,7 +24,7 @@ final class SessionHistory {
   private final List<String> uncommitted = new ArrayList<>();
   private final Set<String> unrestorable = new TreeSet<>();
 
-  /** Notes a text, of which the statements with these answers have succeeded. */
+  /// Notes a text, of which the statements with these answers have succeeded.
   void ran(String sql, List<Answer> answers, boolean failed, boolean idleNow) {
     boolean alone = answers.size() == 1 && !failed;
     for (Answer answer : answers) {
@@ -112,7 +110,7 @@ final class SessionHistory {
     return List.copyOf(settings);
   }
 
-  /** Gives a new session the settings, and returns what it lacks. */
+  /// Gives a new session the settings, and returns what it lacks.
   List<String> restore(Link link) throws SQLException {
     List<String> lost = new ArrayList<>(unrestorable);
     for (String statement : settings()) {

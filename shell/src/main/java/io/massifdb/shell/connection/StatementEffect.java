@@ -4,13 +4,13 @@ import io.massifdb.shell.input.SqlToken;
 import java.util.List;
 import java.util.Set;
 
-/** What a text does to the transaction; it decides what a lost connection means. */
+/// What a text does to the transaction; it decides what a lost connection means.
 public enum StatementEffect {
-  /** May be sent a second time: a plain read, a SET or a BEGIN. */
+  /// May be sent a second time: a plain read, a SET or a BEGIN.
   REPEATABLE,
   COMMIT,
   ROLLBACK,
-  /** Begins or ends transactions in another way, or among other statements. */
+  /// Begins or ends transactions in another way, or among other statements.
   MIXED,
   OTHER;
 
@@ -19,7 +19,7 @@ public enum StatementEffect {
   private static final Set<String> READS =
       Set.of("SELECT", "TABLE", "VALUES", "SHOW", "SET", "RESET", "BEGIN", "START");
 
-  /** Words before a parenthesis that are known to call nothing that writes. */
+  /// Words before a parenthesis that are known to call nothing that writes.
   private static final Set<String> PURE =
       Set.of(
           "SELECT",
@@ -69,7 +69,7 @@ public enum StatementEffect {
     return READS.contains(words.getFirst()) && !words.contains("INTO");
   }
 
-  /** Whether the server would refuse one of the statements inside of a transaction block. */
+  /// Whether the server would refuse one of the statements inside of a transaction block.
   public static boolean needsOwnTransaction(String sql) {
     for (List<String> words : SqlToken.statements(sql)) {
       String start = String.join(" ", words.subList(0, Math.min(4, words.size())));

@@ -1,4 +1,4 @@
-/** Where to connect, the session with the server, and its recovery after a lost node. */
+/// Where to connect, the session with the server, and its recovery after a lost node.
 @NullMarked
 package io.massifdb.shell.connection;
 

@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.copy.CopyOut;
 
-/** One COPY TO: streams the rows to where they are wanted. */
+/// One COPY TO: streams the rows to where they are wanted.
 public final class CopyDump {
   private final CopyStatement copy;
   private final Session session;
@@ -23,7 +23,7 @@ public final class CopyDump {
     this.session = session;
   }
 
-  /** Returns the number of rows. */
+  /// Returns the number of rows.
   public long run(Sink sink) throws SQLException {
     // The server has encoded what was asked for by name; other text is the sink's to encode.
     boolean asBytes = copy.hasFormat("binary") || copy.option("ENCODING") != null;
@@ -64,7 +64,7 @@ public final class CopyDump {
     }
   }
 
-  /** For the status line; may be asked from another thread. */
+  /// For the status line; may be asked from another thread.
   public String progress() {
     return String.format(Locale.ROOT, "%,d rows received", rows.get());
   }

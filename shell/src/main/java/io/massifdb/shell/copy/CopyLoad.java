@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.util.ServerErrorMessage;
 
-/** One COPY FROM: streams the data to the server, and loads all of it or nothing. */
+/// One COPY FROM: streams the data to the server, and loads all of it or nothing.
 public final class CopyLoad {
   private static final int CHUNK = 1 << 16;
 
@@ -56,7 +56,7 @@ public final class CopyLoad {
     this.encoding = encoding;
   }
 
-  /** Returns the number of rows. {@code inline} is read unless a file or a program is named. */
+  /// Returns the number of rows. `inline` is read unless a file or a program is named.
   public long run(LineSource inline) throws SQLException, ShellException {
     if (isInline()) {
       try {
@@ -98,7 +98,7 @@ public final class CopyLoad {
     return host.read(copy.name());
   }
 
-  /** The rows of a COPY that failed must not be run as statements. */
+  /// The rows of a COPY that failed must not be run as statements.
   private void skipData(LineSource lines) {
     while (!dataEnded && !lines.isTyped()) {
       long before = lines.line();
@@ -145,7 +145,7 @@ public final class CopyLoad {
     }
   }
 
-  /** Empty when the table is not found; the COPY itself says so. */
+  /// Empty when the table is not found; the COPY itself says so.
   private List<String> columns() throws SQLException {
     List<SqlToken> tokens = SqlToken.all(copy.subject());
     List<SqlToken> table = tokens.stream().takeWhile(token -> !token.is("(")).toList();
@@ -242,7 +242,7 @@ public final class CopyLoad {
     }
   }
 
-  /** For the status line; may be asked from another thread. */
+  /// For the status line; may be asked from another thread.
   public String progress() {
     String sent = String.format(Locale.ROOT, "%,d lines sent", linesSent.get());
     return fileBytes > 0 && data instanceof TextLines text
@@ -250,7 +250,7 @@ public final class CopyLoad {
         : sent;
   }
 
-  /** The place in the data that the server's error names, to be put before it. */
+  /// The place in the data that the server's error names, to be put before it.
   public String position(SQLException error, LineSource command) {
     ServerErrorMessage server = ErrorText.serverMessage(error);
     Matcher context = CONTEXT_LINE.matcher(server == null ? "" : String.valueOf(server.getWhere()));
@@ -261,7 +261,7 @@ public final class CopyLoad {
         + data.position(linesBefore + Long.parseLong(context.group(1)));
   }
 
-  /** What the first line suggests as the cause of the server's error; empty when nothing. */
+  /// What the first line suggests as the cause of the server's error; empty when nothing.
   public String hint(SQLException error) {
     return firstLines != null && String.valueOf(error.getSQLState()).startsWith("22")
         ? firstLines.hint()

@@ -8,29 +8,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A COPY whose data passes through the shell, taken apart as far as the shell must know it.
- *
- * @param subject the table with its columns, or the query in parentheses
- * @param name of the file or the program
- * @param options as they were written
- */
+/// A COPY whose data passes through the shell, taken apart as far as the shell must know it.
+///
+/// @param subject the table with its columns, or the query in parentheses
+/// @param name of the file or the program
+/// @param options as they were written
 public record CopyStatement(
     String subject, boolean loads, Place place, String name, String options) {
   private static final Pattern FILE_NAME =
       Pattern.compile("'(?:[^']|'')*+'|\"[^\"]*\"|[^\\s;('\"]+");
 
-  /** Where the data is. */
+  /// Where the data is.
   public enum Place {
-    /** The lines that follow, or the results' output. */
+    /// The lines that follow, or the results' output.
     INLINE,
-    /** The standard stream of the process, wherever the command came from. */
+    /// The standard stream of the process, wherever the command came from.
     PROCESS,
     FILE,
     PROGRAM
   }
 
-  /** The arguments of {@code \copy}. */
+  /// The arguments of `\copy`.
   public static CopyStatement ofCommand(String arguments) throws ShellException {
     CopyStatement copy = parse(arguments);
     if (copy == null) {
@@ -40,7 +38,7 @@ public record CopyStatement(
     return copy;
   }
 
-  /** Null for any SQL but COPY FROM STDIN and COPY TO STDOUT. */
+  /// Null for any SQL but COPY FROM STDIN and COPY TO STDOUT.
   public static @Nullable CopyStatement ofSql(String sql) {
     if (!SqlToken.first(sql).equals("COPY") || SqlToken.statements(sql).size() != 1) {
       return null;
@@ -86,7 +84,7 @@ public record CopyStatement(
         rest.substring(file.end()));
   }
 
-  /** For the server. Text that is loaded has become UTF-8 by then. */
+  /// For the server. Text that is loaded has become UTF-8 by then.
   String sql() {
     SqlToken encoding = loads ? option("ENCODING") : null;
     String sent =
@@ -96,7 +94,7 @@ public record CopyStatement(
     return "COPY " + subject + (loads ? "FROM STDIN" : "TO STDOUT") + sent;
   }
 
-  /** The token after an option's name, in the old syntax or the new. */
+  /// The token after an option's name, in the old syntax or the new.
   @Nullable SqlToken option(String option) {
     List<SqlToken> tokens = optionTokens();
     for (int i = 0; i + 1 < tokens.size(); i++) {
@@ -107,7 +105,7 @@ public record CopyStatement(
     return null;
   }
 
-  /** Without the lists of columns, whose names may be those of options. */
+  /// Without the lists of columns, whose names may be those of options.
   private List<SqlToken> optionTokens() {
     List<SqlToken> tokens = new ArrayList<>();
     int depth = 0;
@@ -133,7 +131,7 @@ public record CopyStatement(
         && (value == null || !value.value().matches("(?i)false|off|0"));
   }
 
-  /** Empty when it is written with an escape that only the server knows. */
+  /// Empty when it is written with an escape that only the server knows.
   String delimiter() {
     SqlToken named = option("DELIMITER");
     if (named == null) {

@@ -7,11 +7,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks at the first lines of a file for the mistakes that COPY would load without complaint into
- * columns of text: another delimiter, a title above the header, a header taken for data, and
- * columns in another order.
- */
+/// Looks at the first lines of a file for the mistakes that COPY would load without complaint into
+/// columns of text: another delimiter, a title above the header, a header taken for data, and
+/// columns in another order.
 final class FirstLines {
   static final int COUNT = 10;
 
@@ -26,7 +24,7 @@ final class FirstLines {
   private String hint = "";
   private String warning = "";
 
-  /** {@code columns} are those that are loaded, in their order. */
+  /// `columns` are those that are loaded, in their order.
   FirstLines(CopyStatement copy, List<String> columns) {
     this.copy = copy;
     this.columns = columns.stream().map(FirstLines::comparable).toList();
@@ -35,7 +33,7 @@ final class FirstLines {
     this.csv = copy.hasFormat("csv");
   }
 
-  /** What is certainly wrong with the line of this number, counted from 1; null when nothing is. */
+  /// What is certainly wrong with the line of this number, counted from 1; null when nothing is.
   @Nullable String problem(String line, long number) {
     if (delimiter.isEmpty() || columns.isEmpty()) {
       return null;
@@ -100,7 +98,7 @@ final class FirstLines {
     return columns.size() > 1;
   }
 
-  /** As a spreadsheet writes a row that looks empty. */
+  /// As a spreadsheet writes a row that looks empty.
   boolean isOnlyDelimiters(String line) {
     return hasSeveralColumns()
         && !delimiter.isEmpty()
@@ -108,12 +106,12 @@ final class FirstLines {
         && line.equals(delimiter.repeat(line.length()));
   }
 
-  /** For when the server refuses the data; empty when there is none. */
+  /// For when the server refuses the data; empty when there is none.
   String hint() {
     return hint;
   }
 
-  /** About the first line; empty when there is none. */
+  /// About the first line; empty when there is none.
   String warning() {
     return warning;
   }

@@ -1,4 +1,4 @@
-/** COPY between the server and files, programs, standard streams or the lines of a script. */
+/// COPY between the server and files, programs, standard streams or the lines of a script.
 @NullMarked
 package io.massifdb.shell.copy;
 

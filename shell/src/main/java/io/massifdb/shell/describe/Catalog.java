@@ -3,7 +3,7 @@ package io.massifdb.shell.describe;
 import io.massifdb.shell.output.ResultTable;
 import java.sql.SQLException;
 
-/** How a describing command asks the server and shows what it found. */
+/// How a describing command asks the server and shows what it found.
 public interface Catalog {
   ResultTable query(String sql) throws SQLException;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The lists of routines, operators, collations, partitioned tables and text search objects. */
+/// The lists of routines, operators, collations, partitioned tables and text search objects.
 final class DefinitionLists {
   private static final Listing FUNCTIONS =
       new Listing(
@@ -99,10 +99,10 @@ final class DefinitionLists {
           "dP", PARTITIONED,
           "dF", CONFIGURATIONS);
 
-  /** {@code more} has the columns that {@code +} adds. */
+  /// `more` has the columns that `+` adds.
   private record Listing(String title, String columns, String more, Source source, String order) {}
 
-  /** A catalog, here called {@code o}, whose columns begin with the prefix. */
+  /// A catalog, here called `o`, whose columns begin with the prefix.
   private record Source(String table, String prefix, String visibility, String condition) {}
 
   private DefinitionLists() {}

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The lists of the {@code \d} family; a single relation is {@link DescribeRelation}'s. */
+/// The lists of the `\d` family; a single relation is [DescribeRelation]'s.
 public final class DescribeCommands {
   static final String NOT_SYSTEM =
       " AND n.nspname <> 'pg_catalog' AND n.nspname <> 'information_schema'"
@@ -26,7 +26,7 @@ public final class DescribeCommands {
     this.relation = new DescribeRelation(catalog);
   }
 
-  /** False when the command is not of this family. */
+  /// False when the command is not of this family.
   public boolean run(String name, MetaArguments arguments) throws SQLException, ShellException {
     boolean plus = name.indexOf('+') >= 0;
     boolean system = name.indexOf('S') >= 0;
@@ -304,7 +304,7 @@ public final class DescribeCommands {
     output.message("CREATE OR REPLACE VIEW " + name + " AS\n" + found.value(0, 0, ""));
   }
 
-  /** The server finds the routine: by its name if that is unique, or by its argument types. */
+  /// The server finds the routine: by its name if that is unique, or by its argument types.
   private void function(String signature) throws SQLException, ShellException {
     if (signature.isBlank()) {
       throw new ShellException("function name is required");

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** {@code \d name}: the columns of one relation and everything that hangs on it. */
+/// `\d name`: the columns of one relation and everything that hangs on it.
 final class DescribeRelation {
   private final Catalog catalog;
 

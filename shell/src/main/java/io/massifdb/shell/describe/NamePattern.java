@@ -2,12 +2,10 @@ package io.massifdb.shell.describe;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A pattern as {@code \d} takes it: {@code name}, {@code schema.name}, {@code *} and {@code ?};
- * folded to lower case outside double quotes.
- */
+/// A pattern as `\d` takes it: `name`, `schema.name`, `*` and `?`; folded to lower case outside
+/// double quotes.
 record NamePattern(@Nullable Part schema, @Nullable Part name) {
-  /** One half: the text with {@code %} and {@code _} when it has wildcards. */
+  /// One half: the text with `%` and `_` when it has wildcards.
   record Part(String text, boolean wildcards) {
     String condition(String column) {
       String literal = "'" + text.replace("'", "''") + "'";
@@ -66,7 +64,7 @@ record NamePattern(@Nullable Part schema, @Nullable Part name) {
     return new Part(like, true);
   }
 
-  /** The conditions, each starting with AND. Without a schema: only what is visible. */
+  /// The conditions, each starting with AND. Without a schema: only what is visible.
   String conditions(String schemaColumn, String nameColumn, String visible) {
     StringBuilder conditions = new StringBuilder();
     if (schema != null) {

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lines below the columns of {@code \d name}: everything that hangs on the relation. */
+/// The lines below the columns of `\d name`: everything that hangs on the relation.
 final class RelationFooters {
   private static final String INDEXES =
       """
@@ -140,7 +140,7 @@ final class RelationFooters {
     }
   }
 
-  /** False if it has no lines, and is left out. */
+  /// False if it has no lines, and is left out.
   private boolean section(String head, String sql) throws SQLException {
     List<String> lines = lines(sql);
     if (!lines.isEmpty()) {

@@ -1,4 +1,4 @@
-/** The commands that list and describe objects by queries on pg_catalog. */
+/// The commands that list and describe objects by queries on pg_catalog.
 @NullMarked
 package io.massifdb.shell.describe;
 

@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of a text that was given on the command line or written in an editor. */
+/// The lines of a text that was given on the command line or written in an editor.
 public final class ArgumentLines implements LineSource {
   private static final Pattern END = Pattern.compile("\r\n|\n|\r|\\z");
 

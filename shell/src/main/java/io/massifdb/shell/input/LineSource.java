@@ -3,31 +3,29 @@ package io.massifdb.shell.input;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Where the lines of input come from. */
+/// Where the lines of input come from.
 public interface LineSource {
-  /**
-   * The next line without its end, null after the last.
-   *
-   * @throws IOException with a message for the user that names file, line and cause
-   */
+  /// The next line without its end, null after the last.
+  ///
+  /// @throws IOException with a message for the user that names file, line and cause
   @Nullable String next() throws IOException;
 
-  /** What ended the last line. Inside of a literal it is part of the value. */
+  /// What ended the last line. Inside of a literal it is part of the value.
   default String lineEnd() {
     return "\n";
   }
 
-  /** The file's name for messages; empty where lines are not counted. */
+  /// The file's name for messages; empty where lines are not counted.
   default String name() {
     return "";
   }
 
-  /** The number of the last line. */
+  /// The number of the last line.
   default long line() {
     return 0;
   }
 
-  /** Put before error messages: file and line, or nothing. */
+  /// Put before error messages: file and line, or nothing.
   default String position() {
     return position(line());
   }
@@ -36,12 +34,12 @@ public interface LineSource {
     return name().isEmpty() ? "" : name() + ":" + line + ": ";
   }
 
-  /** Whether a person types the lines. */
+  /// Whether a person types the lines.
   default boolean isTyped() {
     return false;
   }
 
-  /** Where the rows of {@code COPY FROM STDIN} come from. */
+  /// Where the rows of `COPY FROM STDIN` come from.
   default LineSource copyData() {
     return this;
   }

@@ -10,11 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The words after a backslash command: separated by blanks, in single quotes with C's escapes, in
- * double quotes kept as they are, in backquotes run as a program, {@code :name} replaced. They end
- * at the line's end or the next backslash.
- */
+/// The words after a backslash command: separated by blanks, in single quotes with C's escapes, in
+/// double quotes kept as they are, in backquotes run as a program, `:name` replaced. They end at
+/// the line's end or the next backslash.
 public final class MetaArguments {
   private static final Pattern BYTE_ESCAPE =
       Pattern.compile("\\\\(?:([0-7]{1,3})|x(\\p{XDigit}{1,2}))");
@@ -31,7 +29,7 @@ public final class MetaArguments {
     this.host = host;
   }
 
-  /** Whether the next word begins so. */
+  /// Whether the next word begins so.
   public boolean nextStartsWith(String prefix) {
     while (at < line.length() && Character.isWhitespace(line.charAt(at))) {
       at++;
@@ -39,7 +37,7 @@ public final class MetaArguments {
     return line.startsWith(prefix, at);
   }
 
-  /** The next word, null when there is none. */
+  /// The next word, null when there is none.
   public @Nullable String next() throws ShellException {
     if (nextStartsWith("\\") || at >= line.length()) {
       return null;
@@ -59,7 +57,7 @@ public final class MetaArguments {
     return word.toString();
   }
 
-  /** The next word without the semicolon that is typed after a name out of habit. */
+  /// The next word without the semicolon that is typed after a name out of habit.
   public @Nullable String nextName() throws ShellException {
     String word = next();
     if (word == null || line.charAt(at - 1) != ';') {
@@ -69,12 +67,12 @@ public final class MetaArguments {
     return name.isEmpty() ? null : name;
   }
 
-  /** A file, or {@code |program} with the rest of the line. */
+  /// A file, or `|program` with the rest of the line.
   public @Nullable String nextTarget() throws ShellException {
     return nextStartsWith("|") ? rest() : nextName();
   }
 
-  /** The next word; the command cannot do without it. */
+  /// The next word; the command cannot do without it.
   public String require(String command) throws ShellException {
     String word = nextName();
     if (word == null) {
@@ -91,14 +89,14 @@ public final class MetaArguments {
     return words;
   }
 
-  /** Everything to the end of the line, as it stands. */
+  /// Everything to the end of the line, as it stands.
   public String rest() {
     String rest = line.substring(at).strip();
     at = line.length();
     return rest;
   }
 
-  /** Passes the words that are left without running or replacing anything, and returns them. */
+  /// Passes the words that are left without running or replacing anything, and returns them.
   public String skip() {
     int from = at;
     char quote = 0;
@@ -115,7 +113,7 @@ public final class MetaArguments {
     return line.substring(from, at).strip();
   }
 
-  /** Where SQL goes on: after the arguments, over a separating double backslash. */
+  /// Where SQL goes on: after the arguments, over a separating double backslash.
   public int end() {
     return line.startsWith("\\\\", at) ? at + 2 : at;
   }

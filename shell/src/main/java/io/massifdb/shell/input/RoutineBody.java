@@ -2,12 +2,10 @@ package io.massifdb.shell.input;
 
 import java.util.Locale;
 
-/**
- * How far a statement has come on its way into the {@code BEGIN ATOMIC … END} of a routine, where
- * semicolons do not end it.
- *
- * @param depth the open {@code BEGIN} and {@code CASE} of the body
- */
+/// How far a statement has come on its way into the `BEGIN ATOMIC … END` of a routine, where
+/// semicolons do not end it.
+///
+/// @param depth the open `BEGIN` and `CASE` of the body
 record RoutineBody(Place place, int depth) {
   static final RoutineBody START = new RoutineBody(Place.START, 0);
 
@@ -19,7 +17,7 @@ record RoutineBody(Place place, int depth) {
     OTHER_STATEMENT
   }
 
-  /** The state after a word that stands outside of parentheses. */
+  /// The state after a word that stands outside of parentheses.
   RoutineBody after(String line, int from, int to) {
     if (place == Place.OTHER_STATEMENT) {
       return this;

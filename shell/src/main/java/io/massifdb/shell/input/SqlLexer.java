@@ -1,11 +1,9 @@
 package io.massifdb.shell.input;
 
-/**
- * Finds where statements end: it knows quotes, dollar quotes, comments and parentheses, and keeps
- * its state from line to line.
- */
+/// Finds where statements end: it knows quotes, dollar quotes, comments and parentheses, and keeps
+/// its state from line to line.
 public final class SqlLexer {
-  /** Inside what the lexer stands; the character is the one that the prompt shows. */
+  /// Inside what the lexer stands; the character is the one that the prompt shows.
   public enum Mode {
     NORMAL('-'),
     QUOTE('\''),
@@ -20,7 +18,7 @@ public final class SqlLexer {
     }
   }
 
-  /** Why the lexer stopped, at the position it returned. */
+  /// Why the lexer stopped, at the position it returned.
   public enum Stop {
     LINE_END,
     SEMICOLON,
@@ -49,7 +47,7 @@ public final class SqlLexer {
     alwaysEscapes = other.alwaysEscapes;
   }
 
-  /** Follows the session's {@code standard_conforming_strings}. */
+  /// Follows the session's `standard_conforming_strings`.
   public void conformingStrings(boolean on) {
     alwaysEscapes = !on;
   }
@@ -65,7 +63,7 @@ public final class SqlLexer {
     return mode;
   }
 
-  /** The character between database name and {@code >} in the prompt of a continued statement. */
+  /// The character between database name and `>` in the prompt of a continued statement.
   public char prompt() {
     return mode == Mode.NORMAL && parentheses > 0 ? '(' : mode.prompt;
   }
@@ -74,7 +72,7 @@ public final class SqlLexer {
     return stop;
   }
 
-  /** Goes on from {@code from} and returns the position of what stopped it. */
+  /// Goes on from `from` and returns the position of what stopped it.
   public int advance(String line, int from) {
     int at = from;
     while (at < line.length()) {
@@ -88,7 +86,7 @@ public final class SqlLexer {
     return line.length();
   }
 
-  /** The position after the token at {@code at}; {@code at} itself when it stops the lexer. */
+  /// The position after the token at `at`; `at` itself when it stops the lexer.
   private int step(String line, int at) {
     return switch (mode) {
       case NORMAL -> normal(line, at);

@@ -7,14 +7,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A word, a literal, a quoted name or one other character of SQL, as it is written. Enough to tell
- * what kind a statement is of; the server does the parsing.
- */
+/// A word, a literal, a quoted name or one other character of SQL, as it is written. Enough to tell
+/// what kind a statement is of; the server does the parsing.
 public record SqlToken(String text, int start) {
   private static final Pattern DOLLAR_TAG = Pattern.compile("\\$(?:[\\p{L}_][\\p{L}\\d_]*)?\\$");
 
-  /** All tokens, without comments. */
+  /// All tokens, without comments.
   public static List<SqlToken> all(String sql) {
     List<SqlToken> tokens = new ArrayList<>();
     for (SqlToken token = next(sql, 0); token != null; token = next(sql, token.end())) {
@@ -23,7 +21,7 @@ public record SqlToken(String text, int start) {
     return tokens;
   }
 
-  /** The tokens in upper case, for each statement that has any. */
+  /// The tokens in upper case, for each statement that has any.
   public static List<List<String>> statements(String sql) {
     List<List<String>> statements = new ArrayList<>();
     List<String> words = new ArrayList<>();
@@ -40,7 +38,7 @@ public record SqlToken(String text, int start) {
     return statements;
   }
 
-  /** The first token in upper case; empty when there is none. */
+  /// The first token in upper case; empty when there is none.
   public static String first(String sql) {
     SqlToken token = next(sql, 0);
     return token == null ? "" : token.upper();
@@ -129,7 +127,7 @@ public record SqlToken(String text, int start) {
     return text.startsWith("\"") || (SqlLexer.isWord(text.charAt(0)) && !text.endsWith("'"));
   }
 
-  /** What a name or a plain literal stands for: without quotes, or folded to lower case. */
+  /// What a name or a plain literal stands for: without quotes, or folded to lower case.
   public String value() {
     String quote = text.substring(0, 1);
     if (!quote.equals("'") && !quote.equals("\"")) {

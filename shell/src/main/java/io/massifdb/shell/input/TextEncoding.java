@@ -10,12 +10,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * The encoding of scripts, data files and output. The connection itself always speaks UTF-8.
- *
- * @param name as PostgreSQL spells it
- * @param certain a script has named it, as a dump does; it is then not doubted
- */
+/// The encoding of scripts, data files and output. The connection itself always speaks UTF-8.
+///
+/// @param name as PostgreSQL spells it
+/// @param certain a script has named it, as a dump does; it is then not doubted
 public record TextEncoding(String name, Charset charset, boolean certain) {
   public static final TextEncoding DEFAULT = new TextEncoding("UTF8", UTF_8, false);
 
@@ -32,7 +30,7 @@ public record TextEncoding(String name, Charset charset, boolean certain) {
           Map.entry("SJIS", "windows-31j"),
           Map.entry("UHC", "x-windows-949"));
 
-  /** Takes PostgreSQL's names and Java's. */
+  /// Takes PostgreSQL's names and Java's.
   public static TextEncoding of(String given, boolean certain) throws ShellException {
     String name = given.toUpperCase(Locale.ROOT).replaceAll("[-_]", "");
     if (Set.of("UTF8", "UNICODE", "SQLASCII", "DEFAULT").contains(name)) {

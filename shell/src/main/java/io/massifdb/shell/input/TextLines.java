@@ -18,13 +18,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The lines of a file or a pipe; the one place where the shell makes text of bytes.
- *
- * <p>A byte order mark, or the zero bytes of UTF-16, decide the encoding. Otherwise it is the one
- * that is in force when a line is read, since a script may change it. Lines end in LF, CR LF or CR.
- * Bytes that do not fit the encoding are an error, never a replacement character.
- */
+/// The lines of a file or a pipe; the one place where the shell makes text of bytes.
+///
+/// A byte order mark, or the zero bytes of UTF-16, decide the encoding. Otherwise it is the one
+/// that is in force when a line is read, since a script may change it. Lines end in LF, CR LF or
+/// CR. Bytes that do not fit the encoding are an error, never a replacement character.
 public final class TextLines implements LineSource {
   private static final int LINE_BYTES_MAX = 1 << 29;
   private static final String DOS_END_OF_FILE = "\u001a";
@@ -52,11 +50,9 @@ public final class TextLines implements LineSource {
     this.declared = declared;
   }
 
-  /**
-   * Reads the next lines as data of COPY, which has its own option for the encoding.
-   *
-   * @return undoes this
-   */
+  /// Reads the next lines as data of COPY, which has its own option for the encoding.
+  ///
+  /// @return undoes this
   public Runnable asCopyData(@Nullable TextEncoding encoding) {
     Supplier<TextEncoding> declaredBefore = declared;
     String remedyBefore = remedy;
@@ -102,7 +98,7 @@ public final class TextLines implements LineSource {
     return unit == -1 && text.equals(DOS_END_OF_FILE) ? null : text;
   }
 
-  /** The bytes that have not been read as lines, for binary COPY. */
+  /// The bytes that have not been read as lines, for binary COPY.
   public InputStream rest() {
     InputStream buffered = new ByteArrayInputStream(Arrays.copyOfRange(buffer, start, end));
     start = end;
@@ -139,7 +135,7 @@ public final class TextLines implements LineSource {
     start += markBytes;
   }
 
-  /** The code unit so many bytes after the start of the line; -1 at the end of input. */
+  /// The code unit so many bytes after the start of the line; -1 at the end of input.
   private int unit(int offset) throws IOException {
     while (start + offset + unitBytes > end) {
       if (!fill()) {
@@ -207,7 +203,7 @@ public final class TextLines implements LineSource {
     }
   }
 
-  /** A one-byte encoding accepts nearly anything, so a wrong one shows only by such signs. */
+  /// A one-byte encoding accepts nearly anything, so a wrong one shows only by such signs.
   private void doubt(TextEncoding encoding, int from, int length) throws IOException {
     if (onlyAscii
         && encoding.charset().newEncoder().maxBytesPerChar() == 1
@@ -248,7 +244,7 @@ public final class TextLines implements LineSource {
     return new IOException(position(number) + "error: " + cause);
   }
 
-  /** May be asked from any thread. */
+  /// May be asked from any thread.
   public long bytesRead() {
     return bytesRead.get();
   }

@@ -2,14 +2,12 @@ package io.massifdb.shell.input;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code :name}, {@code :'name'} (as a literal), {@code :"name"} (as an identifier) or <code>
- * :{?name}</code> (whether it is set).
- *
- * @param end the position behind it
- */
+/// `:name`, `:'name'` (as a literal), `:"name"` (as an identifier) or ` :{?name}` (whether it is
+/// set).
+///
+/// @param end the position behind it
 public record VariableReference(String replacement, int end) {
-  /** Null when the variable is not set: the text then stays as it is. */
+  /// Null when the variable is not set: the text then stays as it is.
   public static @Nullable VariableReference at(String line, int colon, Variables variables) {
     int start = colon + 1;
     if (start >= line.length()) {

@@ -11,10 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The variables of {@code \set}. Those that steer psql either do the same here or are refused.
- * Confined to the shell's thread.
- */
+/// The variables of `\set`. Those that steer psql either do the same here or are refused. Confined
+/// to the shell's thread.
 public final class Variables {
   public static final String ON_ERROR_STOP = "ON_ERROR_STOP";
   public static final String QUIET = "QUIET";
@@ -52,7 +50,7 @@ public final class Variables {
   private final Map<String, String> values =
       new TreeMap<>(Map.of("AUTOCOMMIT", "on", "PROGRESS", "on"));
 
-  /** The names of the variables that steer the shell. */
+  /// The names of the variables that steer the shell.
   public static List<String> steering() {
     return Stream.of(SWITCHES, CHOICES.keySet(), Set.of("ON_ERROR_ROLLBACK"))
         .flatMap(Set::stream)
@@ -67,12 +65,12 @@ public final class Variables {
     return Collections.unmodifiableMap(values);
   }
 
-  /** For what the shell itself tells, such as ROW_COUNT. */
+  /// For what the shell itself tells, such as ROW_COUNT.
   public void put(String name, String value) {
     values.put(name, value);
   }
 
-  /** For what the user sets; null unsets. */
+  /// For what the user sets; null unsets.
   public void set(String name, @Nullable String value) throws ShellException {
     if (!NAME.matcher(name).matches()) {
       throw new ShellException("invalid variable name: \"" + name + "\"");
@@ -112,7 +110,7 @@ public final class Variables {
     return value.equals(values.get(name));
   }
 
-  /** How the shell reads truth: any beginning of true, yes, false or no; on, off, 1, 0. */
+  /// How the shell reads truth: any beginning of true, yes, false or no; on, off, 1, 0.
   public static boolean truth(String text) throws ShellException {
     String value = text.toLowerCase(Locale.ROOT);
     if (!value.isEmpty()) {
@@ -126,7 +124,7 @@ public final class Variables {
     throw new ShellException("unrecognized value \"" + text + "\": Boolean expected");
   }
 
-  /** The argument of a switch: toggles when there is none. */
+  /// The argument of a switch: toggles when there is none.
   public static boolean toggle(@Nullable String argument, boolean current) throws ShellException {
     return argument == null ? !current : truth(argument);
   }

@@ -1,4 +1,4 @@
-/** From bytes to lines, statements and arguments: encodings, lexers and variables. */
+/// From bytes to lines, statements and arguments: encodings, lexers and variables.
 @NullMarked
 package io.massifdb.shell.input;
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** psql's aligned table, borders 0 to 2, values of several lines with {@code +} at the break. */
+/// psql's aligned table, borders 0 to 2, values of several lines with `+` at the break.
 final class AlignedPrinter {
   private final ResultTable table;
   private final Settings settings;
@@ -23,7 +23,7 @@ final class AlignedPrinter {
     new AlignedPrinter(table, settings, out).print();
   }
 
-  /** The columns of the terminal that the table would take. */
+  /// The columns of the terminal that the table would take.
   static int width(ResultTable table, Settings settings) {
     int[] widths = widths(table, settings);
     return Arrays.stream(widths).sum() + overhead(widths.length, settings.border);
@@ -59,7 +59,7 @@ final class AlignedPrinter {
     return widest;
   }
 
-  /** The lines of a value, tabs rolled out as psql does. */
+  /// The lines of a value, tabs rolled out as psql does.
   static List<String> lines(String text) {
     List<String> lines = new ArrayList<>();
     for (String line : text.split("\n", -1)) {

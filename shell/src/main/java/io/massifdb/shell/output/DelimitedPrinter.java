@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Forms for other programs: fields with a separator between them. */
+/// Forms for other programs: fields with a separator between them.
 final class DelimitedPrinter {
   private DelimitedPrinter() {}
 
@@ -43,7 +43,7 @@ final class DelimitedPrinter {
     records.end();
   }
 
-  /** The separator stands between records; the last ends in a newline, unless it is a zero byte. */
+  /// The separator stands between records; the last ends in a newline, unless it is a zero byte.
   private static final class Records {
     private final String separator;
     private final PrintWriter out;
@@ -66,7 +66,7 @@ final class DelimitedPrinter {
     }
   }
 
-  /** One line for each field: its name and its value. */
+  /// One line for each field: its name and its value.
   static void csvExpanded(ResultTable table, Settings settings, PrintWriter out) {
     String separator = settings.csvSeparator;
     for (int row = 0; row < table.rows().size(); row++) {
@@ -110,7 +110,7 @@ final class DelimitedPrinter {
     return quote ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
   }
 
-  /** As COPY writes text: no quotes, backslash escapes. */
+  /// As COPY writes text: no quotes, backslash escapes.
   static void tsv(ResultTable table, Settings settings, PrintWriter out) {
     if (!settings.tuplesOnly) {
       out.println(

@@ -2,7 +2,7 @@ package io.massifdb.shell.output;
 
 import org.jline.utils.WCWidth;
 
-/** How many columns of a terminal a text takes: wide characters take two, combining ones none. */
+/// How many columns of a terminal a text takes: wide characters take two, combining ones none.
 final class DisplayWidth {
   private DisplayWidth() {}
 

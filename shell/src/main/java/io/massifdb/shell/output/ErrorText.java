@@ -9,7 +9,7 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
-/** An error as psql shows it: message, the line with a caret below the position, detail, hint. */
+/// An error as psql shows it: message, the line with a caret below the position, detail, hint.
 public final class ErrorText {
   private static final int COLUMNS_SHOWN = 60;
   private static final int RIGHT_MARGIN = 10;
@@ -90,7 +90,7 @@ public final class ErrorText {
     }
   }
 
-  /** The line of the position (a count of characters from 1) and the caret below it. */
+  /// The line of the position (a count of characters from 1) and the caret below it.
   private static List<String> position(String sql, int position) {
     int offset =
         sql.offsetByCodePoints(0, Math.min(position - 1, sql.codePointCount(0, sql.length())));

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** JSON: numbers as numbers, NULL as null, everything else as a string. */
+/// JSON: numbers as numbers, NULL as null, everything else as a string.
 final class JsonPrinter {
   private static final Pattern NUMBER =
       Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");

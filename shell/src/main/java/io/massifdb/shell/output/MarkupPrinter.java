@@ -3,7 +3,7 @@ package io.massifdb.shell.output;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Forms for documents. */
+/// Forms for documents.
 final class MarkupPrinter {
   private MarkupPrinter() {}
 

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
 
-/** Where results and messages go: the user, or what {@code \o} names instead, and the log. */
+/// Where results and messages go: the user, or what `\o` names instead, and the log.
 public final class Output implements AutoCloseable {
   private static final int WIDTH_WITHOUT_SCREEN = 80;
 
@@ -45,7 +45,7 @@ public final class Output implements AutoCloseable {
     return user;
   }
 
-  /** Whether results can no longer be written. */
+  /// Whether results can no longer be written.
   public boolean hasFailed() {
     return results().hasFailed();
   }
@@ -68,7 +68,7 @@ public final class Output implements AutoCloseable {
         table, form, screen == null ? WIDTH_WITHOUT_SCREEN : screen.columns(), sink.writer());
   }
 
-  /** A message that may be longer than the screen. */
+  /// A message that may be longer than the screen.
   public void page(String text) {
     show(text + "\n", settings);
   }
@@ -92,7 +92,7 @@ public final class Output implements AutoCloseable {
             || text.lines().anyMatch(line -> DisplayWidth.of(line) > screen.columns()));
   }
 
-  /** A line among the results, such as a command tag. */
+  /// A line among the results, such as a command tag.
   public void status(String line) {
     results().writer().println(line);
     results().flush();
@@ -128,7 +128,7 @@ public final class Output implements AutoCloseable {
     }
   }
 
-  /** Sends results elsewhere from now on; null: to the user again. */
+  /// Sends results elsewhere from now on; null: to the user again.
   public void redirect(@Nullable Sink sink) {
     Sink before = redirected;
     redirected = sink;

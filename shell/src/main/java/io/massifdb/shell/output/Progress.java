@@ -5,10 +5,8 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A status line on the terminal while a statement takes long. It is erased before anything else is
- * written. Thread safe.
- */
+/// A status line on the terminal while a statement takes long. It is erased before anything else is
+/// written. Thread safe.
 public final class Progress implements AutoCloseable {
   private static final Duration QUIET_TIME = Duration.ofSeconds(1);
   private static final Duration TICK = Duration.ofMillis(250);
@@ -21,7 +19,7 @@ public final class Progress implements AutoCloseable {
   private long startNanos;
   private int shown;
 
-  /** Without a terminal nothing is shown. */
+  /// Without a terminal nothing is shown.
   public Progress(@Nullable PrintWriter terminal) {
     this.terminal = terminal;
     if (terminal != null) {
@@ -29,7 +27,7 @@ public final class Progress implements AutoCloseable {
     }
   }
 
-  /** {@code howFar} is asked from another thread and must not wait; it may answer nothing. */
+  /// `howFar` is asked from another thread and must not wait; it may answer nothing.
   public synchronized void start(Supplier<String> howFar) {
     detail = howFar;
     startNanos = System.nanoTime();
@@ -40,7 +38,7 @@ public final class Progress implements AutoCloseable {
     erase();
   }
 
-  /** Writes to the terminal while the line is away. */
+  /// Writes to the terminal while the line is away.
   synchronized void around(Runnable writing) {
     erase();
     writing.run();

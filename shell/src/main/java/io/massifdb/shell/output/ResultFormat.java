@@ -5,7 +5,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 
-/** The forms in which a result can be printed. */
+/// The forms in which a result can be printed.
 public enum ResultFormat {
   TABLE("aligned", "table"),
   UNALIGNED("unaligned"),
@@ -44,7 +44,7 @@ public enum ResultFormat {
     return names.getFirst();
   }
 
-  /** Prints {@code table}; {@code width} is that of the terminal, for expanded auto. */
+  /// Prints `table`; `width` is that of the terminal, for expanded auto.
   public static void print(ResultTable result, Settings settings, int width, PrintWriter out) {
     ResultTable table = result.title().isEmpty() ? result.titled(settings.title) : result;
     boolean expanded =

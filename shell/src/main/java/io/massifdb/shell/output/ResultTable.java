@@ -3,14 +3,12 @@ package io.massifdb.shell.output;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A result as texts, ready to be printed.
- *
- * @param title shown above, empty for none
- * @param rightAligned of each column
- * @param rows null is NULL
- * @param footers shown below; null for the number of rows
- */
+/// A result as texts, ready to be printed.
+///
+/// @param title shown above, empty for none
+/// @param rightAligned of each column
+/// @param rows null is NULL
+/// @param footers shown below; null for the number of rows
 public record ResultTable(
     String title,
     List<String> columns,

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** How results look: the options of {@code \pset}. Confined to the shell's thread. */
+/// How results look: the options of `\pset`. Confined to the shell's thread.
 public final class Settings {
   private static final List<String> NAMES =
       List.of(
@@ -25,7 +25,7 @@ public final class Settings {
           "title",
           "tuples_only");
 
-  /** Whether rows are shown one field a line. */
+  /// Whether rows are shown one field a line.
   enum Expanded {
     OFF,
     ON,
@@ -76,7 +76,7 @@ public final class Settings {
     return NAMES;
   }
 
-  /** Each option with its value, one a line. */
+  /// Each option with its value, one a line.
   public String describe() {
     List<Object> values =
         List.of(
@@ -104,17 +104,15 @@ public final class Settings {
     return "'" + text.replace("\n", "\\n").replace("\0", "\\000") + "'";
   }
 
-  /** Sets one option from {@code name=value}, or toggles it when given as {@code name}. */
+  /// Sets one option from `name=value`, or toggles it when given as `name`.
   public void assign(String assignment) throws ShellException {
     String[] halves = assignment.split("=", 2);
     set(halves[0], halves.length > 1 ? halves[1] : null);
   }
 
-  /**
-   * Sets one option. Without a value, switches toggle and others stay.
-   *
-   * @return the confirmation for the user, empty where psql has none
-   */
+  /// Sets one option. Without a value, switches toggle and others stay.
+  ///
+  /// @return the confirmation for the user, empty where psql has none
   public String set(String option, @Nullable String value) throws ShellException {
     return switch (option) {
       case "format" -> {

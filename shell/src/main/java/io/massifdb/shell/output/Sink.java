@@ -17,10 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stream, a file or a program that takes output. What cannot be written, or has no place in the
- * encoding, throws {@link UncheckedIOException}; a PrintWriter alone would drop it silently.
- */
+/// A stream, a file or a program that takes output. What cannot be written, or has no place in the
+/// encoding, throws [UncheckedIOException]; a PrintWriter alone would drop it silently.
 public final class Sink implements AutoCloseable {
   private final String name;
   private final OutputStream stream;
@@ -42,7 +40,7 @@ public final class Sink implements AutoCloseable {
     this.process = process;
   }
 
-  /** {@code |program} or a file name. */
+  /// `|program` or a file name.
   public static Sink open(String name, Host host, Supplier<Charset> encoding)
       throws ShellException {
     if (!name.startsWith("|")) {
@@ -94,12 +92,12 @@ public final class Sink implements AutoCloseable {
     }
   }
 
-  /** Whether output has been lost, and all further output will be. */
+  /// Whether output has been lost, and all further output will be.
   public boolean hasFailed() {
     return broken && process == null;
   }
 
-  /** Of the program, once this is closed; 0 for a file. */
+  /// Of the program, once this is closed; 0 for a file.
   public int exitCode() {
     return exitCode;
   }

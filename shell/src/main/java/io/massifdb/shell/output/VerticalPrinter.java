@@ -3,7 +3,7 @@ package io.massifdb.shell.output;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** psql's expanded table: one field a line, a line before each record. */
+/// psql's expanded table: one field a line, a line before each record.
 final class VerticalPrinter {
   private VerticalPrinter() {}
 

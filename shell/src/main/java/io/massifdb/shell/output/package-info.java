@@ -1,4 +1,4 @@
-/** Results, errors and progress as text, and the places that they are written to. */
+/// Results, errors and progress as text, and the places that they are written to.
 @NullMarked
 package io.massifdb.shell.output;
 

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The commands that psql has not: {@code \nodes}, {@code \ranges} and {@code \plan}. */
+/// The commands that psql has not: `\nodes`, `\ranges` and `\plan`.
 final class ClusterCommands {
   private static final Pattern ACTUAL_TIME =
       Pattern.compile("actual time=[\\d.]+\\.\\.([\\d.]+) rows=\\d+ loops=(\\d+)");
@@ -28,7 +28,7 @@ final class ClusterCommands {
     this.output = output;
   }
 
-  /** False when the command is not one of these. */
+  /// False when the command is not one of these.
   boolean run(String name, MetaArguments arguments) throws SQLException, ShellException {
     switch (name) {
       case "nodes" ->
@@ -59,7 +59,7 @@ final class ClusterCommands {
             .titled(title));
   }
 
-  /** As the view of ranges names the table that the search path finds. */
+  /// As the view of ranges names the table that the search path finds.
   private String qualified(String table) throws SQLException, ShellException {
     ResultTable found =
         runner.query(
@@ -74,7 +74,7 @@ final class ClusterCommands {
     return found.value(0, 0, "");
   }
 
-  /** EXPLAIN ANALYZE, with the share of the time of each line as a bar. */
+  /// EXPLAIN ANALYZE, with the share of the time of each line as a bar.
   private void plan(String argument) throws SQLException, ShellException {
     String sql = argument.isEmpty() ? interpreter.currentQuery() : argument;
     if (sql.isEmpty()) {
@@ -111,7 +111,7 @@ final class ClusterCommands {
     return barred;
   }
 
-  /** The time of all loops of a line of the plan, below zero when it has none. */
+  /// The time of all loops of a line of the plan, below zero when it has none.
   private static double millis(String line) {
     Matcher matcher = ACTUAL_TIME.matcher(line);
     return matcher.find()

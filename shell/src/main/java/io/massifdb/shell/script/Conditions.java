@@ -6,7 +6,7 @@ import io.massifdb.shell.system.ShellException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** The nested {@code \if} ... {@code \endif} and whether the present branch is run. */
+/// The nested `\if` ... `\endif` and whether the present branch is run.
 final class Conditions {
   private final Deque<Level> levels = new ArrayDeque<>();
 
@@ -25,7 +25,7 @@ final class Conditions {
     return levels.isEmpty() || levels.peek().active;
   }
 
-  /** True when the command was one of ours. */
+  /// True when the command was one of ours.
   boolean take(String name, MetaArguments arguments) throws ShellException {
     switch (name) {
       case "if" -> {

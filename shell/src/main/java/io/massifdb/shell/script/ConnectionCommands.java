@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.util.PasswordUtil;
 
-/** The commands about the session: {@code \connect \conninfo \password \encoding}. */
+/// The commands about the session: `\connect \conninfo \password \encoding`.
 final class ConnectionCommands {
   private final Interpreter interpreter;
   private final Session session;
@@ -35,7 +35,7 @@ final class ConnectionCommands {
     tellVariables();
   }
 
-  /** False when the command is not one of these. */
+  /// False when the command is not one of these.
   boolean run(String name, MetaArguments arguments, LineSource source)
       throws ShellException, SQLException {
     switch (name) {
@@ -123,7 +123,7 @@ final class ConnectionCommands {
     }
   }
 
-  /** The password is hashed here, so that it reaches neither the server nor a log. */
+  /// The password is hashed here, so that it reaches neither the server nor a log.
   private void password(@Nullable String name) throws ShellException, SQLException {
     String user =
         name == null

@@ -3,20 +3,18 @@ package io.massifdb.shell.script;
 import io.massifdb.shell.output.Settings;
 import org.jspecify.annotations.Nullable;
 
-/** What is done with the result of a query. */
+/// What is done with the result of a query.
 sealed interface Delivery {
-  /**
-   * It is printed.
-   *
-   * @param target a file or {@code |program} instead of the usual output
-   * @param form instead of the usual settings
-   */
+  /// It is printed.
+  ///
+  /// @param target a file or `|program` instead of the usual output
+  /// @param form instead of the usual settings
   record Print(@Nullable String target, @Nullable Settings form) implements Delivery {}
 
-  /** Its one row becomes variables named {@code prefix} + column. */
+  /// Its one row becomes variables named `prefix` + column.
   record IntoVariables(String prefix) implements Delivery {}
 
-  /** Each of its values is run as a statement. */
+  /// Each of its values is run as a statement.
   record Execute() implements Delivery {}
 
   Delivery PRINT = new Print(null, null);

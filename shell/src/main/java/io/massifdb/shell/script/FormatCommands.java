@@ -7,7 +7,7 @@ import io.massifdb.shell.output.ResultFormat;
 import io.massifdb.shell.system.ShellException;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that change how results look: {@code \x \a \t \f \C \H \T \timing \pset}. */
+/// The commands that change how results look: `\x \a \t \f \C \H \T \timing \pset`.
 final class FormatCommands {
   private final Context context;
   private final Output output;
@@ -17,7 +17,7 @@ final class FormatCommands {
     this.output = output;
   }
 
-  /** False when the command is not one of these. */
+  /// False when the command is not one of these.
   boolean run(String name, MetaArguments arguments) throws ShellException {
     ResultFormat format = output.settings().format();
     switch (name) {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code \?} and {@code \h} show. */
+/// What `\?` and `\h` show.
 public final class HelpText {
   public static final String COMMANDS =
       """

@@ -8,7 +8,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
-/** Asks on a second connection how far the session's CREATE INDEX is, while somebody looks. */
+/// Asks on a second connection how far the session's CREATE INDEX is, while somebody looks.
 final class IndexProgress implements Supplier<String>, AutoCloseable {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
 

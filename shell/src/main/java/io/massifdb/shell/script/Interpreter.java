@@ -19,11 +19,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads lines, cuts them into statements and backslash commands and runs these in order. Keeps the
- * statement that is not complete yet, and which branches of {@code \if} are run. Confined to the
- * shell's thread, but for {@link #interrupt}.
- */
+/// Reads lines, cuts them into statements and backslash commands and runs these in order. Keeps the
+/// statement that is not complete yet, and which branches of `\if` are run. Confined to the shell's
+/// thread, but for [#interrupt].
 public final class Interpreter {
   private static final int NESTING_MAX = 32;
   private static final Pattern PLAIN_COMMAND =
@@ -56,9 +54,7 @@ public final class Interpreter {
     this.commands = new MetaCommands(this, session, context, output, runner);
   }
 
-  /**
-   * Runs the text of {@code -c} or {@code -e}; {@code atOnce} makes one transaction of it, as psql.
-   */
+  /// Runs the text of `-c` or `-e`; `atOnce` makes one transaction of it, as psql.
   public void runText(String text, boolean atOnce) {
     joinsStatements =
         atOnce
@@ -72,7 +68,7 @@ public final class Interpreter {
     joinsStatements = false;
   }
 
-  /** Runs a file; {@code -} is standard input. */
+  /// Runs a file; `-` is standard input.
   public void runFile(String name) {
     try {
       commands.include(name);
@@ -81,7 +77,7 @@ public final class Interpreter {
     }
   }
 
-  /** Runs all lines of a script; a statement without its semicolon at the end is run too. */
+  /// Runs all lines of a script; a statement without its semicolon at the end is run too.
   void runAll(LineSource source) {
     if (depth >= NESTING_MAX) {
       halt(source.position(), "files are nested deeper than " + NESTING_MAX);
@@ -136,12 +132,12 @@ public final class Interpreter {
     }
   }
 
-  /** Whether this is help, exit or quit, which need no backslash at the prompt. */
+  /// Whether this is help, exit or quit, which need no backslash at the prompt.
   public static boolean isPlainCommand(String line) {
     return PLAIN_COMMAND.matcher(line).matches();
   }
 
-  /** Runs a line that was typed. */
+  /// Runs a line that was typed.
   public void runTyped(String line, LineSource source) {
     if (isPlainCommand(line) && lexer.mode() == SqlLexer.Mode.NORMAL) {
       boolean help = SqlToken.first(line).equals("HELP");
@@ -159,7 +155,7 @@ public final class Interpreter {
     run(line, source);
   }
 
-  /** At the prompt, an error or Ctrl-C ends only what was entered with it. */
+  /// At the prompt, an error or Ctrl-C ends only what was entered with it.
   public void resume() {
     halted = false;
     errorsForgiven = runner.errors();
@@ -217,7 +213,7 @@ public final class Interpreter {
     }
   }
 
-  /** Files that were joined have their byte order marks in the middle. */
+  /// Files that were joined have their byte order marks in the middle.
   private static int skipBlanks(String line, int from) {
     int at = from;
     while (at < line.length()
@@ -280,7 +276,7 @@ public final class Interpreter {
     return arguments.end();
   }
 
-  /** Runs the statement collected so far, or the previous one when there is none. */
+  /// Runs the statement collected so far, or the previous one when there is none.
   void execute(Delivery delivery, LineSource source) {
     String sql = currentQuery();
     clear();
@@ -318,13 +314,13 @@ public final class Interpreter {
     return answer != null && !answer.startsWith("x");
   }
 
-  /** Opens the transaction of {@code --single-transaction}. */
+  /// Opens the transaction of `--single-transaction`.
   public void beginSingleTransaction() {
     singleTransaction = true;
     control("BEGIN");
   }
 
-  /** After the last script: commits the single transaction, or tells of one that is left open. */
+  /// After the last script: commits the single transaction, or tells of one that is left open.
   public void endScripts() {
     if (halted || session.scriptMustStop()) {
       output.error("massif sql: the rest of the input was not run");
@@ -363,25 +359,25 @@ public final class Interpreter {
     output.error(position + (e.hasPosition() ? "" : "error: ") + e.getMessage());
   }
 
-  /** An error after which a script cannot go on, whatever ON_ERROR_STOP says. */
+  /// An error after which a script cannot go on, whatever ON_ERROR_STOP says.
   void halt(String position, String message) {
     report(position, new ShellException(message));
     halted = true;
   }
 
-  /** Ctrl-C: cancels the statement and ends the files that are being run. From any thread. */
+  /// Ctrl-C: cancels the statement and ends the files that are being run. From any thread.
   public void interrupt() {
     halted = true;
     session.cancel();
   }
 
-  /** The statement collected so far, or the previous one. */
+  /// The statement collected so far, or the previous one.
   String currentQuery() {
     String sql = query.toString().strip();
     return sql.isEmpty() ? previousQuery : sql;
   }
 
-  /** The statement that is not complete yet. */
+  /// The statement that is not complete yet.
   public String pendingText() {
     return query.toString();
   }
@@ -390,7 +386,7 @@ public final class Interpreter {
     return query.toString().isBlank();
   }
 
-  /** Takes an editor's text as if it had been typed instead of the statement collected so far. */
+  /// Takes an editor's text as if it had been typed instead of the statement collected so far.
   void replaceQuery(String text) {
     clear();
     ArgumentLines lines = new ArgumentLines(text, context.standardInput());
@@ -404,7 +400,7 @@ public final class Interpreter {
     lexer.reset();
   }
 
-  /** What the prompt of the next line shows before {@code >}. */
+  /// What the prompt of the next line shows before `>`.
   public char promptCharacter() {
     if (!conditions.active()) {
       return '@';
@@ -416,12 +412,12 @@ public final class Interpreter {
     return new SqlLexer(lexer);
   }
 
-  /** Grows when the names that can be completed may have changed. */
+  /// Grows when the names that can be completed may have changed.
   public long namesVersion() {
     return runner.nameChanges() + commands.connections();
   }
 
-  /** Where {@code \s} finds the history. */
+  /// Where `\s` finds the history.
   public void setHistory(Supplier<String> history) {
     commands.setHistory(history);
   }
@@ -448,7 +444,7 @@ public final class Interpreter {
         || runner.errors() > errorsForgiven;
   }
 
-  /** Whether nothing more of a script is to be run. */
+  /// Whether nothing more of a script is to be run.
   public boolean stopped() {
     return quit || hasStopped();
   }

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the code of a backslash command, and has those for the query buffer and for files. */
+/// Finds the code of a backslash command, and has those for the query buffer and for files.
 final class MetaCommands {
   private static final DateTimeFormatter WATCH_TIME =
       DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT);
@@ -146,7 +146,7 @@ final class MetaCommands {
     }
   }
 
-  /** {@code \g [(option=value ...)] [file | |program]}. */
+  /// `\g [(option=value ...)] [file | |program]`.
   private Delivery printing(boolean expanded, MetaArguments arguments) throws ShellException {
     Settings form = output.settings().copy();
     if (expanded) {
@@ -218,7 +218,7 @@ final class MetaCommands {
     }
   }
 
-  /** As in psql, a statement that ends in a semicolon is run, if the file was saved. */
+  /// As in psql, a statement that ends in a semicolon is run, if the file was saved.
   private void runEditor(String file) throws ShellException {
     String editor =
         Objects.requireNonNullElse(host.variable("PSQL_EDITOR", "EDITOR", "VISUAL"), "vi");

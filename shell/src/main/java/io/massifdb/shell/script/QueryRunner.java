@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGNotification;
 import org.postgresql.util.ServerErrorMessage;
 
-/** Sends one statement, delivers its results, shows notices, errors and the time. */
+/// Sends one statement, delivers its results, shows notices, errors and the time.
 final class QueryRunner implements Catalog {
   private static final String SAVEPOINT = "massif_sql_statement";
   private static final Set<String> CONTROL =
@@ -53,7 +53,7 @@ final class QueryRunner implements Catalog {
   private long errorsUndone;
   private long nameChanges;
 
-  /** A statement's part that may fail. */
+  /// A statement's part that may fail.
   private interface Action {
     void run() throws SQLException, ShellException;
   }
@@ -65,7 +65,7 @@ final class QueryRunner implements Catalog {
     this.output = output;
   }
 
-  /** False when it failed; the error has been shown then. */
+  /// False when it failed; the error has been shown then.
   boolean run(String sql, Delivery delivery, LineSource source) throws ShellException {
     CopyStatement copy = CopyStatement.ofSql(sql);
     if (copy != null) {
@@ -83,7 +83,7 @@ final class QueryRunner implements Catalog {
     return finish(sql, error, source.position(), nanos);
   }
 
-  /** Runs a COPY whose data passes through the shell; {@code target} is that of {@code \g}. */
+  /// Runs a COPY whose data passes through the shell; `target` is that of `\g`.
   boolean copy(CopyStatement copy, String text, @Nullable String target, LineSource source)
       throws ShellException {
     long start = System.nanoTime();
@@ -151,7 +151,7 @@ final class QueryRunner implements Catalog {
     tag("COPY " + rows);
   }
 
-  /** Does what AUTOCOMMIT, ON_ERROR_ROLLBACK and ECHO ask for around a statement. */
+  /// Does what AUTOCOMMIT, ON_ERROR_ROLLBACK and ECHO ask for around a statement.
   private @Nullable SQLException attempt(String sql, LineSource source, Action action)
       throws ShellException {
     if (variables.is("ECHO", "queries")) {
@@ -231,7 +231,7 @@ final class QueryRunner implements Catalog {
     }
   }
 
-  /** PgJDBC closes a connection on which the encoding is not UTF-8 or dates are not ISO. */
+  /// PgJDBC closes a connection on which the encoding is not UTF-8 or dates are not ISO.
   private boolean setsOwn(String sql) throws ShellException {
     List<List<String>> statements = SqlToken.statements(sql);
     String words = String.join(" ", statements.getFirst());
@@ -319,7 +319,7 @@ final class QueryRunner implements Catalog {
         String.valueOf(server == null ? e.getMessage() : server.getMessage()));
   }
 
-  /** Counts an error of the shell's own. */
+  /// Counts an error of the shell's own.
   void countError() {
     errors++;
   }
@@ -328,7 +328,7 @@ final class QueryRunner implements Catalog {
     return errors;
   }
 
-  /** Whether an error has happened that ON_ERROR_ROLLBACK did not undo. */
+  /// Whether an error has happened that ON_ERROR_ROLLBACK did not undo.
   boolean hasLastingErrors() {
     return errors > errorsUndone;
   }

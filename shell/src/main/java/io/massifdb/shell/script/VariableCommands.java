@@ -9,7 +9,7 @@ import java.io.PrintWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The commands for variables and the environment, and those that print or ask for their values. */
+/// The commands for variables and the environment, and those that print or ask for their values.
 final class VariableCommands {
   private final Context context;
   private final Variables variables;
@@ -21,7 +21,7 @@ final class VariableCommands {
     this.output = output;
   }
 
-  /** False when the command is not one of these. */
+  /// False when the command is not one of these.
   boolean run(String name, MetaArguments arguments) throws ShellException {
     switch (name) {
       case "set" -> set(arguments);

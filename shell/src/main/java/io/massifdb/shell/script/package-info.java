@@ -1,4 +1,4 @@
-/** Runs what was read: statements, backslash commands and conditions. */
+/// Runs what was read: statements, backslash commands and conditions.
 @NullMarked
 package io.massifdb.shell.script;
 

@@ -12,11 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Asks on {@code /dev/tty}, which works while standard input and output are redirected. */
+/// Asks on `/dev/tty`, which works while standard input and output are redirected.
 public final class ControllingTerminal implements Prompter {
   private static final File DEVICE = new File("/dev/tty");
 
-  /** Whether standard error goes to a terminal, as far as the system tells. */
+  /// Whether standard error goes to a terminal, as far as the system tells.
   public static boolean showsErrors() {
     try {
       String device = Files.readSymbolicLink(Path.of("/proc/self/fd/2")).toString();

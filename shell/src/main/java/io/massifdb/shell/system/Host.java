@@ -15,11 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The environment, the working directory, files and programs. A JVM can change neither of the first
- * two, so {@code \setenv} and {@code \cd} change them here. Names and commands outside of ASCII
- * work in every locale.
- */
+/// The environment, the working directory, files and programs. A JVM can change neither of the
+/// first two, so `\setenv` and `\cd` change them here. Names and commands outside of ASCII work in
+/// every locale.
 public final class Host {
   private final Map<String, String> environment;
   private final Map<String, @Nullable String> changed = new LinkedHashMap<>();
@@ -29,7 +27,7 @@ public final class Host {
     this.environment = new HashMap<>(environment);
   }
 
-  /** The value of the first of these variables that is set, which may be empty. */
+  /// The value of the first of these variables that is set, which may be empty.
   public @Nullable String variable(String... names) throws ShellException {
     for (String name : names) {
       String value = environment.get(name);
@@ -43,7 +41,7 @@ public final class Host {
     return null;
   }
 
-  /** Null unsets. */
+  /// Null unsets.
   public void setVariable(String name, @Nullable String value) throws ShellException {
     if (!name.matches("[A-Za-z_]\\w*")) {
       throw new ShellException("invalid name of an environment variable: \"" + name + "\"");
@@ -67,7 +65,7 @@ public final class Host {
     return new File(name).isAbsolute() ? name : directory + name;
   }
 
-  /** The file of a name, relative to the working directory, {@code ~} being the home. */
+  /// The file of a name, relative to the working directory, `~` being the home.
   public Path path(String name) throws ShellException {
     String full = resolved(name);
     boolean absolute = new File(full).isAbsolute();
@@ -99,7 +97,7 @@ public final class Host {
     }
   }
 
-  /** A command of {@code sh} on the streams of this process. */
+  /// A command of `sh` on the streams of this process.
   public ProcessBuilder program(String command) {
     StringBuilder script = new StringBuilder();
     if (!directory.isEmpty()) {
@@ -120,12 +118,12 @@ public final class Host {
     return new ProcessBuilder("sh", "-c", text).inheritIO();
   }
 
-  /** Runs a command and returns its exit code. */
+  /// Runs a command and returns its exit code.
   public int run(String command) throws ShellException {
     return waitFor(start(program(command)));
   }
 
-  /** What a command prints, without the last line end. */
+  /// What a command prints, without the last line end.
   public String outputOf(String command) throws ShellException {
     Process process = start(program(command).redirectOutput(ProcessBuilder.Redirect.PIPE));
     try (InputStream printed = process.getInputStream()) {
@@ -148,12 +146,12 @@ public final class Host {
     }
   }
 
-  /** Ctrl-C reaches the program by itself, so the wait is not interrupted. */
+  /// Ctrl-C reaches the program by itself, so the wait is not interrupted.
   public static int waitFor(Process process) {
     return process.onExit().join().exitValue();
   }
 
-  /** One word for {@code sh}. */
+  /// One word for `sh`.
   public static String quoted(String text) {
     return "'" + text.replace("'", "'\\''") + "'";
   }

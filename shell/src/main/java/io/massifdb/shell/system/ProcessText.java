@@ -18,13 +18,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Arguments and environment variables as the user wrote them. The JVM decodes both by the locale
- * and puts U+FFFD for each byte that does not fit, which under {@code LC_ALL=C} is all but ASCII.
- * Linux keeps the bytes, and they are read again as UTF-8.
- */
+/// Arguments and environment variables as the user wrote them. The JVM decodes both by the locale
+/// and puts U+FFFD for each byte that does not fit, which under `LC_ALL=C` is all but ASCII. Linux
+/// keeps the bytes, and they are read again as UTF-8.
 public final class ProcessText {
-  /** What a decoder leaves in place of bytes that it could not read. */
+  /// What a decoder leaves in place of bytes that it could not read.
   public static final char REPLACEMENT = '\uFFFD';
 
   static final Charset LOCALE =
@@ -32,12 +30,12 @@ public final class ProcessText {
 
   private ProcessText() {}
 
-  /** The encoding of the terminal: that of the locale, or UTF-8 where the locale names none. */
+  /// The encoding of the terminal: that of the locale, or UTF-8 where the locale names none.
   public static Charset terminalEncoding() {
     return LOCALE.equals(StandardCharsets.US_ASCII) ? UTF_8 : LOCALE;
   }
 
-  /** Repairs arguments that stem from this process's command line, or refuses them. */
+  /// Repairs arguments that stem from this process's command line, or refuses them.
   public static List<String> arguments(List<String> decoded) throws ShellException {
     if (decoded.stream().noneMatch(ProcessText::isDamaged)) {
       return decoded;
@@ -71,7 +69,7 @@ public final class ProcessText {
     return null;
   }
 
-  /** The environment; a value that is not UTF-8 either keeps its U+FFFD. */
+  /// The environment; a value that is not UTF-8 either keeps its U+FFFD.
   public static Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>(System.getenv());
     if (environment.values().stream().anyMatch(ProcessText::isDamaged)) {
@@ -90,7 +88,7 @@ public final class ProcessText {
     return text.indexOf(REPLACEMENT) >= 0;
   }
 
-  /** Null when the bytes are not UTF-8. */
+  /// Null when the bytes are not UTF-8.
   public static @Nullable String strictly(byte[] bytes) {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

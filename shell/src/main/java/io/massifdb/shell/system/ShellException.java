@@ -5,7 +5,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** The shell cannot do what it was asked; the message is for the user. */
+/// The shell cannot do what it was asked; the message is for the user.
 public final class ShellException extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -15,7 +15,7 @@ public final class ShellException extends Exception {
     this(message, false);
   }
 
-  /** With {@code hasPosition} the message begins with its own file, line and "error:". */
+  /// With `hasPosition` the message begins with its own file, line and "error:".
   public ShellException(String message, boolean hasPosition) {
     super(message);
     this.hasPosition = hasPosition;
@@ -25,7 +25,7 @@ public final class ShellException extends Exception {
     return hasPosition;
   }
 
-  /** Names the file and the cause; the JDK's own message is often the file's name alone. */
+  /// Names the file and the cause; the JDK's own message is often the file's name alone.
   public static ShellException of(String file, IOException e) {
     String cause =
         switch (e) {

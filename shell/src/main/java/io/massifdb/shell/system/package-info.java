@@ -1,4 +1,4 @@
-/** The operating system as the shell sees it: arguments, environment, files and programs. */
+/// The operating system as the shell sees it: arguments, environment, files and programs.
 @NullMarked
 package io.massifdb.shell.system;
 

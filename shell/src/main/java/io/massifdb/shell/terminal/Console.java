@@ -24,7 +24,7 @@ import org.jline.reader.impl.DefaultParser;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
-/** The interactive shell: prompt, editing, history, completion, Ctrl-C. */
+/// The interactive shell: prompt, editing, history, completion, Ctrl-C.
 public final class Console implements LineSource {
   private static final int HISTORY_SIZE = 10_000;
 
@@ -36,7 +36,7 @@ public final class Console implements LineSource {
   private final Deque<String> pending = new ArrayDeque<>();
   private final LineReader plainReader;
 
-  /** Without {@code editing} there is neither history nor completion, and a tab is a tab. */
+  /// Without `editing` there is neither history nor completion, and a tab is a tab.
   public Console(
       TerminalScreen screen,
       Session session,
@@ -95,7 +95,7 @@ public final class Console implements LineSource {
     return builder.build();
   }
 
-  /** Reads and runs until {@code \q} or the end of input. */
+  /// Reads and runs until `\q` or the end of input.
   public void run() {
     // The cancel request waits for a node that may hang; the next Ctrl-C must still be heard.
     terminal.handle(
@@ -144,7 +144,7 @@ public final class Console implements LineSource {
     pending.addAll(List.of(text.split("\n", -1)));
   }
 
-  /** A row of COPY: no statement to complete, and nothing for the history. */
+  /// A row of COPY: no statement to complete, and nothing for the history.
   @Override
   public @Nullable String next() throws IOException {
     try {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The words of SQL that are completed and coloured. */
+/// The words of SQL that are completed and coloured.
 final class Keywords {
   static final Set<String> ALL =
       new TreeSet<>(

@@ -11,10 +11,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jline.reader.impl.history.DefaultHistory;
 
-/**
- * JLine's history without the entries that may hold a password, in a file that only its owner
- * reads.
- */
+/// JLine's history without the entries that may hold a password, in a file that only its owner
+/// reads.
 final class PrivateHistory extends DefaultHistory {
   private static final Pattern IN_COMMAND =
       Pattern.compile(
@@ -23,7 +21,7 @@ final class PrivateHistory extends DefaultHistory {
 
   private final Supplier<String> pending;
 
-  /** {@code pending} is the part of the statement that was entered before. */
+  /// `pending` is the part of the statement that was entered before.
   PrivateHistory(Supplier<String> pending) {
     this.pending = pending;
   }
@@ -35,7 +33,7 @@ final class PrivateHistory extends DefaultHistory {
     }
   }
 
-  /** Also true of a statement with a mistake, which holds the password all the same. */
+  /// Also true of a statement with a mistake, which holds the password all the same.
   static boolean mayHoldPassword(String text) {
     if (IN_COMMAND.matcher(text).find() || text.matches("(?is).*\\bpassword\\s+e?['$].*")) {
       return true;
@@ -49,7 +47,7 @@ final class PrivateHistory extends DefaultHistory {
                 .anyMatch(token -> token.isName() && SECRET_NAME.matcher(token.text()).matches()));
   }
 
-  /** Creates the file, or takes others' access away; false when it cannot be used. */
+  /// Creates the file, or takes others' access away; false when it cannot be used.
   static boolean prepare(Path file) {
     try {
       if (Files.notExists(file)) {

@@ -17,11 +17,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The names for completion. They are read at the first Tab after they may have changed, on a
- * connection of their own: the user's may be in a failed transaction, and a key press must not wait
- * for a node that hangs.
- */
+/// The names for completion. They are read at the first Tab after they may have changed, on a
+/// connection of their own: the user's may be in a failed transaction, and a key press must not
+/// wait for a node that hangs.
 final class SchemaNames {
   private static final Duration PATIENCE = Duration.ofSeconds(5);
   private static final Duration AGE_MAX = Duration.ofMinutes(1);
@@ -32,7 +30,7 @@ final class SchemaNames {
   private static final String COLUMNS =
       "SELECT attrelid, attname FROM pg_catalog.pg_attribute WHERE attnum > 0 AND NOT attisdropped";
 
-  /** The kinds of names that are plain lists, and their queries. */
+  /// The kinds of names that are plain lists, and their queries.
   enum Kind {
     SCHEMA("SELECT nspname FROM pg_catalog.pg_namespace"),
     DATABASE("SELECT datname FROM pg_catalog.pg_database"),
@@ -47,7 +45,7 @@ final class SchemaNames {
     }
   }
 
-  /** {@code kind} is pg_class's relkind; {@code visible}: it needs no schema before it. */
+  /// `kind` is pg_class's relkind; `visible`: it needs no schema before it.
   record Relation(String schema, String name, String kind, boolean visible, List<String> columns) {}
 
   record Names(List<Relation> relations, Map<Kind, List<String>> lists) {

@@ -22,9 +22,7 @@ import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 
-/**
- * Completes backslash commands and their arguments, and hands SQL to {@link StatementCompletion}.
- */
+/// Completes backslash commands and their arguments, and hands SQL to [StatementCompletion].
 final class SqlCompleter implements Completer {
   private static final Pattern COMMAND =
       Pattern.compile("(?s)(?:.*\\s)?\\\\(\\w+)\\+?[ \\t]+([^\\n]*)");
@@ -33,7 +31,7 @@ final class SqlCompleter implements Completer {
   private final Context context;
   private final Supplier<String> pending;
 
-  /** {@code pending} is the part of the statement that was entered before. */
+  /// `pending` is the part of the statement that was entered before.
   SqlCompleter(Supplier<SchemaNames.Names> names, Context context, Supplier<String> pending) {
     this.names = names;
     this.context = context;
@@ -53,7 +51,7 @@ final class SqlCompleter implements Completer {
     }
   }
 
-  /** What may stand for {@code word} and begins with it. */
+  /// What may stand for `word` and begins with it.
   Set<String> choices(String before, String word, String after) {
     Matcher command = COMMAND.matcher(before);
     Collection<String> all;
@@ -118,7 +116,7 @@ final class SqlCompleter implements Completer {
     return new StatementCompletion(names.get(), earlier, word, "").relations(kinds);
   }
 
-  /** {@code typed} is the part of the path before the word, which may end within a file's name. */
+  /// `typed` is the part of the path before the word, which may end within a file's name.
   private List<String> files(String typed, String word) {
     String folder = typed.substring(0, typed.lastIndexOf('/') + 1);
     String begun = typed.substring(folder.length());

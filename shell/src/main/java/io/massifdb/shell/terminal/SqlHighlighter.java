@@ -8,7 +8,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/** Colours the line being typed: keywords, literals, numbers, comments, backslash commands. */
+/// Colours the line being typed: keywords, literals, numbers, comments, backslash commands.
 final class SqlHighlighter implements Highlighter {
   private static final Pattern TOKEN =
       Pattern.compile(

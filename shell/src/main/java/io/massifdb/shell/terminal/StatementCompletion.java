@@ -12,9 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What can come next in a statement, judged by the words before the cursor and the tables named.
- */
+/// What can come next in a statement, judged by the words before the cursor and the tables named.
 final class StatementCompletion {
   private static final String READABLE = "rpvm";
   private static final String OBJECTS =
@@ -34,7 +32,7 @@ final class StatementCompletion {
   private static final Set<String> CLAUSES =
       Set.of("SELECT", "FROM", "WHERE", "BY", "SET", "HAVING", "RETURNING", "VALUES", "(");
 
-  /** The words before the cursor, and the keywords that follow them. The first match counts. */
+  /// The words before the cursor, and the keywords that follow them. The first match counts.
   private static final List<Map.Entry<String, String>> KEYWORDS =
       List.of(
           Map.entry("|EXPLAIN( ANALYZE)?", STATEMENTS),
@@ -55,7 +53,7 @@ final class StatementCompletion {
   private final SchemaNames.Names names;
   private final String word;
 
-  /** The tokens of the statement before the word and its qualifier. */
+  /// The tokens of the statement before the word and its qualifier.
   private final List<SqlToken> before;
 
   private final List<SqlToken> statement = new ArrayList<>();
@@ -113,7 +111,7 @@ final class StatementCompletion {
     return choices;
   }
 
-  /** Null where the name of an object is not what comes next. */
+  /// Null where the name of an object is not what comes next.
   private @Nullable List<String> objects(String words) {
     if (words.matches("SET( SESSION| LOCAL)?|SHOW|RESET")) {
       return names.of(SchemaNames.Kind.SETTING);
@@ -154,9 +152,8 @@ final class StatementCompletion {
     return table ? relations(READABLE) : null;
   }
 
-  /**
-   * The relations of these kinds in the schema before the word; else the visible ones, and schemas.
-   */
+  /// The relations of these kinds in the schema before the word; else the visible ones, and
+  /// schemas.
   List<String> relations(String kinds) {
     List<String> found = new ArrayList<>();
     for (SchemaNames.Relation relation : names.relations()) {
@@ -177,7 +174,7 @@ final class StatementCompletion {
     return found;
   }
 
-  /** The columns of the tables that the statement names, or of the one with this name or alias. */
+  /// The columns of the tables that the statement names, or of the one with this name or alias.
   private List<String> columns(@Nullable String only) {
     List<String> columns = new ArrayList<>();
     for (int i = 1; i < statement.size(); i++) {
@@ -203,7 +200,7 @@ final class StatementCompletion {
     return index < statement.size() ? statement.get(index).value() : "";
   }
 
-  /** In the case of what was typed. */
+  /// In the case of what was typed.
   private List<String> keywords(Collection<String> keywords) {
     boolean upper = word.equals(word.toUpperCase(Locale.ROOT));
     return keywords.stream()

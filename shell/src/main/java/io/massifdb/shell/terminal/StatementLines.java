@@ -9,16 +9,14 @@ import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.EOFError;
 import org.jline.reader.Parser;
 
-/**
- * Tells JLine whether what was typed is complete, so that a statement of several lines is edited
- * and kept in the history as one; and which word is being completed.
- */
+/// Tells JLine whether what was typed is complete, so that a statement of several lines is edited
+/// and kept in the history as one; and which word is being completed.
 final class StatementLines implements Parser {
   private final Supplier<SqlLexer> lexers;
   private final BooleanSupplier statementPending;
   private final BooleanSupplier singleLine;
 
-  /** {@code lexers} gives the state in which the next line is read, as a copy. */
+  /// `lexers` gives the state in which the next line is read, as a copy.
   StatementLines(
       Supplier<SqlLexer> lexers, BooleanSupplier statementPending, BooleanSupplier singleLine) {
     this.singleLine = singleLine;

@@ -25,7 +25,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 import org.jspecify.annotations.Nullable;
 
-/** The terminal as a place to show pages and to ask questions. */
+/// The terminal as a place to show pages and to ask questions.
 public final class TerminalScreen implements Screen, Prompter, AutoCloseable {
   private static final int DEFAULT_COLUMNS = 80;
   private static final int DEFAULT_ROWS = 24;
@@ -70,7 +70,7 @@ public final class TerminalScreen implements Screen, Prompter, AutoCloseable {
     return rows > 0 ? rows : DEFAULT_ROWS;
   }
 
-  /** The user's pager, else JLine's, which is there even where no program is installed. */
+  /// The user's pager, else JLine's, which is there even where no program is installed.
   @Override
   public void page(String text) {
     try {

@@ -1,4 +1,4 @@
-/** The interactive shell on JLine: editing, history, completion and the pager. */
+/// The interactive shell on JLine: editing, history, completion and the pager.
 @NullMarked
 package io.massifdb.shell.terminal;
 

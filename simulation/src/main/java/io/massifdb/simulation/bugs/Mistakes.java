@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
 
-/** Wrong answers that take more than a constant, for {@link Mutation.Redirects}. */
+/// Wrong answers that take more than a constant, for [Mutation.Redirects].
 public final class Mistakes {
-  /** Of each node: the last term in which it held the lease that it asked for. */
+  /// Of each node: the last term in which it held the lease that it asked for.
   private static final Map<LeaseView, OptionalLong> SEEN = new WeakHashMap<>();
 
   private Mistakes() {}
 
-  /** Who had the lease once believes to have it still. */
+  /// Who had the lease once believes to have it still.
   public static OptionalLong leaseTerm(LeaseView lease, RangeId range) {
     OptionalLong present = lease.leaseTerm(range);
     if (present.isPresent()) {

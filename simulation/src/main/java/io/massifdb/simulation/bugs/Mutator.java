@@ -15,7 +15,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 
-/** Carries out a {@link Mutation} on the bytes of a class. */
+/// Carries out a [Mutation] on the bytes of a class.
 final class Mutator {
   private final ClassFile classFile;
   private final Mutation mutation;
@@ -28,12 +28,10 @@ final class Mutator {
             ClassHierarchyResolverOption.of(ClassHierarchyResolver.ofResourceParsing(loader)));
   }
 
-  /**
-   * The class with the bug in it.
-   *
-   * @throws IllegalStateException when there is nothing to change: the product has moved on, and
-   *     the bug has to follow it
-   */
+  /// The class with the bug in it.
+  ///
+  /// @throws IllegalStateException when there is nothing to change: the product has moved on, and
+  ///   the bug has to follow it
   byte[] mutate(byte[] original) {
     ClassModel model = classFile.parse(original);
     byte[] mutated =
@@ -108,7 +106,7 @@ final class Mutator {
         });
   }
 
-  /** Takes a call's arguments off the stack, and its receiver. */
+  /// Takes a call's arguments off the stack, and its receiver.
   private static void drop(CodeBuilder code, MethodTypeDesc type, boolean hasReceiver) {
     for (int i = type.parameterCount() - 1; i >= 0; i--) {
       if (TypeKind.from(type.parameterType(i)).slotSize() == 2) {
@@ -135,7 +133,7 @@ final class Mutator {
     }
   }
 
-  /** Where nothing is no answer, the empty thing is. */
+  /// Where nothing is no answer, the empty thing is.
   private static void reference(CodeBuilder code, ClassDesc type) {
     switch (type.displayName()) {
       case "Timestamp" -> code.getstatic(type, "ZERO", type);

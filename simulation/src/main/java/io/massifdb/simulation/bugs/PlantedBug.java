@@ -23,7 +23,7 @@ import io.massifdb.simulation.workload.WorkloadKind;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Bugs that a distributed database can have and that others had. */
+/// Bugs that a distributed database can have and that others had.
 public enum PlantedBug {
   // ---- consensus
   VOTE_FOR_SHORTER_LOG(
@@ -252,13 +252,13 @@ public enum PlantedBug {
       "a collector acts on the holds that it read before a new one was granted",
       yes("rangestore.changes.HoldFence", "admits"));
 
-  /** What sees most bugs at the least price. */
+  /// What sees most bugs at the least price.
   private static final List<WorkloadKind> USUAL =
       List.of(APPEND, BANK, REGISTER, RANGES, BANK_INDEX, SETS);
 
   private final String meaning;
 
-  /** Records of strings; several where one guard after the other has to go. */
+  /// Records of strings; several where one guard after the other has to go.
   @SuppressWarnings("ImmutableEnumChecker")
   private final List<Mutation> mutations;
 
@@ -279,7 +279,7 @@ public enum PlantedBug {
     return new LeavesOut("io.massifdb." + owner, method, called, yes);
   }
 
-  /** The workload of the n-th seed: one that can meet the bug. */
+  /// The workload of the n-th seed: one that can meet the bug.
   public WorkloadKind workload(int n) {
     List<WorkloadKind> able =
         switch (this) {
@@ -315,7 +315,7 @@ public enum PlantedBug {
     return able.get(n % able.size());
   }
 
-  /** What its seeds have for certain. */
+  /// What its seeds have for certain.
   public Focus focus() {
     return switch (this) {
       case LEASE_FOREVER, ORACLE_WITHOUT_LEASE_CHECK ->
@@ -346,10 +346,8 @@ public enum PlantedBug {
     };
   }
 
-  /**
-   * A test that plays the one situation and fails with the bug, below {@code io.massifdb}; null for
-   * a bug that seeds find soon.
-   */
+  /// A test that plays the one situation and fails with the bug, below `io.massifdb`; null for a
+  /// bug that seeds find soon.
   public @Nullable String test() {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";

@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Puts one bug at a time into the running product and takes it out again. Hardly a class is
- * changed, so everything else stays compiled and a hunt costs what a campaign costs.
- */
+/// Puts one bug at a time into the running product and takes it out again. Hardly a class is
+/// changed, so everything else stays compiled and a hunt costs what a campaign costs.
 public final class Planting {
   private final Instrumentation instrumentation;
 
@@ -44,9 +42,8 @@ public final class Planting {
     }
   }
 
-  /**
-   * The bytes of the classes that the bug changes, changed; throws when there is nothing to change.
-   */
+  /// The bytes of the classes that the bug changes, changed; throws when there is nothing to
+  /// change.
   static Map<String, byte[]> mutated(PlantedBug bug) {
     Map<String, byte[]> classes = new TreeMap<>();
     for (Mutation mutation : bug.mutations()) {

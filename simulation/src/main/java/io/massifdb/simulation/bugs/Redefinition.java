@@ -12,21 +12,19 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Gets the right to change loaded classes of this process. The JDK gives it to agents only, and to
- * nobody who attaches to himself: a second process does that, with a jar that names this class.
- */
+/// Gets the right to change loaded classes of this process. The JDK gives it to agents only, and to
+/// nobody who attaches to himself: a second process does that, with a jar that names this class.
 public final class Redefinition {
   private static volatile @Nullable Instrumentation instrumentation;
 
   private Redefinition() {}
 
-  /** Called by the JDK in the process that is to be changed. */
+  /// Called by the JDK in the process that is to be changed.
   public static void agentmain(String ignored, Instrumentation given) {
     instrumentation = given;
   }
 
-  /** The second process: the first one's id, the jar. */
+  /// The second process: the first one's id, the jar.
   public static void main(String[] arguments) throws Exception {
     attach(arguments[0], arguments[1]);
   }

@@ -7,18 +7,16 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * What may go wrong in a run, and how often. Drawn anew for each seed, zero often: a run in which
- * everything fails all the time explores less than many runs that each have their own trouble.
- *
- * @param link how links between nodes behave while there are faults
- * @param weights of each fault among the nemesis' choices
- * @param calm mean time between two faults
- * @param repair mean time until a broken thing is repaired
- * @param syncMax the longest ordinary sync of a disk
- * @param stall probability that a sync takes up to a second
- * @param clockDrift largest deviation of a node's clock rate
- */
+/// What may go wrong in a run, and how often. Drawn anew for each seed, zero often: a run in which
+/// everything fails all the time explores less than many runs that each have their own trouble.
+///
+/// @param link how links between nodes behave while there are faults
+/// @param weights of each fault among the nemesis' choices
+/// @param calm mean time between two faults
+/// @param repair mean time until a broken thing is repaired
+/// @param syncMax the longest ordinary sync of a disk
+/// @param stall probability that a sync takes up to a second
+/// @param clockDrift largest deviation of a node's clock rate
 public record FaultPlan(
     Link link,
     Map<Fault, Integer> weights,
@@ -27,7 +25,7 @@ public record FaultPlan(
     Duration syncMax,
     double stall,
     double clockDrift) {
-  /** A world in which nothing but planned faults happens. */
+  /// A world in which nothing but planned faults happens.
   private static final int WEIGHT_MAX = 10;
 
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
@@ -47,7 +45,7 @@ public record FaultPlan(
         sometimes(random, 0.08));
   }
 
-  /** The same without what is bad all the time. */
+  /// The same without what is bad all the time.
   public FaultPlan withoutBackground() {
     return new FaultPlan(Link.LAN, weights, calm, repair, QUICK_SYNC, 0, 0);
   }
@@ -56,7 +54,7 @@ public record FaultPlan(
     return random.chance(0.5) ? random.nextDouble() * max : 0;
   }
 
-  /** Some seeds know all faults, some one, most a few. */
+  /// Some seeds know all faults, some one, most a few.
   private static Map<Fault, Integer> weights(SeededRandom random, Set<Fault> wanted) {
     double drawn = random.chance(0.2) ? 0 : random.chance(0.2) ? 0.9 : 0.5;
     double zero = wanted.isEmpty() || wanted.contains(Fault.DAMAGE) ? drawn : 0.9;
@@ -84,7 +82,7 @@ public record FaultPlan(
     throw new AssertionError("weights");
   }
 
-  /** An exponentially distributed time with the given mean. */
+  /// An exponentially distributed time with the given mean.
   public static Duration around(Duration mean, SeededRandom random) {
     double factor = -Math.log(1 - random.nextDouble());
     return Duration.ofNanos((long) (mean.toNanos() * Math.min(factor, 5)));

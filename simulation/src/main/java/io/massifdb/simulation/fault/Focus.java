@@ -3,36 +3,33 @@ package io.massifdb.simulation.fault;
 import java.util.EnumSet;
 import java.util.Set;
 
-/**
- * What a run is to have for certain, though a seed by itself draws it only now and then. Nothing
- * here is beyond what such a seed can be: a focus finds in few seeds what a campaign finds in many.
- *
- * @param faults strike often, and hardly any others do
- * @param limits are small
- * @param slowClients whether most clients think between the statements of a transaction
- */
+/// What a run is to have for certain, though a seed by itself draws it only now and then. Nothing
+/// here is beyond what such a seed can be: a focus finds in few seeds what a campaign finds in
+/// many.
+///
+/// @param faults strike often, and hardly any others do
+/// @param limits are small
+/// @param slowClients whether most clients think between the statements of a transaction
 public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClients) {
   public static final Focus NONE = new Focus(Set.of(), Set.of(), false);
 
-  /** Replicas are compared all the time, and must never be seen to differ. */
+  /// Replicas are compared all the time, and must never be seen to differ.
   public static final Focus CHECKS = NONE.with(TinyLimit.CHECK_INTERVAL);
 
-  /** Beside the seed's own faults replicas are damaged, and must be repaired. */
+  /// Beside the seed's own faults replicas are damaged, and must be repaired.
   public static final Focus DAMAGE = on(Fault.DAMAGE).with(TinyLimit.CHECK_INTERVAL);
 
-  /**
-   * Nothing fails and no limit is small, but ranges split, merge and move. READ COMMITTED must give
-   * no 40001.
-   */
+  /// Nothing fails and no limit is small, but ranges split, merge and move. READ COMMITTED must
+  /// give no 40001.
   public static final Focus HEALTHY =
       on(Fault.SPLIT, Fault.MERGE, Fault.TRANSFER, Fault.MOVE, Fault.NOTHING);
 
-  /** Groups of settings that may be so small that a run of seconds meets them. */
+  /// Groups of settings that may be so small that a run of seconds meets them.
   public enum TinyLimit {
     RECORD_TIMEOUT,
     TIMESTAMP_CACHE,
     TRANSACTIONS,
-    /** A few rows fill the write buffer, and a store treats them as a large transaction. */
+    /// A few rows fill the write buffer, and a store treats them as a large transaction.
     WRITE_BUFFER,
     VERSIONS,
     LOG_FILES,
@@ -40,11 +37,11 @@ public record Focus(Set<Fault> faults, Set<TinyLimit> limits, boolean slowClient
     RANGES,
     ALLOCATOR,
     CATALOG_LEASE,
-    /** Computing takes time, and few statements may wait for a processor. */
+    /// Computing takes time, and few statements may wait for a processor.
     ADMISSION,
-    /** No seed draws it by itself. */
+    /// No seed draws it by itself.
     CHECK_INTERVAL,
-    /** No lease is trusted. */
+    /// No lease is trusted.
     READ_INDEX
   }
 

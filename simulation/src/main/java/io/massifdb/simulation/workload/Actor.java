@@ -16,12 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One client: keeps a connection, begins and ends transactions on it, and knows of each what the
- * answers say about its fate. Errors that say that the database is broken end the run.
- */
+/// One client: keeps a connection, begins and ends transactions on it, and knows of each what the
+/// answers say about its fate. Errors that say that the database is broken end the run.
 public final class Actor {
-  /** Answers to a commit, or to a statement of its own, after which nothing of it can be there. */
+  /// Answers to a commit, or to a statement of its own, after which nothing of it can be there.
   private static final Set<String> REFUSED =
       Set.of("40001", "40P01", "55P03", "23505", "P0001", "53000");
 
@@ -41,7 +39,7 @@ public final class Actor {
   private int aborted;
   private int unknown;
 
-  /** The order of all events of a run: as one thing happens after the other, this is real time. */
+  /// The order of all events of a run: as one thing happens after the other, this is real time.
   public static final class Ticks {
     private long last;
 
@@ -52,10 +50,8 @@ public final class Actor {
     }
   }
 
-  /**
-   * @param thinkMillisMax before each statement within a transaction the client thinks for at most
-   *     so long: what takes time meets more
-   */
+  /// @param thinkMillisMax before each statement within a transaction the client thinks for at most
+  ///   so long: what takes time meets more
   public Actor(World world, int number, SeededRandom random, Ticks ticks, int thinkMillisMax) {
     this.world = world;
     this.number = number;
@@ -64,7 +60,7 @@ public final class Actor {
     this.thinkMillisMax = thinkMillisMax;
   }
 
-  /** The same client on a connection of its own to another database. */
+  /// The same client on a connection of its own to another database.
   Actor in(String otherDatabase) {
     Actor other = new Actor(world, number, random, ticks, 0);
     other.database = otherDatabase;
@@ -87,12 +83,12 @@ public final class Actor {
     return random;
   }
 
-  /** How many it has opened. What a session held is gone when this has grown. */
+  /// How many it has opened. What a session held is gone when this has grown.
   int connections() {
     return connections;
   }
 
-  /** Now, for histories. */
+  /// Now, for histories.
   long tick() {
     return ticks.next();
   }
@@ -109,7 +105,7 @@ public final class Actor {
     return unknown;
   }
 
-  /** Errors of these classes or codes are part of the workload from now on. */
+  /// Errors of these classes or codes are part of the workload from now on.
   Actor tolerating(String... codes) {
     tolerated = Set.of(codes);
     return this;
@@ -117,11 +113,9 @@ public final class Actor {
 
   // ---- transactions
 
-  /**
-   * Runs a transaction.
-   *
-   * @param body false to roll back
-   */
+  /// Runs a transaction.
+  ///
+  /// @param body false to roll back
   Fate transact(String begin, BooleanSupplier body) {
     boolean willing;
     try {
@@ -152,12 +146,12 @@ public final class Actor {
     }
   }
 
-  /** Runs a statement as a transaction of its own; the rows go to the consumer. */
+  /// Runs a statement as a transaction of its own; the rows go to the consumer.
   Fate alone(Consumer<Answer> whenDone, String sql, Object... parameters) {
     return alone(whenDone, () -> query(sql, parameters));
   }
 
-  /** Runs a pipeline as a transaction of its own. */
+  /// Runs a pipeline as a transaction of its own.
   Fate alone(List<Connection.Call> calls) {
     return alone(_ -> {}, () -> pipeline(calls).getLast());
   }
@@ -177,7 +171,7 @@ public final class Actor {
     return count(Fate.COMMITTED);
   }
 
-  /** For {@link #alone}: a statement must not only succeed but say that it did what it should. */
+  /// For [#alone]: a statement must not only succeed but say that it did what it should.
   static Consumer<Answer> expecting(String tag) {
     return answer -> {
       if (!answer.tag().equals(tag)) {
@@ -195,7 +189,7 @@ public final class Actor {
     return fate;
   }
 
-  /** Runs a statement until it succeeds, for preparations. */
+  /// Runs a statement until it succeeds, for preparations.
   public void untilDone(String sql) {
     while (true) {
       try {
@@ -209,7 +203,7 @@ public final class Actor {
     }
   }
 
-  /** A statement that may fail, such as a split. */
+  /// A statement that may fail, such as a split.
   public void attempt(String sql) {
     try {
       var _ = query(sql);
@@ -245,7 +239,7 @@ public final class Actor {
     return open;
   }
 
-  /** The rows as numbers; null values are not expected. */
+  /// The rows as numbers; null values are not expected.
   List<List<Long>> numbers(String sql, Object... parameters) {
     return query(sql, parameters).rows().stream()
         .map(row ->
@@ -253,7 +247,7 @@ public final class Actor {
         .toList();
   }
 
-  /** The first column as numbers. */
+  /// The first column as numbers.
   List<Long> column(String sql, Object... parameters) {
     List<Long> values = new ArrayList<>();
     numbers(sql, parameters).forEach(row -> values.add(row.getFirst()));
@@ -287,7 +281,7 @@ public final class Actor {
     world.sleep(duration);
   }
 
-  /** Leaves no open transaction behind. */
+  /// Leaves no open transaction behind.
   private void undo() {
     inTransaction = false;
     Connection open = connection;
@@ -304,7 +298,7 @@ public final class Actor {
     }
   }
 
-  /** Moves to another node. */
+  /// Moves to another node.
   void reconnect() {
     Connection open = connection;
     if (open != null && !inTransaction) {
@@ -325,7 +319,7 @@ public final class Actor {
     }
   }
 
-  /** PostgreSQL has one such error at READ COMMITTED, for a row that has left its partition. */
+  /// PostgreSQL has one such error at READ COMMITTED, for a row that has left its partition.
   private void expectNoConflict(String begin, SqlException e) {
     if (world.isHealthy()
         && begin.startsWith(Isolation.READ_COMMITTED.begin())

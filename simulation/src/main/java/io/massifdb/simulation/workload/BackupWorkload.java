@@ -8,11 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The bank, while its first client also makes full and incremental backups, pauses and cancels
- * them, and restores moments that it has noted into other databases. A restored bank must add up,
- * have every transfer that was acknowledged before its moment, and none that was asked for after.
- */
+/// The bank, while its first client also makes full and incremental backups, pauses and cancels
+/// them, and restores moments that it has noted into other databases. A restored bank must add up,
+/// have every transfer that was acknowledged before its moment, and none that was asked for after.
 final class BackupWorkload implements Workload {
   private static final String URI = "'sim://backups'";
   private static final int LAST_RESTORES = 2;
@@ -27,10 +25,10 @@ final class BackupWorkload implements Workload {
   private boolean lastBackedUp;
   private int lastRestored;
 
-  /** With the transfers that were certain before it, and those that were asked for by its end. */
+  /// With the transfers that were certain before it, and those that were asked for by its end.
   private record Moment(long millis, Set<Long> certain, Set<Long> asked) {}
 
-  /** The job that the operator waits for; a restore has a moment and a database. */
+  /// The job that the operator waits for; a restore has a moment and a database.
   private record Started(String job, @Nullable Moment moment, String database) {}
 
   BackupWorkload(Isolation isolation, SeededRandom random) {
@@ -82,7 +80,7 @@ final class BackupWorkload implements Workload {
             "SELECT (extract(epoch FROM massif_cluster_time()) * 1000)::bigint");
   }
 
-  /** If the answer is lost, the job may run unwatched beside the next one. */
+  /// If the answer is lost, the job may run unwatched beside the next one.
   private void backUp(Actor actor, boolean incremental) {
     var _ =
         actor.alone(
@@ -118,7 +116,7 @@ final class BackupWorkload implements Workload {
                 .formatted(choice.chain(), URI, choice.moment().millis() * 1_000_000, database));
   }
 
-  /** Follows the started job; true when it has succeeded, and its result is judged. */
+  /// Follows the started job; true when it has succeeded, and its result is judged.
   private boolean look(Actor actor) {
     Started job = Objects.requireNonNull(started);
     List<@Nullable String> row = new ArrayList<>();
@@ -148,7 +146,7 @@ final class BackupWorkload implements Workload {
     return false;
   }
 
-  /** False when the restored bank could not be read. */
+  /// False when the restored bank could not be read.
   private boolean judge(Actor reader, Moment moment) {
     BankHistory.Snapshot restored = bank.read(reader, "BEGIN READ ONLY");
     reader.reconnect();
@@ -168,7 +166,7 @@ final class BackupWorkload implements Workload {
     return true;
   }
 
-  /** Each call takes one step: the open job, a last backup, and restores from it. */
+  /// Each call takes one step: the open job, a last backup, and restores from it.
   @Override
   public boolean finish(Actor actor) {
     if (started != null) {

@@ -7,17 +7,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * What clients were told, and whether what they read fits to it:
- *
- * <ul>
- *   <li>each snapshot's balances follow from exactly the transfers in it, and the total is the
- *       first one;
- *   <li>a transfer that was acknowledged, or seen by a finished read, before a read began is in it;
- *   <li>a transfer that was refused is in none;
- *   <li>one whose outcome is unknown may be there or not, but once seen it stays.
- * </ul>
- */
+/// What clients were told, and whether what they read fits to it:
+///
+/// - each snapshot's balances follow from exactly the transfers in it, and the total is the first
+///   one;
+/// - a transfer that was acknowledged, or seen by a finished read, before a read began is in it;
+/// - a transfer that was refused is in none;
+/// - one whose outcome is unknown may be there or not, but once seen it stays.
 final class BankHistory {
   private final int accounts;
   private final long firstBalance;
@@ -25,10 +21,10 @@ final class BankHistory {
   private final Set<Long> certain = new TreeSet<>();
   private final Set<Long> refused = new TreeSet<>();
 
-  /** A row of the table of transfers. */
+  /// A row of the table of transfers.
   record Transfer(long id, int source, int target, long amount) {}
 
-  /** What one read-only transaction saw. */
+  /// What one read-only transaction saw.
   record Snapshot(Map<Integer, Long> balances, List<Transfer> transfers) {}
 
   BankHistory(int accounts, long firstBalance) {
@@ -51,17 +47,17 @@ final class BankHistory {
     }
   }
 
-  /** The transfers that a read which begins now has to see. */
+  /// The transfers that a read which begins now has to see.
   Set<Long> mustSee() {
     return new TreeSet<>(certain);
   }
 
-  /** The transfers that a read which has ended may have seen. */
+  /// The transfers that a read which has ended may have seen.
   Set<Long> asked() {
     return new TreeSet<>(asked.keySet());
   }
 
-  /** Judges a finished read. */
+  /// Judges a finished read.
   void check(Set<Long> mustSee, Snapshot snapshot) {
     Set<Long> seen = new TreeSet<>();
     Map<Integer, Long> expected = new TreeMap<>();

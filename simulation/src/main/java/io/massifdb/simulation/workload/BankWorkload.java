@@ -15,10 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Clients move money between accounts and note each transfer as a row, in one transaction; audits
- * read everything in one snapshot, which {@link BankHistory} judges at once.
- */
+/// Clients move money between accounts and note each transfer as a row, in one transaction; audits
+/// read everything in one snapshot, which [BankHistory] judges at once.
 final class BankWorkload implements Workload {
   private static final long TRANSFERS_MAX = 1_000_000;
   private static final int PAST_MILLIS_MAX = 6_000;
@@ -81,7 +79,7 @@ final class BankWorkload implements Workload {
     }
   }
 
-  /** Everything but the commit; false when there is not enough money. */
+  /// Everything but the commit; false when there is not enough money.
   private boolean lay(Actor actor, Transfer transfer) {
     SeededRandom random = actor.random();
     boolean locks = isolation == Isolation.READ_COMMITTED || random.chance(0.6);
@@ -145,7 +143,7 @@ final class BankWorkload implements Workload {
 
   // ---- audits
 
-  /** Reads all in one snapshot and judges it; false when it did not work out. */
+  /// Reads all in one snapshot and judges it; false when it did not work out.
   private boolean audit(Actor actor) {
     Set<Long> mustSee = history.mustSee();
     Snapshot seen =
@@ -160,7 +158,7 @@ final class BankWorkload implements Workload {
     return seen != null;
   }
 
-  /** The past adds up as well, or is refused when too old to be known. */
+  /// The past adds up as well, or is refused when too old to be known.
   private void auditThePast(Actor actor) {
     // The tables may not have been there.
     var _ = actor.tolerating("42P01");
@@ -172,7 +170,7 @@ final class BankWorkload implements Workload {
     }
   }
 
-  /** Null when it did not work out. */
+  /// Null when it did not work out.
   @Nullable Snapshot read(Actor actor, String begin) {
     Map<Integer, Long> balances = new TreeMap<>();
     List<Transfer> transfers = new ArrayList<>();
@@ -207,7 +205,7 @@ final class BankWorkload implements Workload {
   @Override
   public void judge() {}
 
-  /** Sometimes in a form that the nodes of the ranges compute: sorted, or with two shuffles. */
+  /// Sometimes in a form that the nodes of the ranges compute: sorted, or with two shuffles.
   private static String transfersQuery(Actor actor) {
     String all = "SELECT id, source, target, amount FROM transfers";
     if (actor.random().chance(0.7)) {

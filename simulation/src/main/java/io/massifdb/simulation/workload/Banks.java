@@ -4,12 +4,12 @@ import io.massifdb.testkit.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Where the accounts of the bank are kept, and by which way they are reached. */
+/// Where the accounts of the bank are kept, and by which way they are reached.
 enum Banks {
   ONE_TABLE,
-  /** Each account in a table of its own. */
+  /// Each account in a table of its own.
   TABLE_EACH,
-  /** Through a secondary index, whose order is the reverse. */
+  /// Through a secondary index, whose order is the reverse.
   BY_INDEX;
 
   static final int INITIAL_BALANCE = 1_000;
@@ -39,7 +39,7 @@ enum Banks {
     return "accounts" + (this == TABLE_EACH ? account : 0);
   }
 
-  /** The condition that picks an account, by the parameter with the given number. */
+  /// The condition that picks an account, by the parameter with the given number.
   String where(int parameter) {
     return (this == BY_INDEX ? "other = $" : "id = $") + parameter;
   }
@@ -48,7 +48,7 @@ enum Banks {
     return this == BY_INDEX ? -account : account;
   }
 
-  /** Queries that together give all accounts and balances. */
+  /// Queries that together give all accounts and balances.
   List<String> all(int accounts, SeededRandom random) {
     if (this != TABLE_EACH) {
       String tail =

@@ -9,15 +9,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * All clients run DDL: on tables of their own, on one common table, and on a few schemas that come
- * and go. An acknowledged change is seen on every node and never lost, an aborted one is never
- * seen, no name is taken twice and no table is without its schema.
- */
+/// All clients run DDL: on tables of their own, on one common table, and on a few schemas that come
+/// and go. An acknowledged change is seen on every node and never lost, an aborted one is never
+/// seen, no name is taken twice and no table is without its schema.
 final class CatalogWorkload implements Workload {
   private static final int SCHEMAS = 2;
 
-  /** Duplicate or unknown schema or table, and a schema that is not empty. */
+  /// Duplicate or unknown schema or table, and a schema that is not empty.
   private static final String[] RACES = {"42P06", "3F000", "42P07", "42P01", "2BP01"};
 
   private static final String DEFINED =
@@ -31,7 +29,7 @@ final class CatalogWorkload implements Workload {
 
   private final Isolation isolation;
 
-  /** By the name of the table or column. */
+  /// By the name of the table or column.
   private final Map<String, Fate> fates = new TreeMap<>();
 
   private int last;

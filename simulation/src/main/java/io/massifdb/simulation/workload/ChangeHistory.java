@@ -10,10 +10,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks what consumers of one change stream receive against what the writers did. Consumers may
- * overlap and go back: what comes again must be the same, and nothing may turn up late.
- */
+/// Checks what consumers of one change stream receive against what the writers did. Consumers may
+/// overlap and go back: what comes again must be the same, and nothing may turn up late.
 final class ChangeHistory {
   private final String name;
   private final Map<Long, Written> written;
@@ -22,7 +20,7 @@ final class ChangeHistory {
   private final Map<Row, Long> mirror = new TreeMap<>();
   private long reached;
 
-  /** Every row holds the tag of the transaction that wrote it last. */
+  /// Every row holds the tag of the transaction that wrote it last.
   record Row(String table, long id) implements Comparable<Row> {
     @Override
     public int compareTo(Row other) {
@@ -35,15 +33,13 @@ final class ChangeHistory {
     }
   }
 
-  /** Null: the row does not exist. */
+  /// Null: the row does not exist.
   record RowChange(@Nullable Long before, @Nullable Long after) {}
 
-  /**
-   * A transaction as a consumer got it.
-   *
-   * @param rows the net changes
-   * @param order the row of each change, for a consumer that is promised their order
-   */
+  /// A transaction as a consumer got it.
+  ///
+  /// @param rows the net changes
+  /// @param order the row of each change, for a consumer that is promised their order
   record Delivered(Set<String> truncated, Map<Row, RowChange> rows, List<Row> order) {
     Delivered() {
       this(new TreeSet<>(), new TreeMap<>(), new ArrayList<>());
@@ -55,7 +51,7 @@ final class ChangeHistory {
       }
     }
 
-    /** A row may change again, but only from what its last change left. */
+    /// A row may change again, but only from what its last change left.
     void addInOrder(Row row, RowChange change) {
       order.add(row);
       RowChange earlier = rows.remove(row);
@@ -78,21 +74,21 @@ final class ChangeHistory {
     }
   }
 
-  /** A transaction as its client knows it. It writes its tag into at least one row. */
+  /// A transaction as its client knows it. It writes its tag into at least one row.
   static final class Written {
     final Set<String> truncated = new TreeSet<>();
 
-    /** True: it holds the tag afterwards. False: it is deleted. */
+    /// True: it holds the tag afterwards. False: it is deleted.
     final Map<Row, Boolean> rows = new TreeMap<>();
 
-    /** The row of each change, in the order of the statements. */
+    /// The row of each change, in the order of the statements.
     final List<Row> order = new ArrayList<>();
 
     final long begunTick;
     long endedTick = Long.MAX_VALUE;
     Fate fate = Fate.UNKNOWN;
 
-    /** All rows of all tables, if it read them before it wrote. */
+    /// All rows of all tables, if it read them before it wrote.
     @Nullable Map<Row, Long> saw;
 
     Written(long begunTick) {
@@ -114,7 +110,7 @@ final class ChangeHistory {
     return positionsByTag.containsKey(tag);
   }
 
-  /** A consumer that had everything up to {@code after} is given a transaction. */
+  /// A consumer that had everything up to `after` is given a transaction.
   void deliver(long after, long position, Delivered transaction) {
     require(position > after, "position %d comes after %d", position, after);
     Map.Entry<Long, Delivered> known = stream.higherEntry(after);
@@ -134,7 +130,7 @@ final class ChangeHistory {
     apply(position, transaction);
   }
 
-  /** A consumer that had everything up to {@code after} is told that there is no more. */
+  /// A consumer that had everything up to `after` is told that there is no more.
   void resolve(long after, long upTo) {
     require(upTo >= after, "resolved %d comes after %d", upTo, after);
     Map.Entry<Long, Delivered> known = stream.higherEntry(after);
@@ -188,7 +184,7 @@ final class ChangeHistory {
         });
   }
 
-  /** After the stream has passed the last transaction. */
+  /// After the stream has passed the last transaction.
   void judge() {
     written.forEach((tag, source) -> {
       require(source.fate != Fate.ABORTED || !has(tag), "aborted transaction %d came", tag);

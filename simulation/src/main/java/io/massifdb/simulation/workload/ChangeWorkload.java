@@ -11,18 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Writers of every kind of commit, and consumers of their changes that come and go on all nodes: of
- * the ordered feed itself, and of a replication slot. Each transaction writes its tag into its
- * rows, so that {@link ChangeHistory} can tell whether the stream has exactly the committed
- * transactions, whole and in order. Some transactions first read all tables, and the stream must
- * have built the same rows when it reaches them.
- */
+/// Writers of every kind of commit, and consumers of their changes that come and go on all nodes:
+/// of the ordered feed itself, and of a replication slot. Each transaction writes its tag into its
+/// rows, so that [ChangeHistory] can tell whether the stream has exactly the committed
+/// transactions, whole and in order. Some transactions first read all tables, and the stream must
+/// have built the same rows when it reaches them.
 final class ChangeWorkload implements Workload {
   private static final String CHANGING = "changing";
   private static final String LOADED = "loaded";
 
-  /** Tells a transaction that only deletes from others. */
+  /// Tells a transaction that only deletes from others.
   private static final String JOURNAL = "journal";
 
   private static final List<String> TABLES = List.of(CHANGING, LOADED, JOURNAL);
@@ -35,10 +33,10 @@ final class ChangeWorkload implements Workload {
   private final SlotConsumer slotConsumer = new SlotConsumer(slot);
   private final Isolation isolation;
 
-  /** In some runs consumers are rare, and meet a backlog. */
+  /// In some runs consumers are rare, and meet a backlog.
   private final double consumerChance;
 
-  /** In some runs only: with a node down, everybody waits for a TRUNCATE. */
+  /// In some runs only: with a node down, everybody waits for a TRUNCATE.
   private final boolean reloads;
 
   private boolean begun;
@@ -124,7 +122,7 @@ final class ChangeWorkload implements Workload {
     actor.onAnyNode(node -> new FeedConsumer(node, feed).consume(time, random));
   }
 
-  /** A point write. */
+  /// A point write.
   private static Fate updateOne(Actor actor, long tag, Written writes) {
     long id = actor.random().nextInt(IDS);
     writes.note(new Row(CHANGING, id), true);
@@ -135,7 +133,7 @@ final class ChangeWorkload implements Workload {
         id);
   }
 
-  /** Changes a few rows or a run of them; their ids ascend, so that none is changed twice. */
+  /// Changes a few rows or a run of them; their ids ascend, so that none is changed twice.
   private static void change(Actor actor, long tag, Written writes) {
     SeededRandom random = actor.random();
     for (long id = random.nextInt(IDS); id < IDS; id += 1 + random.nextInt(IDS / 2)) {
@@ -164,7 +162,7 @@ final class ChangeWorkload implements Workload {
     }
   }
 
-  /** A row comes, changes its key and goes. Only the order of the changes shows it. */
+  /// A row comes, changes its key and goes. Only the order of the changes shows it.
   private static void passThrough(Actor actor, long tag, Written writes) {
     Row first = new Row(JOURNAL, -2 * tag);
     Row second = new Row(JOURNAL, first.id() - 1);
@@ -174,7 +172,7 @@ final class ChangeWorkload implements Workload {
     writes.order.addAll(List.of(first, first, second, second));
   }
 
-  /** With a small write buffer the rows are ingested, beneath the commit. */
+  /// With a small write buffer the rows are ingested, beneath the commit.
   private static void reload(Actor actor, long tag, Written writes) {
     int last = actor.random().nextInt(IDS);
     writes.truncated.add(LOADED);

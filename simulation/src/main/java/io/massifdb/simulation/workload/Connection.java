@@ -4,30 +4,26 @@ import io.massifdb.expression.SqlException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client's connection to some node. */
+/// A client's connection to some node.
 public interface Connection extends AutoCloseable {
-  /** What a statement answered with: its tag and its rows as text. */
+  /// What a statement answered with: its tag and its rows as text.
   record Answer(String tag, List<List<@Nullable String>> rows) {}
 
-  /** A statement with its parameters. */
+  /// A statement with its parameters.
   record Call(String sql, List<Object> parameters) {
     public static Call of(String sql, Object... parameters) {
       return new Call(sql, List.of(parameters));
     }
   }
 
-  /**
-   * Runs one statement, as a simple query or, with parameters, through the extended protocol.
-   *
-   * @throws SqlException the server's error, or {@code 08006} when the connection broke
-   */
+  /// Runs one statement, as a simple query or, with parameters, through the extended protocol.
+  ///
+  /// @throws SqlException the server's error, or `08006` when the connection broke
   Answer query(String sql, Object... parameters);
 
-  /**
-   * Sends the statements in one go, with one Sync behind them, and gives the answer to each.
-   *
-   * @throws SqlException as {@link #query}
-   */
+  /// Sends the statements in one go, with one Sync behind them, and gives the answer to each.
+  ///
+  /// @throws SqlException as [#query]
   List<Answer> pipeline(List<Call> calls);
 
   boolean isBroken();

@@ -7,31 +7,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Counters that only go up, by one: each increment gets a number of its own, and whoever reads
- * after an increment was acknowledged or a value was read sees at least that. At the end the
- * counter is between the increments acknowledged and those that may have happened.
- */
+/// Counters that only go up, by one: each increment gets a number of its own, and whoever reads
+/// after an increment was acknowledged or a value was read sees at least that. At the end the
+/// counter is between the increments acknowledged and those that may have happened.
 final class CounterWorkload implements Workload {
-  /** In one request; and with the row read before it is locked. */
+  /// In one request; and with the row read before it is locked.
   private static final List<String> INCREMENTS =
       List.of(
           "UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n",
           "UPDATE counters c SET n = c.n + 1 FROM counters o WHERE o.id = c.id AND o.id = $1"
               + " RETURNING c.n");
 
-  /** Its first read makes a conflict of every other increment, and the server runs it all again. */
+  /// Its first read makes a conflict of every other increment, and the server runs it all again.
   private static final String IN_ONE_TEXT =
       "SELECT n FROM counters WHERE n < 0; " + INCREMENTS.getFirst();
 
-  /** By key, by a scan, and above a join. */
+  /// By key, by a scan, and above a join.
   private static final List<String> LOCKING_READS =
       List.of(
           "SELECT n FROM counters WHERE id = $1 FOR UPDATE",
           "SELECT n FROM counters WHERE abs(id) = $1 FOR UPDATE",
           "SELECT c.n FROM counters c JOIN counters o USING (id) WHERE o.id = $1 FOR UPDATE OF c");
 
-  /** Statements whose waits add up to more than their time, but for rounding. */
+  /// Statements whose waits add up to more than their time, but for rounding.
   private static final String MISCOUNTED =
       "SELECT query, plan FROM massif_internal.massif_statements"
           + " WHERE lock_time + consensus_time + oracle_time > total_time + 0.001 OR errors < 0";
@@ -87,7 +85,7 @@ final class CounterWorkload implements Workload {
     }
   }
 
-  /** The view answers whichever nodes are down or cut off. */
+  /// The view answers whichever nodes are down or cut off.
   private static void lookAtStatistics(Actor actor) {
     var _ =
         actor.alone(

@@ -30,10 +30,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the ordered feed of all tables for a while, on a node's own threads, and dies with the
- * node. A hold is its only durable state: the next consumer begins where the hold stands.
- */
+/// Reads the ordered feed of all tables for a while, on a node's own threads, and dies with the
+/// node. A hold is its only durable state: the next consumer begins where the hold stands.
 final class FeedConsumer implements FeedScope {
   private static final String HOLD = "simulation";
   private static final Duration WAIT = Duration.ofMillis(200);
@@ -42,7 +40,7 @@ final class FeedConsumer implements FeedScope {
   private final History history;
   private final ChangeHistory checker;
 
-  /** Everything up to it has been handed to the checker. */
+  /// Everything up to it has been handed to the checker.
   private Timestamp position = Timestamp.ZERO;
 
   private Delivered open = new Delivered();
@@ -54,7 +52,7 @@ final class FeedConsumer implements FeedScope {
     this.checker = checker;
   }
 
-  /** Starts the stream now; false if that did not work. */
+  /// Starts the stream now; false if that did not work.
   static boolean begin(StreamServices node) {
     try {
       HoldBound bound = HoldBound.ofAge(Duration.ofHours(1));
@@ -95,7 +93,7 @@ final class FeedConsumer implements FeedScope {
     }
   }
 
-  /** History may be gone only because another consumer has moved the hold. */
+  /// History may be gone only because another consumer has moved the hold.
   private void requireOvertaken(SnapshotTooOldException e) {
     Timestamp held;
     try {
@@ -185,7 +183,7 @@ final class FeedConsumer implements FeedScope {
     return List.copyOf(tablesAt(at).keySet());
   }
 
-  /** Only TRUNCATE gives a table of this workload another span. */
+  /// Only TRUNCATE gives a table of this workload another span.
   @Override
   public List<KeySpan> filledAt(Timestamp commit) {
     return spansAfter(commit);

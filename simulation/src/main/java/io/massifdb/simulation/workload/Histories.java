@@ -8,7 +8,7 @@ import io.massifdb.testkit.history.HistoryChecker;
 import io.massifdb.testkit.history.Verdict;
 import java.util.function.Predicate;
 
-/** Records the transactions of a workload and has them checked. */
+/// Records the transactions of a workload and has them checked.
 final class Histories {
   private final History history = new History();
 
@@ -16,11 +16,9 @@ final class Histories {
     return history;
   }
 
-  /**
-   * Runs a transaction and records it.
-   *
-   * @param body false to roll back
-   */
+  /// Runs a transaction and records it.
+  ///
+  /// @param body false to roll back
   Fate record(Actor actor, String begin, Predicate<Attempt> body) {
     Attempt attempt = history.begin(actor.number(), actor.tick());
     return end(actor, attempt, actor.transact(begin, () -> body.test(attempt)));

@@ -6,10 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/**
- * Queues through which many rows pass, read in the present, in the past and by slow transactions. A
- * row of {@code lanes} says which ids its queue holds, so every snapshot can be checked by itself.
- */
+/// Queues through which many rows pass, read in the present, in the past and by slow transactions.
+/// A row of `lanes` says which ids its queue holds, so every snapshot can be checked by itself.
 final class HistoryWorkload implements Workload {
   private static final int LANES = 3;
   private static final int PAST_MILLIS_MAX = 3_000;
@@ -56,7 +54,7 @@ final class HistoryWorkload implements Workload {
     }
   }
 
-  /** Adds rows at the tail and deletes rows at the head, often all of them. */
+  /// Adds rows at the tail and deletes rows at the head, often all of them.
   private static boolean advance(Actor actor, int lane) {
     List<Long> ends =
         actor.numbers("SELECT low, high FROM lanes WHERE lane = $1 FOR UPDATE", lane).getFirst();

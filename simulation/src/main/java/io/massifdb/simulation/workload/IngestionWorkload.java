@@ -6,11 +6,9 @@ import io.massifdb.testkit.history.Fate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A table that is truncated and loaded again, or rewritten, in one transaction, which ingests its
- * rows. Every read must find the whole of one load, by either index, and none of a load that was
- * rolled back.
- */
+/// A table that is truncated and loaded again, or rewritten, in one transaction, which ingests its
+/// rows. Every read must find the whole of one load, by either index, and none of a load that was
+/// rolled back.
 final class IngestionWorkload implements Workload {
   private static final int ROWS = 22;
 
@@ -41,7 +39,7 @@ final class IngestionWorkload implements Workload {
         });
   }
 
-  /** False to roll back. */
+  /// False to roll back.
   private boolean load(Actor actor, Attempt attempt, @Nullable Long old) {
     long generation = ++lastGeneration;
     attempt.write(0, generation);
@@ -67,7 +65,7 @@ final class IngestionWorkload implements Workload {
             .formatted(1 + actor.random().nextInt(ROWS), ROWS + 1, generation, ROWS));
   }
 
-  /** Null for an empty table. */
+  /// Null for an empty table.
   private static @Nullable Long generation(Actor actor) {
     String column = actor.random().chance(0.5) ? "id" : "n";
     List<Long> generations =

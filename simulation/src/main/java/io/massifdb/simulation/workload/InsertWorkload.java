@@ -8,24 +8,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Each key is written once, and reads look at several keys: in which order do they see the writes
- * appear?
- *
- * <ul>
- *   <li>comments: writes one after the other into several tables; a reader that sees the later one
- *       and not the earlier one saw causes in reverse;
- *   <li>long fork: writes at the same time; two readers that see them in different orders;
- *   <li>sequential: one client's writes in order; readers look for them in the reverse order in
- *       transactions of their own.
- * </ul>
- *
- * All three are cycles for the history checker.
- */
+/// Each key is written once, and reads look at several keys: in which order do they see the writes
+/// appear?
+///
+/// - comments: writes one after the other into several tables; a reader that sees the later one and
+///   not the earlier one saw causes in reverse;
+/// - long fork: writes at the same time; two readers that see them in different orders;
+/// - sequential: one client's writes in order; readers look for them in the reverse order in
+///   transactions of their own.
+///
+/// All three are cycles for the history checker.
 final class InsertWorkload implements Workload {
   private static final int WINDOW = 6;
 
-  /** Which readers there are. */
+  /// Which readers there are.
   enum Reading {
     COMMENTS,
     LONG_FORK,

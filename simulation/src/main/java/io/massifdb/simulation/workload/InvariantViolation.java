@@ -1,6 +1,6 @@
 package io.massifdb.simulation.workload;
 
-/** The cluster did what it must never do. */
+/// The cluster did what it must never do.
 public final class InvariantViolation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

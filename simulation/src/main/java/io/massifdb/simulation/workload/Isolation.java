@@ -3,7 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.ConsistencyModel;
 
-/** The isolation level of a run and what it promises. */
+/// The isolation level of a run and what it promises.
 enum Isolation {
   SERIALIZABLE("SERIALIZABLE", ConsistencyModel.STRICT_SERIALIZABLE),
   REPEATABLE_READ("REPEATABLE READ", ConsistencyModel.SNAPSHOT_ISOLATION),
@@ -17,7 +17,7 @@ enum Isolation {
     this.model = model;
   }
 
-  /** Mostly the default level, which promises most. */
+  /// Mostly the default level, which promises most.
   static Isolation draw(SeededRandom random) {
     double luck = random.nextDouble();
     return luck < 0.7 ? SERIALIZABLE : luck < 0.85 ? REPEATABLE_READ : READ_COMMITTED;
@@ -27,7 +27,7 @@ enum Isolation {
     return model;
   }
 
-  /** The default level is asked for by saying nothing. */
+  /// The default level is asked for by saying nothing.
   String begin() {
     return this == SERIALIZABLE ? "BEGIN" : "BEGIN ISOLATION LEVEL " + sql;
   }

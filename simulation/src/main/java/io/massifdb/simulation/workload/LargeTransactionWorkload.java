@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Transactions that outgrow the write buffer. The rows of a group all carry one generation, and a
- * writer replaces them all, with detours that it rolls back to a savepoint. Every read must find a
- * whole generation or an empty group, and the history checker treats each group as a register.
- */
+/// Transactions that outgrow the write buffer. The rows of a group all carry one generation, and a
+/// writer replaces them all, with detours that it rolls back to a savepoint. Every read must find a
+/// whole generation or an empty group, and the history checker treats each group as a register.
 final class LargeTransactionWorkload implements Workload {
   private static final int GROUPS = 4;
 
@@ -54,7 +52,7 @@ final class LargeTransactionWorkload implements Workload {
         });
   }
 
-  /** False to roll back. */
+  /// False to roll back.
   private boolean replace(Actor actor, Attempt attempt, long group, @Nullable Long found) {
     long generation = ++lastGeneration;
     attempt.write(group, generation);
@@ -78,7 +76,7 @@ final class LargeTransactionWorkload implements Workload {
             .formatted(group, generation, firstId, firstId + rows - 1));
   }
 
-  /** Spoils the group and rolls back to a savepoint, after which it must be as before. */
+  /// Spoils the group and rolls back to a savepoint, after which it must be as before.
   private void maybeDetour(Actor actor, long group, @Nullable Long before) {
     if (!actor.random().chance(0.3)) {
       return;
@@ -98,7 +96,7 @@ final class LargeTransactionWorkload implements Workload {
     }
   }
 
-  /** Null for an empty group. Reads forward, backward or with locks. */
+  /// Null for an empty group. Reads forward, backward or with locks.
   private @Nullable Long generation(Actor actor, long group) {
     String order = List.of("id", "id DESC", "id FOR SHARE").get(actor.random().nextInt(3));
     List<Long> generations =

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Transactions append to lists and read lists; each read shows the order of all appends before it.
- * Some append what they roll back to a savepoint: nobody may ever read that.
- */
+/// Transactions append to lists and read lists; each read shows the order of all appends before it.
+/// Some append what they roll back to a savepoint: nobody may ever read that.
 final class ListWorkload implements Workload {
   private static final int APPENDS_PER_KEY = 24;
 

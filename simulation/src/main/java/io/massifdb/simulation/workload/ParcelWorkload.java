@@ -6,12 +6,10 @@ import io.massifdb.testkit.history.Fate;
 import java.util.List;
 import java.util.Set;
 
-/**
- * Parcels with tags come, go and move between regions. One trigger copies their tags into a jsonb
- * label, another keeps the weight of each tag in each region, and an index of the labels comes and
- * goes. In every snapshot the tallies, a scan and both GIN indexes agree. Beside that, clients race
- * for the times of docks under an exclusion constraint.
- */
+/// Parcels with tags come, go and move between regions. One trigger copies their tags into a jsonb
+/// label, another keeps the weight of each tag in each region, and an index of the labels comes and
+/// goes. In every snapshot the tallies, a scan and both GIN indexes agree. Beside that, clients
+/// race for the times of docks under an exclusion constraint.
 final class ParcelWorkload implements Workload {
   private static final int TAGS = 6;
   private static final int REGIONS = 3;
@@ -20,7 +18,7 @@ final class ParcelWorkload implements Workload {
   private static final String LABEL_INDEX =
       "CREATE INDEX IF NOT EXISTS parcels_label ON parcels USING gin (label jsonb_path_ops)";
 
-  /** Each gives the weight of a tag in a region. */
+  /// Each gives the weight of a tag in a region.
   private static final List<String> WEIGHINGS =
       List.of(
           "SELECT coalesce(sum(weight), 0) FROM tallies WHERE tag = $1::int AND region = $2",

@@ -4,11 +4,10 @@ import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Fate;
 import java.util.List;
 
-/**
- * Items move between the partitions of their lanes, while one lane's partition is made and
- * dissolved into the default partition. A trigger keeps a census, and an inverted index finds items
- * by lane. In every snapshot each item is there once, and census and index agree with the rows.
- */
+/// Items move between the partitions of their lanes, while one lane's partition is made and
+/// dissolved into the default partition. A trigger keeps a census, and an inverted index finds
+/// items by lane. In every snapshot each item is there once, and census and index agree with the
+/// rows.
 final class PartitionWorkload implements Workload {
   private static final int ITEMS = 8;
   private static final int LANES = 4;
@@ -40,7 +39,7 @@ final class PartitionWorkload implements Workload {
           "INSERT INTO items SELECT id, lane, tags FROM items_2",
           "DROP TABLE items_2");
 
-  /** These lock one leaf alone, so it changes under the statements that route rows to it. */
+  /// These lock one leaf alone, so it changes under the statements that route rows to it.
   private static final List<String> LEAF_CHANGES =
       List.of(
           "CREATE INDEX IF NOT EXISTS by_lane ON items_0 (lane, id)",
@@ -110,7 +109,7 @@ final class PartitionWorkload implements Workload {
     }
   }
 
-  /** It reads no row of the first lane, so it locks that only when a row arrives. */
+  /// It reads no row of the first lane, so it locks that only when a row arrives.
   private static boolean moveToFirstLane(Actor actor) {
     var _ =
         actor.query(

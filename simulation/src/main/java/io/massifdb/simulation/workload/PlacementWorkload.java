@@ -4,10 +4,8 @@ import io.massifdb.testkit.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The bank, while clients change the zone configurations of its tables and its database, and read a
- * few rows of another table much more often than the rest. The cluster's zones are a, b and c.
- */
+/// The bank, while clients change the zone configurations of its tables and its database, and read
+/// a few rows of another table much more often than the rest. The cluster's zones are a, b and c.
 final class PlacementWorkload implements Workload {
   private static final int ROWS = 60;
   private static final int READS = 8;
@@ -15,7 +13,7 @@ final class PlacementWorkload implements Workload {
       List.of(
           "TABLE accounts0", "TABLE transfers", "TABLE skewed", "DATABASE massif", "RANGE default");
 
-  /** Each sets all that depends on another field, so that any may be inherited by any. */
+  /// Each sets all that depends on another field, so that any may be inherited by any.
   private static final List<String> CONFIGURATIONS =
       List.of(
           "DISCARD",

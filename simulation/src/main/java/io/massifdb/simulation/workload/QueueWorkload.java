@@ -7,12 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Jobs are added, and taken by workers who skip what others hold. None is taken twice, none is
- * lost.
- */
+/// Jobs are added, and taken by workers who skip what others hold. None is taken twice, none is
+/// lost.
 final class QueueWorkload implements Workload {
-  /** By the primary key, by an index, by sorting. */
+  /// By the primary key, by an index, by sorting.
   private static final List<String> ORDERS = List.of("id", "due", "due + id");
 
   private final Isolation isolation;

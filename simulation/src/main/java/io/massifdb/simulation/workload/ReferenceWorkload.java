@@ -6,10 +6,8 @@ import io.massifdb.testkit.history.Fate;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Children are added while their parents are locked in all modes, changed, deleted and made anew.
- * No snapshot has an orphan, and no change of a parent is lost.
- */
+/// Children are added while their parents are locked in all modes, changed, deleted and made anew.
+/// No snapshot has an orphan, and no change of a parent is lost.
 final class ReferenceWorkload implements Workload {
   private static final int PARENTS = 3;
   private static final List<String> MODES =
@@ -66,7 +64,7 @@ final class ReferenceWorkload implements Workload {
             });
   }
 
-  /** The client computes one counter and the server its twin: a lost update would part them. */
+  /// The client computes one counter and the server its twin: a lost update would part them.
   private static void lockAndCount(Actor actor) {
     int parent = actor.random().nextInt(PARENTS);
     String rows = actor.random().chance(0.5) ? "id = $1" : "id + 0 = $1";
@@ -81,7 +79,7 @@ final class ReferenceWorkload implements Workload {
     }
   }
 
-  /** Now and then with a child that another client may be adding too. */
+  /// Now and then with a child that another client may be adding too.
   private List<Call> batch(Actor actor) {
     List<Call> calls = new ArrayList<>(List.of(change(actor), change(actor)));
     if (actor.random().chance(0.3)) {

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Transactions set and read registers, by key, by a secondary index, several at once. */
+/// Transactions set and read registers, by key, by a secondary index, several at once.
 final class RegisterWorkload implements Workload {
   private final Isolation isolation;
   private final int keys;

@@ -6,21 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * A list is a range of rows, read as a whole, page by page, or together with its neighbours: what
- * appears in such a range between two reads is a phantom. Every second key is negative, and the
- * positions may go down from zero.
- */
+/// A list is a range of rows, read as a whole, page by page, or together with its neighbours: what
+/// appears in such a range between two reads is a phantom. Every second key is negative, and the
+/// positions may go down from zero.
 final class RowLists implements ListStore {
   private static final int PAGE = 3;
 
   private final boolean descending;
   private final boolean paged;
 
-  /**
-   * @param paged whether reads may take several statements, which see several snapshots at READ
-   *     COMMITTED
-   */
+  /// @param paged whether reads may take several statements, which see several snapshots at READ
+  ///   COMMITTED
   RowLists(boolean descending, boolean paged) {
     this.descending = descending;
     this.paged = paged;
@@ -73,7 +69,7 @@ final class RowLists implements ListStore {
     return array(values);
   }
 
-  /** By the scans of a sub-query, which travel together. */
+  /// By the scans of a sub-query, which travel together.
   private String inParts() {
     return "SELECT v FROM (VALUES (-9999, -2), (-2, 3), (3, 9999)) part (low, high), LATERAL"
         + " (SELECT pos, v FROM items WHERE k = $1 AND pos >= low AND pos < high"

@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * What clients saw of one ascending sequence. Each {@code setval} goes to a band of values of its
- * own, so a value tells which one it follows. Calls that overlap, or whose answer was lost, may
- * take effect in any order, but only once: no value is given twice, the sequence never returns to a
- * band that it has left, and within a band values rise with time.
- */
+/// What clients saw of one ascending sequence. Each `setval` goes to a band of values of its own,
+/// so a value tells which one it follows. Calls that overlap, or whose answer was lost, may take
+/// effect in any order, but only once: no value is given twice, the sequence never returns to a
+/// band that it has left, and within a band values rise with time.
 final class SequenceHistory {
   private static final long BAND_WIDTH = 1_000_000;
 
@@ -18,7 +16,7 @@ final class SequenceHistory {
   private final List<Band> bands = new ArrayList<>();
   private final Map<Long, Sighting> given = new TreeMap<>();
 
-  /** At some moment between two ticks the sequence stood at {@code value}. */
+  /// At some moment between two ticks the sequence stood at `value`.
   private record Sighting(long value, long began, long ended, boolean taken) {
     @Override
     public String toString() {
@@ -30,10 +28,10 @@ final class SequenceHistory {
     private final long lowest;
     private final List<Sighting> sightings = new ArrayList<>();
 
-    /** The sequence had entered the band by this tick. */
+    /// The sequence had entered the band by this tick.
     private long enteredBy = Long.MAX_VALUE;
 
-    /** It had not left the band before this tick. */
+    /// It had not left the band before this tick.
     private long stayedUntil;
 
     Band(long lowest, long began) {
@@ -42,31 +40,29 @@ final class SequenceHistory {
     }
   }
 
-  /** Of a sequence that starts at 1. */
+  /// Of a sequence that starts at 1.
   SequenceHistory(String name) {
     this.name = name;
     bands.add(new Band(1, 0));
     moved(0, 0);
   }
 
-  /**
-   * The sequence is about to be set: to the value returned.
-   *
-   * @param called whether that value counts as given
-   */
+  /// The sequence is about to be set: to the value returned.
+  ///
+  /// @param called whether that value counts as given
   long moves(boolean called, long began) {
     long target = bands.size() * BAND_WIDTH;
     bands.add(new Band(called ? target + 1 : target, began));
     return target;
   }
 
-  /** The move to {@code target} was acknowledged. */
+  /// The move to `target` was acknowledged.
   void moved(long target, long ended) {
     Band band = bandOf(target);
     band.enteredBy = Math.min(band.enteredBy, ended);
   }
 
-  /** {@code nextval} gave a value that was reserved between the ticks. */
+  /// `nextval` gave a value that was reserved between the ticks.
   void taken(long value, long began, long ended) {
     Sighting sighting = new Sighting(value, began, ended, true);
     if (value < bandOf(value).lowest) {
@@ -79,7 +75,7 @@ final class SequenceHistory {
     add(sighting);
   }
 
-  /** {@code last_value} was read. It may fall later, when a statement returns unused values. */
+  /// `last_value` was read. It may fall later, when a statement returns unused values.
   void read(long value, long began, long ended) {
     add(new Sighting(value, began, ended, false));
   }

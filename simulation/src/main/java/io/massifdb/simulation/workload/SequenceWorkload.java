@@ -10,15 +10,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Clients of all nodes take values of a serial column's sequence, by {@code nextval} and by
- * inserts, while others set it; {@link SequenceHistory} judges what they got. They also use up a
- * small sequence, which must keep its limit and stay exhausted.
- */
+/// Clients of all nodes take values of a serial column's sequence, by `nextval` and by inserts,
+/// while others set it; [SequenceHistory] judges what they got. They also use up a small sequence,
+/// which must keep its limit and stay exhausted.
 final class SequenceWorkload implements Workload {
   private static final String SERIAL = "tickets_id_seq";
 
-  /** Of several rows, a statement reserves more than it needs and returns the rest. */
+  /// Of several rows, a statement reserves more than it needs and returns the rest.
   private static final List<String> QUERIES =
       List.of(
           "SELECT nextval('tickets_id_seq')",
@@ -39,7 +37,7 @@ final class SequenceWorkload implements Workload {
   private final SequenceHistory seats = new SequenceHistory("seats");
   private final Set<Long> inserted = new TreeSet<>();
 
-  /** By client: the last tick at which its session is known to have had no values cached. */
+  /// By client: the last tick at which its session is known to have had no values cached.
   private final Map<Integer, Long> cacheEmptyAt = new TreeMap<>();
 
   private long soldOutAt = Long.MAX_VALUE;
@@ -99,7 +97,7 @@ final class SequenceWorkload implements Workload {
     return statements.get(actor.random().nextInt(statements.size()));
   }
 
-  /** The earliest tick at which the values of the client's next statement can be reserved. */
+  /// The earliest tick at which the values of the client's next statement can be reserved.
   private long reservedSince(Actor actor) {
     return cache == 1 ? actor.tick() : cacheEmptyAt.getOrDefault(actor.number(), 0L);
   }
@@ -118,7 +116,7 @@ final class SequenceWorkload implements Workload {
         .toList();
   }
 
-  /** The values are given even if the transaction rolls back. */
+  /// The values are given even if the transaction rolls back.
   private void insertInTransaction(Actor actor) {
     Set<Long> ids = new TreeSet<>();
     Fate fate =

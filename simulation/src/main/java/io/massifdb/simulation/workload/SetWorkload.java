@@ -12,20 +12,18 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A table as a set: elements come, some go by ranges, and whoever reads the table, whole, in pages
- * or through an index, sees what was acknowledged before and nothing that was refused. Elements
- * also take a name, of which there are few: a name has one owner at a time. Meanwhile one client
- * may add and drop indexes or columns, or truncate the table, and another cancels index builds.
- */
+/// A table as a set: elements come, some go by ranges, and whoever reads the table, whole, in pages
+/// or through an index, sees what was acknowledged before and nothing that was refused. Elements
+/// also take a name, of which there are few: a name has one owner at a time. Meanwhile one client
+/// may add and drop indexes or columns, or truncate the table, and another cancels index builds.
 final class SetWorkload implements Workload {
   private static final int NAMES = 12;
   private static final int PAGE = 7;
 
-  /** Each move takes an element so far down; its number stays what is left of it. */
+  /// Each move takes an element so far down; its number stays what is left of it.
   private static final int STRIDE = 100_000;
 
-  /** Needs a column that no other index than the primary one has. */
+  /// Needs a column that no other index than the primary one has.
   private static final String BY_KEY = "SELECT id FROM elements WHERE name IS DISTINCT FROM ''";
 
   private static final String BY_INDEX =
@@ -42,22 +40,22 @@ final class SetWorkload implements Workload {
   private long lastElement;
   private int columns;
 
-  /** What the last change of the index wanted; whether it came about, nobody knows. */
+  /// What the last change of the index wanted; whether it came about, nobody knows.
   private boolean indexed = true;
 
-  /** What was there when the running TRUNCATE was asked for and is not being removed otherwise. */
+  /// What was there when the running TRUNCATE was asked for and is not being removed otherwise.
   private final Set<Long> truncating = new TreeSet<>();
 
-  /** What counts as being removed because of it alone. */
+  /// What counts as being removed because of it alone.
   private final Set<Long> candidates = new TreeSet<>();
 
-  /** Whether what is inserted now may be taken away by a TRUNCATE that is not over. */
+  /// Whether what is inserted now may be taken away by a TRUNCATE that is not over.
   private boolean mayBeTruncated;
 
-  /** A TRUNCATE of unknown fate was followed by another one before anybody saw an effect. */
+  /// A TRUNCATE of unknown fate was followed by another one before anybody saw an effect.
   private boolean mayAlwaysBeTruncated;
 
-  /** What one of the clients changes meanwhile. */
+  /// What one of the clients changes meanwhile.
   enum Changes {
     NONE,
     INDEXES,
@@ -126,7 +124,7 @@ final class SetWorkload implements Workload {
     }
   }
 
-  /** The transaction has begun under one definition of the table and may go on under another. */
+  /// The transaction has begun under one definition of the table and may go on under another.
   private static boolean lookAndInsert(Actor actor, String insert, long id) {
     var _ =
         actor.column(
@@ -137,7 +135,7 @@ final class SetWorkload implements Workload {
     return true;
   }
 
-  /** Changes what an index is made of. */
+  /// Changes what an index is made of.
   private void move(Actor actor) {
     long from = 1L + actor.random().nextInt((int) lastElement + 1);
     var _ =
@@ -148,7 +146,7 @@ final class SetWorkload implements Workload {
             from + actor.random().nextInt(3));
   }
 
-  /** Takes out a few neighbours; which of them were there is known only to the database. */
+  /// Takes out a few neighbours; which of them were there is known only to the database.
   private void removeRange(Actor actor) {
     if (lastElement < 10) {
       return;
@@ -176,7 +174,7 @@ final class SetWorkload implements Workload {
     }
   }
 
-  /** Reads the set in several ways, which must agree, and holds it against what is known. */
+  /// Reads the set in several ways, which must agree, and holds it against what is known.
   private boolean audit(Actor actor) {
     Set<Long> mustSee = new TreeSet<>(present);
     Set<Long> mustMiss = new TreeSet<>(refused);
@@ -248,10 +246,8 @@ final class SetWorkload implements Workload {
 
   // ---- schema changes
 
-  /**
-   * Once somebody has seen that a TRUNCATE took effect, it takes away nothing that is inserted
-   * afterwards, on whatever node.
-   */
+  /// Once somebody has seen that a TRUNCATE took effect, it takes away nothing that is inserted
+  /// afterwards, on whatever node.
   private void noteTruncation(Set<Long> seen, Set<Long> mayBeGone) {
     mayBeGone.retainAll(truncating);
     if (!seen.containsAll(mayBeGone)) {
@@ -339,7 +335,7 @@ final class SetWorkload implements Workload {
     }
   }
 
-  /** A column that was added with a default has it in the rows of before as well. */
+  /// A column that was added with a default has it in the rows of before as well.
   private void checkDefault(Actor actor) {
     try {
       List<Long> wrong =
@@ -361,7 +357,7 @@ final class SetWorkload implements Workload {
     return audit(actor);
   }
 
-  /** An index that is built or dropped gets there, whatever became of the node that began. */
+  /// An index that is built or dropped gets there, whatever became of the node that began.
   private static void expectJobsToEnd(Actor actor) {
     List<List<@Nullable String>> unfinished = List.of();
     for (int i = 0; i < JOBS_SECONDS; i++) {

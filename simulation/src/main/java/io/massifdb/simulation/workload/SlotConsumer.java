@@ -13,15 +13,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads a replication slot by SQL, through whichever node a client is connected to: it peeks at the
- * messages of pgoutput, hands them to the checker, and mostly confirms them.
- */
+/// Reads a replication slot by SQL, through whichever node a client is connected to: it peeks at
+/// the messages of pgoutput, hands them to the checker, and mostly confirms them.
 final class SlotConsumer {
   private final ChangeHistory checker;
   private final Map<Integer, String> tables = new TreeMap<>();
 
-  /** The slot cannot stand further: a confirmation whose answer was lost may have counted. */
+  /// The slot cannot stand further: a confirmation whose answer was lost may have counted.
   private long confirmedMax;
 
   SlotConsumer(ChangeHistory checker) {
@@ -54,7 +52,7 @@ final class SlotConsumer {
     }
   }
 
-  /** Returns the end of the last transaction, or 0. */
+  /// Returns the end of the last transaction, or 0.
   private long take(List<String> messages, long bound) {
     long last = 0;
     Delivered open = null;

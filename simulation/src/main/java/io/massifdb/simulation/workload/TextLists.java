@@ -9,16 +9,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A list is a row with its values as text; the keys are spread over some tables. */
+/// A list is a row with its values as text; the keys are spread over some tables.
 final class TextLists implements ListStore {
   private final int tables;
   private final boolean indexed;
   private final boolean readModifyWrite;
 
-  /**
-   * @param readModifyWrite whether appends may also read and then write, which loses updates below
-   *     REPEATABLE READ
-   */
+  /// @param readModifyWrite whether appends may also read and then write, which loses updates below
+  ///   REPEATABLE READ
   TextLists(int tables, boolean indexed, boolean readModifyWrite) {
     this.tables = tables;
     this.indexed = indexed;
@@ -44,7 +42,7 @@ final class TextLists implements ListStore {
     return "lists" + key % tables;
   }
 
-  /** Half of the reads of an indexed table come through the index, whose order is the reverse. */
+  /// Half of the reads of an indexed table come through the index, whose order is the reverse.
   private boolean byIndex(SeededRandom random) {
     return indexed && random.chance(0.5);
   }

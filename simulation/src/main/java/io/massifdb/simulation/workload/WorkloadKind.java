@@ -3,61 +3,61 @@ package io.massifdb.simulation.workload;
 import io.massifdb.simulation.workload.InsertWorkload.Reading;
 import io.massifdb.testkit.SeededRandom;
 
-/** The workloads by name. */
+/// The workloads by name.
 public enum WorkloadKind {
-  /** Appends to lists kept as text. */
+  /// Appends to lists kept as text.
   APPEND,
-  /** Appends to lists that are ranges of rows: phantoms. */
+  /// Appends to lists that are ranges of rows: phantoms.
   RANGES,
   REGISTER,
   BANK,
-  /** Each account in its own table. */
+  /// Each account in its own table.
   BANK_TABLES,
-  /** The accounts through a secondary index. */
+  /// The accounts through a secondary index.
   BANK_INDEX,
   COMMENTS,
   LONG_FORK,
   SEQUENTIAL,
-  /** Counters that never go back. */
+  /// Counters that never go back.
   MONOTONIC,
-  /** A set with removal by ranges, unique names and paging. */
+  /// A set with removal by ranges, unique names and paging.
   SETS,
-  /** The set while an index of its table comes and goes. */
+  /// The set while an index of its table comes and goes.
   DDL,
-  /** The set while columns of its table come and go. */
+  /// The set while columns of its table come and go.
   DDL_COLUMNS,
-  /** The set while its table is truncated. */
+  /// The set while its table is truncated.
   TRUNCATE,
-  /** Jobs that workers take with SKIP LOCKED. */
+  /// Jobs that workers take with SKIP LOCKED.
   QUEUE,
-  /** Queues that delete much, read in the present and in the past. */
+  /// Queues that delete much, read in the present and in the past.
   HISTORY,
-  /** Rows that refer to others, which change and go. */
+  /// Rows that refer to others, which change and go.
   REFERENCES,
-  /** Writes through triggers and GIN indexes, and races under EXCLUDE. */
+  /// Writes through triggers and GIN indexes, and races under EXCLUDE.
   PARCELS,
-  /** Rows that move between partitions which come and go, with a trigger and an inverted index. */
+  /// Rows that move between partitions which come and go, with a trigger and an inverted index.
   PARTITIONS,
-  /** Transactions that outgrow the write buffer, with savepoints, rollbacks and readers. */
+  /// Transactions that outgrow the write buffer, with savepoints, rollbacks and readers.
   LARGE,
-  /** A table that is truncated and loaded again by ingestion. */
+  /// A table that is truncated and loaded again by ingestion.
   INGESTION,
-  /** Writers, and consumers of their changes that crash and resume. */
+  /// Writers, and consumers of their changes that crash and resume.
   CHANGES,
-  /** Values of sequences, taken on all nodes while they are set. */
+  /// Values of sequences, taken on all nodes while they are set.
   SEQUENCES,
-  /** The bank, with backups and restores to chosen moments. */
+  /// The bank, with backups and restores to chosen moments.
   BACKUP,
-  /** The bank in three zones, with changing zone configurations and a skewed load. */
+  /// The bank in three zones, with changing zone configurations and a skewed load.
   PLACEMENT,
-  /** DDL of all clients at once, on their own objects and on common ones. */
+  /// DDL of all clients at once, on their own objects and on common ones.
   CATALOG,
-  /** Counters that only advisory locks or table locks protect. */
+  /// Counters that only advisory locks or table locks protect.
   MUTEX,
-  /** Columns and tables are copied, and foreign keys added, beside writers. */
+  /// Columns and tables are copied, and foreign keys added, beside writers.
   MIGRATIONS;
 
-  /** A workload with the details drawn. */
+  /// A workload with the details drawn.
   public Workload draw(SeededRandom random, boolean readCommitted) {
     Isolation isolation = readCommitted ? Isolation.READ_COMMITTED : Isolation.draw(random);
     boolean oneSnapshot = isolation != Isolation.READ_COMMITTED;
@@ -99,7 +99,7 @@ public enum WorkloadKind {
     };
   }
 
-  /** The workload of a seed when none is asked for. */
+  /// The workload of a seed when none is asked for.
   public static WorkloadKind of(long seed) {
     WorkloadKind[] all = values();
     return all[(int) Math.floorMod(seed, (long) all.length)];

@@ -5,19 +5,17 @@ import io.massifdb.expression.SqlException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Where actors live. */
+/// Where actors live.
 public interface World {
-  /**
-   * A connection to a node of the world's choice.
-   *
-   * @throws SqlException when that node cannot be reached now
-   */
+  /// A connection to a node of the world's choice.
+  ///
+  /// @throws SqlException when that node cannot be reached now
   Connection connect(String client, String database);
 
-  /** Starts work on a thread of some node, where it ends with a crash; not if that node is down. */
+  /// Starts work on a thread of some node, where it ends with a crash; not if that node is down.
   void onAnyNode(Consumer<StreamServices> work);
 
-  /** Whether no node fails or stalls in this run. */
+  /// Whether no node fails or stalls in this run.
   boolean isHealthy();
 
   void sleep(Duration duration);

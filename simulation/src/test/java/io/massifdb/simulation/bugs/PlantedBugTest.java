@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each planted bug still finds the code that it breaks. */
+/// Each planted bug still finds the code that it breaks.
 class PlantedBugTest {
   @ParameterizedTest
   @EnumSource

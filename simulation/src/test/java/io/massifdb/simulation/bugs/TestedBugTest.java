@@ -15,7 +15,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** A bug that seeds hardly ever meet has a test that plays the one situation, and that finds it. */
+/// A bug that seeds hardly ever meet has a test that plays the one situation, and that finds it.
 @Tag("slow")
 @Tag("redefines-classes")
 class TestedBugTest {

@@ -1,4 +1,4 @@
-/** Whether bugs can be put in. */
+/// Whether bugs can be put in.
 @NullMarked
 package io.massifdb.simulation.bugs;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The judge: what it must let pass and what it must not. */
+/// The judge: what it must let pass and what it must not.
 class BankHistoryTest {
   private static final Transfer FIRST = new Transfer(1, 0, 1, 10);
   private static final Transfer SECOND = new Transfer(2, 1, 0, 30);

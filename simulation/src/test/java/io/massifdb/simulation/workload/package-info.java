@@ -1,4 +1,4 @@
-/** The judges of the workloads. */
+/// The judges of the workloads.
 @NullMarked
 package io.massifdb.simulation.workload;
 

@@ -8,7 +8,7 @@ import io.massifdb.expression.codec.RowCodec;
 import io.massifdb.expression.value.RecordValue;
 import org.jspecify.annotations.Nullable;
 
-/** The trigger functions that need no definition. */
+/// The trigger functions that need no definition.
 final class BuiltInTriggers {
   static final SqlState PROTOCOL_VIOLATED = new SqlState("39P01");
 

@@ -31,10 +31,8 @@ final class BusyTables {
     ids.removeLast();
   }
 
-  /**
-   * @param pending the tables with deferred triggers
-   * @throws SqlException 55006
-   */
+  /// @param pending the tables with deferred triggers
+  /// @throws SqlException 55006
   void requireUnchanged(
       String command, CatalogSnapshot before, CatalogSnapshot after, Set<Long> pending) {
     for (long id : ids) {
@@ -48,11 +46,9 @@ final class BusyTables {
     }
   }
 
-  /**
-   * A deferred check finds its rows through the tree of partitions, so it would miss those of a
-   * table that is attached or detached meanwhile. It would also miss rewritten values, unless the
-   * rewrite validates the key.
-   */
+  /// A deferred check finds its rows through the tree of partitions, so it would miss those of a
+  /// table that is attached or detached meanwhile. It would also miss rewritten values, unless the
+  /// rewrite validates the key.
   static void requireNoPendingKeys(
       String command,
       CatalogSnapshot before,
@@ -94,7 +90,7 @@ final class BusyTables {
     return parent == null ? 0 : parent.id();
   }
 
-  /** The statement also goes on routing rows to the partitions that it knows, by the old bounds. */
+  /// The statement also goes on routing rows to the partitions that it knows, by the old bounds.
   private static void requireTree(
       TableDescriptor table, String command, CatalogSnapshot before, CatalogSnapshot after) {
     String reason = "is being used by active queries in this session";

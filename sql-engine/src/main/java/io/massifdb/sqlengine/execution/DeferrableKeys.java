@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// each value makes the later one wait and see the other's row, so that it fails with 23505 rather
 /// than 40001.
 record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
-  /** Null when the key was dropped. */
+  /// Null when the key was dropped.
   @Nullable IndexDescriptor find(long oid) {
     return catalog.tableOfForeignKey(oid).stream()
         .flatMap(table -> table.indexes().stream())

@@ -78,7 +78,7 @@ public final class DeferredChecks {
     }
   }
 
-  /** SET CONSTRAINTS; no names mean all. */
+  /// SET CONSTRAINTS; no names mean all.
   public void set(List<List<String>> names, boolean toDeferred) {
     DeferredReferences deferred = transaction.deferredReferences();
     if (names.isEmpty()) {
@@ -96,7 +96,7 @@ public final class DeferredChecks {
     }
   }
 
-  /** A key of a partitioned table is checked as the keys of its partitions. */
+  /// A key of a partitioned table is checked as the keys of its partitions.
   private void addWithParts(
       TableDescriptor table, IndexDescriptor key, Map<Long, ForeignKey.Timing> found) {
     found.put(key.oid(), key.timing());
@@ -105,7 +105,7 @@ public final class DeferredChecks {
     }
   }
 
-  /** A row trigger of a partitioned table fires as its clones. */
+  /// A row trigger of a partitioned table fires as its clones.
   private void addWithClones(
       TableDescriptor table, String trigger, Map<Long, ForeignKey.Timing> found) {
     for (TableDescriptor each : PartitionTree.subtree(transaction.catalog(), table)) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Parents are read by key, so the child table is searched only for references without a parent.
 public record DeferredParents(
     SessionTransaction transaction, CatalogSnapshot catalog, EvaluationContext evaluation) {
-  /** Whether keys of this foreign key still need their check. */
+  /// Whether keys of this foreign key still need their check.
   public boolean isPending(ForeignKey key) {
     boolean[] pending = {false};
     for (KeyEvents keys : transaction.deferredReferences().keys().groups()) {

@@ -76,7 +76,7 @@ public final class InternalExecutor {
     return define(role, sql, transaction.catalog());
   }
 
-  /** The transaction's rows, for a check that is validated at the commit. */
+  /// The transaction's rows, for a check that is validated at the commit.
   public DataAccess guardedData() {
     transaction.ensure();
     return new TransactionAccess(transaction.open(), false, true, null);
@@ -126,7 +126,7 @@ public final class InternalExecutor {
     }
   }
 
-  /** The table's layout with the expressions of its indexes; see {@link #run}. */
+  /// The table's layout with the expressions of its indexes; see [#run].
   public TableLayout indexedLayout(TableDescriptor table) {
     return plans.indexedLayout(table, transaction.catalog());
   }

@@ -43,7 +43,7 @@ public final class KeyMatch {
     this.keys = keys;
   }
 
-  /** Matches each row at most once. */
+  /// Matches each row at most once.
   static KeyMatch ofOldKeys(KeyEvents keys, List<Part> columns) {
     KeyMatch match = new KeyMatch(keys);
     List<@Nullable Object[]> few = keys.few();
@@ -64,10 +64,8 @@ public final class KeyMatch {
     return match;
   }
 
-  /**
-   * Whether the columns still have the types of the events. If not, ALTER COLUMN TYPE has rewritten
-   * and validated the rows since.
-   */
+  /// Whether the columns still have the types of the events. If not, ALTER COLUMN TYPE has
+  /// rewritten and validated the rows since.
   static boolean fits(KeyEvents keys, TableDescriptor table, List<Integer> columnIds) {
     return IntStream.range(0, columnIds.size())
         .allMatch(i ->
@@ -143,7 +141,7 @@ public final class KeyMatch {
     return keys;
   }
 
-  /** The table that the SQL reads the keys from; null when they are parameters. */
+  /// The table that the SQL reads the keys from; null when they are parameters.
   public @Nullable StoredRows stored() {
     return keys.few() == null
         ? new StoredRows("changed_keys", names(keys.types().size()), keys.types())

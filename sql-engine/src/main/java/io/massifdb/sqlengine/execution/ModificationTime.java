@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** {@code moddatetime(column)}: an updated row gets the time at which its transaction began. */
+/// `moddatetime(column)`: an updated row gets the time at which its transaction began.
 final class ModificationTime {
   private static final Map<TypeKind, ParsedStatement> NOW =
       Map.of(

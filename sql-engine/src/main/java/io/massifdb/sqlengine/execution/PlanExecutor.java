@@ -55,10 +55,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Opens plans in the session's transaction: checks privileges, begins the statement and builds its
- * execution context. The caller decides what becomes of the rows.
- */
+/// Opens plans in the session's transaction: checks privileges, begins the statement and builds its
+/// execution context. The caller decides what becomes of the rows.
 public final class PlanExecutor {
   private final SessionContext session;
   private final CatalogStore catalogStore;
@@ -239,7 +237,7 @@ public final class PlanExecutor {
     return Executor.execute(plan.plan(), context(plan, evaluation, null, false), rows);
   }
 
-  /** Checks the rights for an INSERT that is postponed, and locks its table. */
+  /// Checks the rights for an INSERT that is postponed, and locks its table.
   public void admitPostponed(PlannedStatement plan) {
     requireRights(plan);
     requireWritable(plan);
@@ -296,7 +294,7 @@ public final class PlanExecutor {
     return context(plan, evaluation(List.of()), null, false);
   }
 
-  /** Ingested rows appear only at the end, too late for a function that looks for them. */
+  /// Ingested rows appear only at the end, too late for a function that looks for them.
   public boolean mayIngest(PhysicalPlan.Insert insert, PlannedStatement plan) {
     return !plan.writesRowByRow() && bulk.mayIngest(insert);
   }
@@ -353,10 +351,8 @@ public final class PlanExecutor {
         plan == null ? PlanParts.NONE : plan.partsForRun());
   }
 
-  /**
-   * Runs the checks and actions of keys and the AFTER triggers once a statement has written its
-   * rows.
-   */
+  /// Runs the checks and actions of keys and the AFTER triggers once a statement has written its
+  /// rows.
   public void runKeyActionsAndTriggers(ReferenceEvents events) {
     if (!events.isEmpty()) {
       try (StatementTriggers queued = events.takeTriggers()) {
@@ -377,7 +373,7 @@ public final class PlanExecutor {
     }
   }
 
-  /** The one value of a query that reads no table, computed within the running statement. */
+  /// The one value of a query that reads no table, computed within the running statement.
   public @Nullable Object compute(PlannedStatement plan, List<@Nullable Object> parameters) {
     try (ResultCursor cursor =
         Executor.execute(plan.plan(), context(plan, evaluation(parameters), null, false))) {
@@ -385,7 +381,7 @@ public final class PlanExecutor {
     }
   }
 
-  /** The one value of a call that a client makes outside of a query. */
+  /// The one value of a call that a client makes outside of a query.
   public @Nullable Object call(
       String sql, List<@Nullable SqlType> types, List<@Nullable Object> parameters) {
     transaction.ensure();
@@ -397,10 +393,8 @@ public final class PlanExecutor {
     }
   }
 
-  /**
-   * Runs a plan to its end inside the session's transaction, without output. The profile also
-   * counts the requests of {@code atEnd}.
-   */
+  /// Runs a plan to its end inside the session's transaction, without output. The profile also
+  /// counts the requests of `atEnd`.
   public void runProfiled(
       PlannedStatement plan, Arguments arguments, PlanProfile profile, Runnable atEnd) {
     requireRights(plan);

@@ -26,10 +26,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs the query or DML statement of a portal and writes its rows and its command tag. It retries
- * the statement after a conflict, and sends a point write as one request.
- */
+/// Runs the query or DML statement of a portal and writes its rows and its command tag. It retries
+/// the statement after a conflict, and sends a point write as one request.
 public final class PortalRunner {
 
   private final ResultSink results;
@@ -54,7 +52,7 @@ public final class PortalRunner {
     this.executor = executor;
   }
 
-  /** Plans the portal's statement and runs it, from its beginning or from where it stopped. */
+  /// Plans the portal's statement and runs it, from its beginning or from where it stopped.
   public void run(Portal portal, ParsedStatement parsed, int maxRows) {
     executor.statement().executes(parsed.sql());
     opener.begin(parsed);
@@ -68,7 +66,7 @@ public final class PortalRunner {
     runPlanned(portal, plan, maxRows, false);
   }
 
-  /** Runs a plan of a simple query to its end, and describes its rows. */
+  /// Runs a plan of a simple query to its end, and describes its rows.
   public void runAtOnce(
       PreparedStatement statement, PlannedStatement plan, List<? extends @Nullable Object> values) {
     Portal portal = new Portal(statement, new ArrayList<>(values), new short[0]);
@@ -170,7 +168,7 @@ public final class PortalRunner {
     }
   }
 
-  /** At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot. */
+  /// At READ COMMITTED, and in a first statement, a conflict causes a retry on a new snapshot.
   private boolean fetchWithRetries(
       Portal portal,
       PlannedStatement plan,

@@ -44,17 +44,17 @@ public final class ReferentialActions {
   private final SessionTransaction transaction;
   private final StatementTriggers triggers;
 
-  /** The events of each statement whose actions are still to run, oldest first. */
+  /// The events of each statement whose actions are still to run, oldest first.
   private final Deque<ReferenceEvents> queue = new ArrayDeque<>();
 
-  /** The keys to check when all actions have run. */
+  /// The keys to check when all actions have run.
   private final ReferenceEvents unchecked = new ReferenceEvents();
 
   /// Whether the events have several parts. Only then can one action remove a key to which another
   /// has just moved references.
   private boolean hasParts;
 
-  /** The catalog under which the last action was planned. */
+  /// The catalog under which the last action was planned.
   private CatalogSnapshot actedUnder;
 
   /// @param triggers collects the triggers that the actions fire
@@ -139,7 +139,8 @@ public final class ReferentialActions {
           guarded(keys, () -> withDetachingCopies(reference, it -> requirePresent(it, keys)));
         }
       }
-      case RESTRICT -> guarded(keys, () -> withDetachingCopies(reference, it -> restrict(it, keys)));
+      case RESTRICT ->
+          guarded(keys, () -> withDetachingCopies(reference, it -> restrict(it, keys)));
       case CASCADE -> {
         cascade(reference, keys);
         for (Reference copy : detachingCopies(reference, actedUnder)) {
@@ -292,9 +293,7 @@ public final class ReferentialActions {
     return transaction.open().isolation() == IsolationLevel.READ_COMMITTED;
   }
 
-  /**
-   * @param locks false when the commit repeats the check, at a timestamp that cannot move
-   */
+  /// @param locks false when the commit repeats the check, at a timestamp that cannot move
   private void verify(KeyEvents keys, boolean locks) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).check(keys);

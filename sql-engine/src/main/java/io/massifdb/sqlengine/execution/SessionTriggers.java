@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Calls trigger functions in the session's transaction. */
+/// Calls trigger functions in the session's transaction.
 public final class SessionTriggers implements TriggerSession {
   private static final int COUNTERS = 64;
 
@@ -186,10 +186,11 @@ public final class SessionTriggers implements TriggerSession {
     }
   }
 
-  /** The WHEN of a statement trigger reads no column. */
+  /// The WHEN of a statement trigger reads no column.
   private boolean holds(Trigger trigger) {
     String query = trigger.conditionSql();
     return query == null
-        || executor.internal().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query)) > 0;
+        || executor.internal().define(RunAs.CALLER, "SELECT WHERE " + Trigger.conditionOf(query))
+            > 0;
   }
 }

@@ -34,9 +34,7 @@ public final class TableLoad implements AutoCloseable {
     this(executor, statement, false);
   }
 
-  /**
-   * @param commitsAtEnd whether the transaction commits between {@link #finish} and {@link #close}
-   */
+  /// @param commitsAtEnd whether the transaction commits between [#finish] and [#close]
   public TableLoad(PlanExecutor executor, PlannedStatement statement, boolean commitsAtEnd) {
     this.statement = statement;
     this.executor = executor;
@@ -56,14 +54,12 @@ public final class TableLoad implements AutoCloseable {
             : null;
   }
 
-  /** The columns of the batch are the plan's parameters. */
+  /// The columns of the batch are the plan's parameters.
   public void add(Batch batch) {
     add(batch, null);
   }
 
-  /**
-   * @param locate adds the origin of a rejected row to its error
-   */
+  /// @param locate adds the origin of a rejected row to its error
   public void add(
       Batch batch, @Nullable BiFunction<SqlException, RejectedRows.Place, SqlException> locate) {
     ExecutionContext context =
@@ -104,7 +100,7 @@ public final class TableLoad implements AutoCloseable {
     return inserter.plan().table();
   }
 
-  /** Returns the number of rows. */
+  /// Returns the number of rows.
   public long finish() {
     if (rows == 0 && !inserter.plan().duties().triggers().isEmpty()) {
       add(new Batch(0, new Vector[0])); // for the statement triggers

@@ -10,7 +10,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Opens the transaction that a statement needs, in the past if it says AS OF SYSTEM TIME. */
+/// Opens the transaction that a statement needs, in the past if it says AS OF SYSTEM TIME.
 public final class TransactionOpener {
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
@@ -20,7 +20,7 @@ public final class TransactionOpener {
     this.executor = executor;
   }
 
-  /** Opens a transaction for the statement unless one is open, in the past if it says so. */
+  /// Opens a transaction for the statement unless one is open, in the past if it says so.
   public void begin(ParsedStatement parsed) {
     boolean inBlock = transaction.inBlock();
     transaction.ensure();

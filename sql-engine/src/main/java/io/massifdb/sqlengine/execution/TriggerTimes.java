@@ -30,9 +30,7 @@ public final class TriggerTimes {
     }
   }
 
-  /**
-   * @param nanos a monotonic clock
-   */
+  /// @param nanos a monotonic clock
   public TriggerTimes(LongSupplier nanos) {
     this.nanos = nanos;
   }
@@ -62,7 +60,7 @@ public final class TriggerTimes {
                 name.trigger(), several ? " on " + name.table() : "", sum.millis(), sum.calls()));
   }
 
-  /** The member of the JSON object; none if no trigger fired. */
+  /// The member of the JSON object; none if no trigger fired.
   public List<String> json() {
     List<String> objects =
         each((name, sum) ->

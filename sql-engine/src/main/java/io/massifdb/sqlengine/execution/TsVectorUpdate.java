@@ -17,10 +17,8 @@ import java.util.StringJoiner;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * {@code tsvector_update_trigger} and its {@code _column} form. The arguments are the column to
- * fill, the configuration or its column, and the columns of the text.
- */
+/// `tsvector_update_trigger` and its `_column` form. The arguments are the column to fill, the
+/// configuration or its column, and the columns of the text.
 record TsVectorUpdate(TriggerCall call, PlanExecutor executor) {
   private static final ParsedStatement TO_VECTOR =
       SqlParser.parseOne("SELECT pg_catalog.to_tsvector($1::pg_catalog.regconfig, $2)");

@@ -4,10 +4,10 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.pgwire.FrontendMessage;
+import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.SessionPort;
 import io.massifdb.pgwire.StreamingClient;
-import io.massifdb.pgwire.MessageLookahead;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.sqlengine.execution.portal.Portals;
 import io.massifdb.sqlengine.execution.retry.Attempts;
@@ -68,14 +68,12 @@ public final class Session implements SessionPort {
   private final Runnable commitImplicit;
   private final StatementLifecycle lifecycle;
 
-  /** Null unless this is a replication connection. */
+  /// Null unless this is a replication connection.
   private ChangeStreams.@Nullable Commands replication;
 
-  /**
-   * @param parameters {@code user}, {@code database} and settings of the start-up message
-   * @throws SqlException 28000 when the authenticated role is gone, 3D000 when there is no such
-   *     database
-   */
+  /// @param parameters `user`, `database` and settings of the start-up message
+  /// @throws SqlException 28000 when the authenticated role is gone, 3D000 when there is no such
+  ///   database
   public Session(
       SqlServices services,
       MessageWriter writer,
@@ -142,7 +140,7 @@ public final class Session implements SessionPort {
     return audit;
   }
 
-  /** Sets read-only settings that describe the server and the connection. */
+  /// Sets read-only settings that describe the server and the connection.
   public void fixSettings(Map<String, String> values) {
     values.forEach(context.settings()::fix);
   }
@@ -176,7 +174,7 @@ public final class Session implements SessionPort {
     }
   }
 
-  /** Makes this a replication connection, whose simple queries may be that protocol's commands. */
+  /// Makes this a replication connection, whose simple queries may be that protocol's commands.
   public void replicateTo(StreamingClient client) {
     replication = resources.replication().commands(lifecycle, client);
   }

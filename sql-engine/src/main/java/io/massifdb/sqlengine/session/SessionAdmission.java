@@ -11,11 +11,9 @@ import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Puts a session's thread under admission control. All messages of one round (a query text, a batch
- * up to its Sync, a COPY) share one account of processor time. Confined to the session's thread,
- * except {@link #clientDisconnected} and {@link #reason}.
- */
+/// Puts a session's thread under admission control. All messages of one round (a query text, a
+/// batch up to its Sync, a COPY) share one account of processor time. Confined to the session's
+/// thread, except [#clientDisconnected] and [#reason].
 final class SessionAdmission implements StopSignal {
   private static final SqlState INSUFFICIENT_RESOURCES = new SqlState("53000");
 
@@ -35,7 +33,7 @@ final class SessionAdmission implements StopSignal {
     this.waits = waits;
   }
 
-  /** The thread serves messages until it closes the result. */
+  /// The thread serves messages until it closes the result.
   Work.Scope serve(boolean inRound) {
     if (!inRound) {
       account = new Account(Priority.FRESH);

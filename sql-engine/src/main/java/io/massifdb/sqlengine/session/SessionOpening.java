@@ -29,12 +29,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Turns a client's start-up message into a session: finds the role and the database, applies the
- * settings, and checks the CONNECT privilege.
- *
- * <p>Throws 28000 when the authenticated role is gone, 3D000 when there is no such database.
- */
+/// Turns a client's start-up message into a session: finds the role and the database, applies the
+/// settings, and checks the CONNECT privilege.
+///
+/// Throws 28000 when the authenticated role is gone, 3D000 when there is no such database.
 final class SessionOpening {
   private final SqlServices services;
   private final MessageWriter writer;

@@ -15,7 +15,7 @@ public final class StartupOptions {
     return parse(text, _ -> {});
   }
 
-  /** {@code unknown} gets the words that set nothing. */
+  /// `unknown` gets the words that set nothing.
   static Map<String, String> parse(String text, Consumer<String> unknown) {
     Map<String, String> settings = new LinkedHashMap<>();
     List<String> words = words(text);

@@ -18,7 +18,7 @@ public interface RangeAdministration {
   /// Removes all manual split points in the span.
   void unsplitAll(KeySpan span);
 
-  /** Whether a range starts inside the span, or once did. */
+  /// Whether a range starts inside the span, or once did.
   boolean isSplit(KeySpan span);
 
   /// Asks the members that may receive replicas for their localities.

@@ -36,7 +36,7 @@ public final class StatementErrors {
 
   private StatementErrors() {}
 
-  /** Whether running the transaction again with a new begin timestamp may help. */
+  /// Whether running the transaction again with a new begin timestamp may help.
   public static boolean isRetryable(Throwable failure) {
     return failure instanceof TransactionRetryException
         || failure instanceof StatementRetryException

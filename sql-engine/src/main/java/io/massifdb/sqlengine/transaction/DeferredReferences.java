@@ -18,7 +18,7 @@ public final class DeferredReferences {
   private @Nullable CheckedKeys checked;
   private final DeferredTriggers triggers = new DeferredTriggers();
 
-  /** Whether the constraint of this oid is deferred now. */
+  /// Whether the constraint of this oid is deferred now.
   public boolean isDeferred(long oid, ForeignKey.Timing timing) {
     return switch (timing) {
       case NOT_DEFERRABLE -> false;

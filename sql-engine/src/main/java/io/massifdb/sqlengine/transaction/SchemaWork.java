@@ -13,16 +13,16 @@ public sealed interface SchemaWork {
   record FillIndex(SchemaChange.NewIndex index, String statement, boolean unlocks)
       implements SchemaWork {}
 
-  /** Complete a pending detach, once no transaction relies on the former tree. */
+  /// Complete a pending detach, once no transaction relies on the former tree.
   record FinalizeDetach(long tableId) implements SchemaWork {}
 
-  /** Take a dropped index from WRITE_ONLY to nothing. */
+  /// Take a dropped index from WRITE_ONLY to nothing.
   record RetireIndex(SchemaChange.NewIndex index, String statement) implements SchemaWork {}
 
-  /** Remove the statistics of the tables that TRUNCATE has emptied. */
+  /// Remove the statistics of the tables that TRUNCATE has emptied.
   record RemoveStatistics(List<Long> tableIds) implements SchemaWork {}
 
-  /** Store the position of a restarted sequence, which only its transaction has used so far. */
+  /// Store the position of a restarted sequence, which only its transaction has used so far.
   final class Restart implements SchemaWork {
     public final SequenceDescriptor sequence;
     public SequencePosition position;

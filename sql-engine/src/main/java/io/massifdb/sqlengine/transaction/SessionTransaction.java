@@ -191,7 +191,7 @@ public final class SessionTransaction {
     return beganMicros;
   }
 
-  /** Opens an implicit transaction unless something is open. */
+  /// Opens an implicit transaction unless something is open.
   public void ensure() {
     if (status == Status.IDLE) {
       status = Status.IMPLICIT;
@@ -296,7 +296,7 @@ public final class SessionTransaction {
 
   // ---- what statements see
 
-  /** The catalog with this transaction's own changes. */
+  /// The catalog with this transaction's own changes.
   public CatalogSnapshot catalog() {
     if (past != null) {
       if (pastCatalog == null) {
@@ -307,7 +307,7 @@ public final class SessionTransaction {
     return schema.catalog();
   }
 
-  /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
+  /// At READ COMMITTED, each statement sees the DDL that was acknowledged before it.
   public void statementBegins() {
     schema.statementBegins();
   }

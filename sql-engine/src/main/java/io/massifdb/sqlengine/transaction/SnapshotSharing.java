@@ -10,16 +10,14 @@ import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 
-/**
- * {@code pg_export_snapshot()} and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS
- * OF SYSTEM TIME, with today's privileges, so an identifier is no secret and needs no signature.
- */
+/// `pg_export_snapshot()` and SET TRANSACTION SNAPSHOT. An importer reads the past as under AS OF
+/// SYSTEM TIME, with today's privileges, so an identifier is no secret and needs no signature.
 public record SnapshotSharing(
     long databaseId,
     CatalogStore catalogStore,
     TransactionCoordinator transactions,
     SessionTransaction transaction) {
-  /** The identifier of the running statement's snapshot. */
+  /// The identifier of the running statement's snapshot.
   public String export() {
     if (!transaction.savepoints().isEmpty()) {
       throw new SqlException(
@@ -47,7 +45,7 @@ public record SnapshotSharing(
     }
   }
 
-  /** The checks come in PostgreSQL's order. */
+  /// The checks come in PostgreSQL's order.
   public void importSnapshot(String text) {
     transaction.ensure();
     if (!transaction.isUntouched()) {

@@ -197,7 +197,9 @@ public final class TransactionLocks {
           || owner.mark() == mark) {
         return true;
       }
-      if (mayMove && transaction.schema().canMoveWithoutRefresh() && transaction.schema().tryToMove()) {
+      if (mayMove
+          && transaction.schema().canMoveWithoutRefresh()
+          && transaction.schema().tryToMove()) {
         return false;
       }
       CatalogGap gap =

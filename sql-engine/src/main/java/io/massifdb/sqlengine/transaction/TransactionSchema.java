@@ -32,14 +32,14 @@ public final class TransactionSchema {
 
   private boolean inDdl;
 
-  /** Whether the running DDL statement is the first of its transaction. */
+  /// Whether the running DDL statement is the first of its transaction.
   private boolean ddlIsFirst;
 
   /// The catalog with which the client's statement began, if a routine has since moved to a newer
   /// one.
   private @Nullable CatalogSnapshot atStatementStart;
 
-  /** Tables that statements have used since the first DDL, each with its primary index's id. */
+  /// Tables that statements have used since the first DDL, each with its primary index's id.
   private final Set<List<Long>> usedTables = new HashSet<>();
 
   private List<SchemaWork> schemaWork = new ArrayList<>();
@@ -73,7 +73,7 @@ public final class TransactionSchema {
     return new NewestLabels(catalogStore);
   }
 
-  /** The catalog that the next statement will begin with. It takes no lease. */
+  /// The catalog that the next statement will begin with. It takes no lease.
   public CatalogSnapshot upcoming() {
     return lease != null
             && (isChanged() || transaction.isolation() != IsolationLevel.READ_COMMITTED)
@@ -94,7 +94,7 @@ public final class TransactionSchema {
     }
   }
 
-  /** At READ COMMITTED, each statement sees the DDL that was acknowledged before it. */
+  /// At READ COMMITTED, each statement sees the DDL that was acknowledged before it.
   void statementBegins() {
     if (!transaction.nesting().isNested()) {
       atStatementStart = null;
@@ -112,10 +112,8 @@ public final class TransactionSchema {
     return transaction.isolation() == IsolationLevel.READ_COMMITTED || transaction.isUntouched();
   }
 
-  /**
-   * Moves on to the newest catalog. False if there is no newer one, or the isolation level or the
-   * transaction's own DDL forbids it.
-   */
+  /// Moves on to the newest catalog. False if there is no newer one, or the isolation level or the
+  /// transaction's own DDL forbids it.
   boolean tryToMove() {
     CatalogLease held = heldLease();
     CatalogSnapshot before = held.snapshot();
@@ -220,10 +218,8 @@ public final class TransactionSchema {
     }
   }
 
-  /**
-   * Takes locks for the running DDL statement, which runs again if the catalog has changed
-   * meanwhile.
-   */
+  /// Takes locks for the running DDL statement, which runs again if the catalog has changed
+  /// meanwhile.
   public void lockForDdl(List<LockRequest> locks) {
     int mark = transaction.locks().owner().mark();
     transaction.locks().require(locks);
@@ -253,7 +249,7 @@ public final class TransactionSchema {
         == null;
   }
 
-  /** The objects that the running DDL statement has looked up since the last call. */
+  /// The objects that the running DDL statement has looked up since the last call.
   public Set<Long> takeRecentReads() {
     return draft().reads().takeRecent();
   }
@@ -281,7 +277,7 @@ public final class TransactionSchema {
     return held;
   }
 
-  /** Whether {@link #catalog} is the transaction's own, so that plans cannot be shared. */
+  /// Whether [#catalog] is the transaction's own, so that plans cannot be shared.
   public boolean hasOwnSchemaChanges() {
     return inDdl || isChanged();
   }
@@ -299,7 +295,7 @@ public final class TransactionSchema {
     return draft;
   }
 
-  /** Fails the transaction early if a commit that this node knows of conflicts with its DDL. */
+  /// Fails the transaction early if a commit that this node knows of conflicts with its DDL.
   public void requireNoConflict() {
     StaleCatalogException conflict = draft().conflictWith(catalogStore.latest()).orElse(null);
     if (conflict != null) {
@@ -307,12 +303,12 @@ public final class TransactionSchema {
     }
   }
 
-  /** The catalog without this transaction's DDL; null when it has changed nothing. */
+  /// The catalog without this transaction's DDL; null when it has changed nothing.
   public @Nullable CatalogSnapshot catalogBefore() {
     return isChanged() ? draft().base() : null;
   }
 
-  /** This transaction's last restart of a sequence, if there is one. */
+  /// This transaction's last restart of a sequence, if there is one.
   public SchemaWork.@Nullable Restart restartOf(long sequenceId) {
     for (int i = schemaWork.size() - 1; i >= 0; i--) {
       if (schemaWork.get(i) instanceof SchemaWork.Restart restart

@@ -20,7 +20,7 @@ public final class TransactionTokens {
   private final Reporter reporter;
   private String reported = "";
 
-  /** Writes a ParameterStatus. */
+  /// Writes a ParameterStatus.
   public interface Reporter {
     void report(String name, String value);
   }
@@ -32,9 +32,7 @@ public final class TransactionTokens {
     this.reporter = reporter;
   }
 
-  /**
-   * Brings {@code massif.transaction_token} up to date if the caller is about to read that setting.
-   */
+  /// Brings `massif.transaction_token` up to date if the caller is about to read that setting.
   public void beforeRead(String setting) {
     if (setting.equalsIgnoreCase(SettingDefinition.TRANSACTION_TOKEN)) {
       settings.fix(SettingDefinition.TRANSACTION_TOKEN, transaction.token());

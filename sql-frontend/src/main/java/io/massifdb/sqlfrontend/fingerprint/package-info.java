@@ -1,4 +1,4 @@
-/** Takes the constants out of a statement, so that similar statements share a plan. */
+/// Takes the constants out of a statement, so that similar statements share a plan.
 @NullMarked
 package io.massifdb.sqlfrontend.fingerprint;
 

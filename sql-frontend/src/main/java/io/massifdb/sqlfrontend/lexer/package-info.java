@@ -1,4 +1,4 @@
-/** Splits SQL text into tokens by PostgreSQL's rules. */
+/// Splits SQL text into tokens by PostgreSQL's rules.
 @NullMarked
 package io.massifdb.sqlfrontend.lexer;
 

@@ -305,7 +305,9 @@ final class DdlParser {
       }
       in.accept(EQ);
       options.merge(
-          key, in.accept(DEFAULT_) ? "default" : statements.optionValue(), StatementParser::requireNoConflict);
+          key,
+          in.accept(DEFAULT_) ? "default" : statements.optionValue(),
+          StatementParser::requireNoConflict);
     }
     // Ignoring TEMPLATE would give the user an empty database instead of a copy.
     if (!Set.of("default", "template0", "template1")

@@ -123,8 +123,10 @@ final class UtilityParser {
     while (!in.at(EOF)) {
       SqlToken option = in.next();
       switch (option.value) {
-        case "binary", "csv" -> options.merge("format", option.value, StatementParser::requireNoConflict);
-        case "header", "freeze" -> options.merge(option.value, "true", StatementParser::requireNoConflict);
+        case "binary", "csv" ->
+            options.merge("format", option.value, StatementParser::requireNoConflict);
+        case "header", "freeze" ->
+            options.merge(option.value, "true", StatementParser::requireNoConflict);
         case "delimiter", "delimiters", "null", "quote", "escape", "encoding" -> {
           in.accept(AS);
           String name = option.value.equals("delimiters") ? "delimiter" : option.value;

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** What is left of a job in the store. */
+/// What is left of a job in the store.
 class JobStoreTest {
   @Test
   void aFormerOwnerIsFencedAndAnEndedJobIsForgottenInSteps() {

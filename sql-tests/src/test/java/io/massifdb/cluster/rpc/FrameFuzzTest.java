@@ -22,12 +22,12 @@ import java.sql.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A damaged frame costs its connection at most. */
+/// A damaged frame costs its connection at most.
 final class FrameFuzzTest {
   private static final Frame GREETING =
       new Frame.Greeting("", 7, VersionRange.THIS_BUILD, VersionRange.THIS_BUILD.oldest());
 
-  /** Beginnings that the codecs read on from: protobuf fields, and tags with counts. */
+  /// Beginnings that the codecs read on from: protobuf fields, and tags with counts.
   private static final List<String> PAYLOADS =
       List.of(
           "\010\001\022\004\010\001\020\001\032\002\010\001",

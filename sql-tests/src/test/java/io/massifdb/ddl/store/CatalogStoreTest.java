@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The stored catalog of a running node, and a second cache that is told of no commit. */
+/// The stored catalog of a running node, and a second cache that is told of no commit.
 class CatalogStoreTest {
   private static EmbeddedCluster cluster;
   private static SqlServices services;

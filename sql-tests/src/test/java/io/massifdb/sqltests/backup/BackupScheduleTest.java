@@ -47,10 +47,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * All three nodes advance the schedules at once here, as if each believed that it leads. The tests
- * make a run due by moving its time.
- */
+/// All three nodes advance the schedules at once here, as if each believed that it leads. The tests
+/// make a run due by moving its time.
 @Timeout(40)
 class BackupScheduleTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
@@ -384,7 +382,7 @@ class BackupScheduleTest {
         "CREATE SCHEDULE %1$s FOR BACKUP TABLE t INTO 'scheduled://%1$s'".formatted(name) + rest);
   }
 
-  /** As if every run since 1970 had been missed. */
+  /// As if every run since 1970 had been missed.
   private static void makeDue(String name) {
     store.update(schedule(name).id(), (_, state) -> state.withTimes(1, state.nextFullMillis()));
   }
@@ -424,7 +422,7 @@ class BackupScheduleTest {
         .toList();
   }
 
-  /** Other tests' backups by hand have holds too, of four hours. */
+  /// Other tests' backups by hand have holds too, of four hours.
   private static List<String> holds() {
     long later = System.currentTimeMillis() + Duration.ofHours(1).toMillis();
     return services.history().holds().all().stream()

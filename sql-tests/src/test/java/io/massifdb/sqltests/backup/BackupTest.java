@@ -55,7 +55,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What backups hold, read from their files, and how their statements and jobs behave. */
+/// What backups hold, read from their files, and how their statements and jobs behave.
 @Timeout(30)
 class BackupTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
@@ -333,7 +333,7 @@ class BackupTest {
 
   private record Gate(CountDownLatch reached, CountDownLatch open) {}
 
-  /** A table of ten ranges, the last of whose files waits for the gate. */
+  /// A table of ten ranges, the last of whose files waits for the gate.
   private Gate gatedTable(String name) throws SQLException {
     run(
         admin,
@@ -405,7 +405,7 @@ class BackupTest {
     return collection.load(collection.resolve(null), Seal.NONE);
   }
 
-  /** The backup has the tables and entries that a transaction at the moment finds. */
+  /// The backup has the tables and entries that a transaction at the moment finds.
   private void assertHolds(String uri, Timestamp moment, String database) {
     BackupChain chain = chain(uri);
     NavigableMap<Key, DataEntry> newest = new TreeMap<>();

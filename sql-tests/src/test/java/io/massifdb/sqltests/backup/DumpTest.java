@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code pg_dump} and {@code psql} of PostgreSQL take a database out and put it into another. */
+/// `pg_dump` and `psql` of PostgreSQL take a database out and put it into another.
 @Tag("slow")
 class DumpTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
@@ -73,7 +73,7 @@ class DumpTest {
             "    row_of_u public.u");
   }
 
-  /** As in PostgreSQL, the first restore may flatten an AND or move a cast. */
+  /// As in PostgreSQL, the first restore may flatten an AND or move a cast.
   @Test
   void definitionsOfEveryKindAreRestored() throws Exception {
     Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
@@ -155,7 +155,7 @@ class DumpTest {
     return file;
   }
 
-  /** Without comments, and without the random word of each dump. */
+  /// Without comments, and without the random word of each dump.
   private static List<String> statements(Path file) throws IOException {
     return Files.readAllLines(file).stream()
         .filter(line -> !line.startsWith("--") && !line.contains("restrict "))

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code pg_dump -j} through a balancer, while money moves between the tables that it reads. */
+/// `pg_dump -j` through a balancer, while money moves between the tables that it reads.
 @Tag("long")
 @Tag("backup")
 @Timeout(90)
@@ -99,7 +99,7 @@ class ParallelDumpTest {
     }
   }
 
-  /** The first table pays 1 to each of the others, so any two snapshots of the tables disagree. */
+  /// The first table pays 1 to each of the others, so any two snapshots of the tables disagree.
   private Void transfer() throws SQLException {
     try (Connection bank = CLUSTER.connect(2, "massif", "bank")) {
       while (!dumped.get()) {
@@ -119,7 +119,7 @@ class ParallelDumpTest {
     }
   }
 
-  /** Gives each connection to the next node. */
+  /// Gives each connection to the next node.
   private void balance(ServerSocket balancer) {
     try {
       while (true) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every kind of object comes back whole in another cluster. */
+/// Every kind of object comes back whole in another cluster.
 @Timeout(60)
 @Tag("slow")
 class RestoreClusterTest {
@@ -30,7 +30,7 @@ class RestoreClusterTest {
 
   private static final Path FIXTURES = Path.of("../server/src/test/fixtures");
 
-  /** Beyond the fixture's: ids in keys, arrays and domains, and the state of other features. */
+  /// Beyond the fixture's: ids in keys, arrays and domains, and the state of other features.
   private static final List<String> MORE =
       List.of(
           "CREATE DOMAIN watched AS regclass CHECK (VALUE <> 'accounts'::regclass)",
@@ -118,7 +118,7 @@ class RestoreClusterTest {
     }
   }
 
-  /** Without schedules, which are not restored. */
+  /// Without schedules, which are not restored.
   private static void runScript(Connection connection, String script) throws SQLException {
     for (String statement : script.split(";\n", -1)) {
       if (!statement.contains("CREATE SCHEDULE")) {
@@ -162,7 +162,7 @@ class RestoreClusterTest {
     }
   }
 
-  /** Without comments, and without the random word of each dump. */
+  /// Without comments, and without the random word of each dump.
   private List<String> dump(Path program, TestCluster cluster, String database) throws Exception {
     Path file = folder.resolve("dump");
     String port = Integer.toString(cluster.running().sqlPort(0));

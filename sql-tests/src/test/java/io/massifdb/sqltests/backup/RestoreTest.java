@@ -63,7 +63,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** RESTORE of databases and tables on four nodes: moments, refusals, and the job. */
+/// RESTORE of databases and tables on four nodes: moments, refusals, and the job.
 @Timeout(40)
 class RestoreTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(4);
@@ -351,7 +351,7 @@ class RestoreTest {
     assertThat(rows(session, "TABLE t")).containsExactly("1", "2");
   }
 
-  /** Deriving its keys takes seconds. */
+  /// Deriving its keys takes seconds.
   @Test
   @Tag("long")
   @Tag("backup")
@@ -440,7 +440,7 @@ class RestoreTest {
     }
   }
 
-  /** Cancels one half way, and takes the name of another. Returns the prefixes of their rows. */
+  /// Cancels one half way, and takes the name of another. Returns the prefixes of their rows.
   private List<Key> abandonRestores() throws Exception {
     backUpPieces();
     List<Key> tables = new ArrayList<>();
@@ -514,7 +514,7 @@ class RestoreTest {
     assertThat(rows(session, "TABLE t")).containsExactly("2", "3");
   }
 
-  /** A table of six files, each of them a piece. Returns a summary of its rows, and drops it. */
+  /// A table of six files, each of them a piece. Returns a summary of its rows, and drops it.
   private List<String> backUpPieces() throws SQLException {
     for (int i = 0; i < 4; i++) {
       node(i).settings().override(RestoreSettings.PIECE_SIZE, 16L << 10);
@@ -534,7 +534,7 @@ class RestoreTest {
     run(session, "BACKUP DATABASE " + database + " INTO " + where + " '" + uri + "'");
   }
 
-  /** Those of the newest backup, in key order. */
+  /// Those of the newest backup, in key order.
   private List<String> dataFiles() {
     BackupCollection collection = new BackupCollection(STORAGE.open(uri));
     String chain = collection.resolve(null);

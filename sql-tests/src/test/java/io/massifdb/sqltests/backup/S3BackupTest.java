@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** BACKUP and RESTORE against a real S3 server; skipped without one. */
+/// BACKUP and RESTORE against a real S3 server; skipped without one.
 @Timeout(90)
 @Tag("slow")
 class S3BackupTest {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.geometric.PGbox;
 import org.postgresql.geometric.PGpoint;
 
-/** Ranges, bit strings, money, shapes, collations and row types in the driver and in backups. */
+/// Ranges, bit strings, money, shapes, collations and row types in the driver and in backups.
 class TypedObjectsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -38,7 +38,7 @@ class TypedObjectsTest {
     }
   }
 
-  /** A threshold of -1 asks for binary forms at once. */
+  /// A threshold of -1 asks for binary forms at once.
   @Test
   void theDriverReadsAndWritesThem() throws SQLException {
     for (int threshold : List.of(0, -1)) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Measures a feed over a large table on three nodes; {@code -Dmassif.rows} sets its size. */
+/// Measures a feed over a large table on three nodes; `-Dmassif.rows` sets its size.
 @Tag("long")
 @Tag("streams")
 @Timeout(1_200)
@@ -127,7 +127,7 @@ class ChangeFeedAtSizeTest {
     }
   }
 
-  /** A hundred point writes a second. */
+  /// A hundred point writes a second.
   private void write(Connection connection, CompletableFuture<Void> following, String what)
       throws Exception {
     lags.clear();

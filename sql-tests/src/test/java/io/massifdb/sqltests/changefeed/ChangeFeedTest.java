@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The ordered feed over the real engine and real SQL. */
+/// The ordered feed over the real engine and real SQL.
 @Timeout(60)
 class ChangeFeedTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
@@ -35,7 +35,7 @@ class ChangeFeedTest {
   private final SqlServices services = node(CLUSTER, 0).services();
   private final History history = services.history();
 
-  /** Each transaction as its counts of inserts, updates and deletes. */
+  /// Each transaction as its counts of inserts, updates and deletes.
   private final List<String> transactions = new ArrayList<>();
 
   private final List<Timestamp> commits = new ArrayList<>();
@@ -164,7 +164,7 @@ class ChangeFeedTest {
     }
   }
 
-  /** The feed asks its scope about all DDL of a window before it delivers any. */
+  /// The feed asks its scope about all DDL of a window before it delivers any.
   @Test
   void aSlotSendsALoadThatFollowsARewriteInTheSameBacklog() throws Exception {
     try (Connection c = CLUSTER.connect(0)) {

@@ -26,7 +26,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.replication.LogSequenceNumber;
 import org.postgresql.replication.PGReplicationStream;
 
-/** Replication connections and slots, through PgJDBC's replication API. */
+/// Replication connections and slots, through PgJDBC's replication API.
 @Timeout(30)
 class ChangeStreamTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
@@ -35,7 +35,7 @@ class ChangeStreamTest {
 
   private record Message(long lsn, String text) {}
 
-  /** A stream of publication {@code p} from slot {@code s}. */
+  /// A stream of publication `p` from slot `s`.
   private static final class Reader implements AutoCloseable {
     private final Connection connection;
     private final PGReplicationStream stream;
@@ -62,7 +62,7 @@ class ChangeStreamTest {
       }
     }
 
-    /** Up to the next commit, without descriptions of tables. */
+    /// Up to the next commit, without descriptions of tables.
     List<Message> transaction() throws SQLException {
       List<Message> messages = new ArrayList<>();
       while (messages.isEmpty() || !messages.getLast().text().equals("C")) {

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** What the tests of change feeds share. */
+/// What the tests of change feeds share.
 final class FeedReading {
   private FeedReading() {}
 
@@ -27,7 +27,7 @@ final class FeedReading {
     return Objects.requireNonNull(cluster.running().nodes().get(place).node());
   }
 
-  /** The primary indexes of the tables whose names begin so; a new one counts as filled. */
+  /// The primary indexes of the tables whose names begin so; a new one counts as filled.
   static FeedScope tables(History history, String prefix) {
     return new FeedScope() {
       @Override
@@ -54,7 +54,7 @@ final class FeedReading {
     };
   }
 
-  /** Hands over all events up to {@code end}. */
+  /// Hands over all events up to `end`.
   static void readUpTo(ChangeFeed feed, Timestamp end, Consumer<FeedEvent> sink)
       throws InterruptedException {
     feed.hurryTo(end);

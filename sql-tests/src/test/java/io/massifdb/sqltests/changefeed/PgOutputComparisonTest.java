@@ -24,9 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs one script here and on PostgreSQL 15, and compares the answers and the plugin's messages.
- */
+/// Runs one script here and on PostgreSQL 15, and compares the answers and the plugin's messages.
 @Timeout(60)
 @Tag("slow")
 class PgOutputComparisonTest {
@@ -90,7 +88,7 @@ class PgOutputComparisonTest {
     return lines;
   }
 
-  /** PostgreSQL repeats a table's description after any change of the catalog. */
+  /// PostgreSQL repeats a table's description after any change of the catalog.
   private static List<String> changes(Connection session, String slot, boolean binary)
       throws SQLException {
     Set<String> described = new HashSet<>();

@@ -13,7 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
-/** Prints the messages of {@code pgoutput} without what differs between servers: oids and times. */
+/// Prints the messages of `pgoutput` without what differs between servers: oids and times.
 final class PgOutputText {
   private final Map<Integer, String> tables = new HashMap<>();
 
@@ -74,7 +74,7 @@ final class PgOutputText {
     return values;
   }
 
-  /** A one-dimensional array of a user's type names that type by its oid. */
+  /// A one-dimensional array of a user's type names that type by its oid.
   private static byte[] withoutElementOid(byte[] value) {
     ByteBuffer array = ByteBuffer.wrap(value);
     if (value.length > 20 && array.getInt(0) == 1 && array.getInt(8) >= 10_000) {
@@ -93,7 +93,7 @@ final class PgOutputText {
     return new String(bytes, UTF_8);
   }
 
-  /** Consumes the slot's changes through SQL. */
+  /// Consumes the slot's changes through SQL.
   static List<String> take(Connection connection, String slot, String publication, boolean binary)
       throws SQLException {
     String sql =

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real PostgreSQL 15 subscriber ends with the publisher's rows. */
+/// A real PostgreSQL 15 subscriber ends with the publisher's rows.
 @Timeout(120)
 @Tag("slow")
 class SubscriberCasesTest {
@@ -30,7 +30,7 @@ class SubscriberCasesTest {
 
   @TempDir Path backups;
 
-  /** See {@code replication/subscribed.sql}. */
+  /// See `replication/subscribed.sql`.
   private record Case(String name, String publication, List<String> lines) {}
 
   @Test
@@ -50,7 +50,7 @@ class SubscriberCasesTest {
     }
   }
 
-  /** Copies a table with policies as the manual's role, and then adds the empty tables. */
+  /// Copies a table with policies as the manual's role, and then adds the empty tables.
   private static void subscribe(List<Case> cases, Connection publisher, Connection subscriber)
       throws Exception {
     run(subscriber, "ALTER SYSTEM SET wal_retrieve_retry_interval = 50", "SELECT pg_reload_conf()");

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.util.PSQLWarning;
 import org.postgresql.util.ServerErrorMessage;
 
-/** CASCADE says what it took along, in PostgreSQL's words. */
+/// CASCADE says what it took along, in PostgreSQL's words.
 class CascadeNoticesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
-  /** The notice with its detail; null when there was none. */
+  /// The notice with its detail; null when there was none.
   private static @Nullable String told(Connection connection, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);

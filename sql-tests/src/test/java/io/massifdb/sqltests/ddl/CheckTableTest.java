@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** CHECK TABLE and REINDEX, on damage that is written through the key-value layer. */
+/// CHECK TABLE and REINDEX, on damage that is written through the key-value layer.
 class CheckTableTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -281,7 +281,7 @@ class CheckTableTest {
     assertThat(problems("o")).isEmpty();
   }
 
-  /** Kind, object and row of each problem. */
+  /// Kind, object and row of each problem.
   private List<String> problems(String tables) throws SQLException {
     return rows(sql, "CHECK TABLE " + tables).stream()
         .map(row -> row.substring(row.indexOf('|') + 1, row.lastIndexOf('|')))
@@ -316,13 +316,13 @@ class CheckTableTest {
         .toArray();
   }
 
-  /** Writes the entry of a row to one index only. */
+  /// Writes the entry of a row to one index only.
   private static void plant(String table, String name, Object... values) {
     IndexLayout index = index(table, name);
     write(index.key(row(values)), index.value(row(values)));
   }
 
-  /** A null value deletes. */
+  /// A null value deletes.
   private static void write(Key key, byte[] value) {
     Transaction transaction = services().transactions().begin(IsolationLevel.SERIALIZABLE, false);
     transaction.beginStatement();

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which DDL of two transactions conflicts, and what a transaction sees of the DDL of others. */
+/// Which DDL of two transactions conflicts, and what a transaction sees of the DDL of others.
 class ConcurrentDdlTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -37,7 +37,7 @@ class ConcurrentDdlTest {
   private static Connection one;
   private static Connection two;
 
-  /** Stands for a {@code #} in names, so that each case has its own objects. */
+  /// Stands for a `#` in names, so that each case has its own objects.
   private int number = CASES.incrementAndGet();
 
   @BeforeAll
@@ -60,7 +60,7 @@ class ConcurrentDdlTest {
     return rows(session, query.replace("#", Integer.toString(number)));
   }
 
-  /** The SQLSTATE of the commit of {@code slow}, if {@code fast} commits while it is open. */
+  /// The SQLSTATE of the commit of `slow`, if `fast` commits while it is open.
   private String race(String setup, String slow, String fast) throws SQLException {
     number = CASES.incrementAndGet();
     sql(one, setup);
@@ -268,7 +268,7 @@ class ConcurrentDdlTest {
     assertThat(outcome(setup, second, first, true)).isEqualTo(outcome(setup, second, first, false));
   }
 
-  /** The SQLSTATE of {@code later}, which begins before or after the commit of {@code earlier}. */
+  /// The SQLSTATE of `later`, which begins before or after the commit of `earlier`.
   private String outcome(String setup, String earlier, String later, boolean overlap)
       throws Exception {
     number = CASES.incrementAndGet();
@@ -373,7 +373,7 @@ class ConcurrentDdlTest {
     }
   }
 
-  /** In blocks, which the server cannot retry behind the client's back. */
+  /// In blocks, which the server cannot retry behind the client's back.
   @Test
   void eightSessionsOnTheirOwnObjectsNeverConflict() throws Exception {
     List<Future<?>> sessions = new ArrayList<>();

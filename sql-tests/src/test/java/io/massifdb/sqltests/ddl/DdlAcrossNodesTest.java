@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Definitions while transactions of other nodes use the tables. */
+/// Definitions while transactions of other nodes use the tables.
 class DdlAcrossNodesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -106,7 +106,7 @@ class DdlAcrossNodesTest {
     }
   }
 
-  /** Seed 701271. In PostgreSQL the one who drops it waits until it is built. */
+  /// Seed 701271. In PostgreSQL the one who drops it waits until it is built.
   @Test
   void anIndexThatIsDroppedWhileItIsBuiltWasCreated() throws Exception {
     try (Connection one = CLUSTER.connect(0);

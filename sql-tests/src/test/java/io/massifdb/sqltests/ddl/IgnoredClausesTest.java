@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nothing is accepted and dropped without a word. */
+/// Nothing is accepted and dropped without a word.
 class IgnoredClausesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The entries that an online build adds are no conflict for the transactions that remove them. */
+/// The entries that an online build adds are no conflict for the transactions that remove them.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class IndexBuildBesideWritersTest {
@@ -28,7 +28,7 @@ class IndexBuildBesideWritersTest {
   private static final List<String> LEVELS =
       List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");
 
-  /** A small table is indexed by transactions, a large one by ingestion. */
+  /// A small table is indexed by transactions, a large one by ingestion.
   @ParameterizedTest
   @CsvSource({"INDEX, 1500", "UNIQUE INDEX, 1500", "INDEX, 20000", "UNIQUE INDEX, 20000"})
   void noWriterFails(String kind, int rows) throws Exception {
@@ -59,7 +59,7 @@ class IndexBuildBesideWritersTest {
     }
   }
 
-  /** Each writer has rows of its own. Returns the number of commits. */
+  /// Each writer has rows of its own. Returns the number of commits.
   private static int write(int writer, AtomicBoolean built) throws SQLException {
     int commits = 0;
     try (Connection connection = CLUSTER.connect(writer)) {

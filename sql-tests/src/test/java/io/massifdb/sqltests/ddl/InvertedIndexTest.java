@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What recorded answers cannot show of inverted indexes: plans, races, builds and restores. */
+/// What recorded answers cannot show of inverted indexes: plans, races, builds and restores.
 @Timeout(60)
 class InvertedIndexTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The key under which the rows lie goes by a cascade, or changes beside other actions. */
+/// The key under which the rows lie goes by a cascade, or changes beside other actions.
 class KeyRemovalTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
   private Connection c;

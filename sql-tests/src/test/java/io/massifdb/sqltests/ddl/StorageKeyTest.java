@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A primary key that ALTER TABLE adds becomes the key under which the rows lie. */
+/// A primary key that ALTER TABLE adds becomes the key under which the rows lie.
 class StorageKeyTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
   private Connection c;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Schema changes that compute every row: in place for a small table, ingested for a large one. */
+/// Schema changes that compute every row: in place for a small table, ingested for a large one.
 class TableRewriteTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

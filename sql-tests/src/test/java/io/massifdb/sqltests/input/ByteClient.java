@@ -15,29 +15,27 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A client that converts nothing: each character of its strings is one byte on the wire. */
+/// A client that converts nothing: each character of its strings is one byte on the wire.
 final class ByteClient implements AutoCloseable {
   static final String SYNC = message('S', "");
 
-  /** A server that is silent for so long hangs. */
+  /// A server that is silent for so long hangs.
   private static final int READ_MILLIS_MAX = 60_000;
 
   private final Socket socket;
   private final DataInputStream in;
   private final Map<String, String> settings = new HashMap<>();
 
-  /**
-   * @param values of all rows, with {@code \N} for NULL; also COPY data and notifications
-   * @param error the fields of the first error by their codes; empty without one
-   * @param status of ReadyForQuery; 0 when the connection has ended
-   */
+  /// @param values of all rows, with `\N` for NULL; also COPY data and notifications
+  /// @param error the fields of the first error by their codes; empty without one
+  /// @param status of ReadyForQuery; 0 when the connection has ended
   record Answer(
       List<String> names,
       List<String> values,
       List<String> notices,
       Map<Character, String> error,
       char status) {
-    /** The SQLSTATE; empty without an error. */
+    /// The SQLSTATE; empty without an error.
     String state() {
       return field('C');
     }
@@ -47,7 +45,7 @@ final class ByteClient implements AutoCloseable {
     }
   }
 
-  /** Connects to the loopback address and sends nothing. */
+  /// Connects to the loopback address and sends nothing.
   ByteClient(int port) throws IOException {
     socket = new Socket(InetAddress.getLoopbackAddress(), port);
     socket.setTcpNoDelay(true);
@@ -55,9 +53,7 @@ final class ByteClient implements AutoCloseable {
     in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
   }
 
-  /**
-   * @param parameters names and values of further start-up parameters
-   */
+  /// @param parameters names and values of further start-up parameters
   static ByteClient login(int port, String... parameters) throws IOException {
     ByteClient client = new ByteClient(port);
     Answer answer = client.exchange(startup(parameters));
@@ -92,7 +88,7 @@ final class ByteClient implements AutoCloseable {
     return type + int32(body.length() + 4) + body;
   }
 
-  /** Parse, Bind, Describe and Execute with parameters and results in one format. */
+  /// Parse, Bind, Describe and Execute with parameters and results in one format.
   static List<String> extended(String sql, int format, String... parameters) {
     String formats = int16(1) + int16(format);
     StringBuilder values = new StringBuilder(int16(parameters.length));
@@ -114,7 +110,7 @@ final class ByteClient implements AutoCloseable {
     return exchange(message('Q', sql + "\0"));
   }
 
-  /** For a statement that must succeed. */
+  /// For a statement that must succeed.
   List<String> values(String sql) throws IOException {
     Answer answer = query(sql);
     if (!answer.error().isEmpty()) {
@@ -127,7 +123,7 @@ final class ByteClient implements AutoCloseable {
     return exchange(String.join("", extended(sql, format, parameters)) + SYNC);
   }
 
-  /** Sends the data in messages of {@code piece} bytes. */
+  /// Sends the data in messages of `piece` bytes.
   Answer copy(String sql, String data, int piece) throws IOException {
     StringBuilder all = new StringBuilder(message('Q', sql + "\0"));
     for (int at = 0; at < data.length(); at += piece) {
@@ -145,7 +141,7 @@ final class ByteClient implements AutoCloseable {
     return read();
   }
 
-  /** Sends the bytes and Terminate, and reads until the server ends the connection. */
+  /// Sends the bytes and Terminate, and reads until the server ends the connection.
   List<Answer> sendLast(String bytes) throws IOException {
     List<Answer> answers = new ArrayList<>();
     try {
@@ -159,7 +155,7 @@ final class ByteClient implements AutoCloseable {
     return answers;
   }
 
-  /** The next notification, or the notice that comes in its place. */
+  /// The next notification, or the notice that comes in its place.
   String awaitNotification() throws IOException {
     Answer answer = emptyAnswer();
     take(in.read(), ByteBuffer.wrap(in.readNBytes(in.readInt() - 4)), answer);

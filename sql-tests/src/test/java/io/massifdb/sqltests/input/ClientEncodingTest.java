@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 final class ClientEncodingTest {
   @RegisterExtension static final Servers SERVERS = new Servers();
 
-  /** "é€" in WIN1252. */
+  /// "é€" in WIN1252.
   private static final String WORD = "\u00e9\u0080";
 
   @Test

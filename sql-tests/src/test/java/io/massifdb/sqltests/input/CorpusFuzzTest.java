@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Plays the recorded scripts, and before each statement tries mutations of it and undoes them. */
+/// Plays the recorded scripts, and before each statement tries mutations of it and undoes them.
 @EnabledIfSystemProperty(named = "massif.fuzz.corpus", matches = "true")
 final class CorpusFuzzTest {
   @RegisterExtension static final Servers SERVERS = new Servers();
 
-  /** Statements that wait for the client or end sessions by design. */
+  /// Statements that wait for the client or end sessions by design.
   private static final Pattern SKIPPED = Pattern.compile("(?i)stdin|pg_terminate|idle_");
 
   private final Fuzzer fuzzer = new Fuzzer();

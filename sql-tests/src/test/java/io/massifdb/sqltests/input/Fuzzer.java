@@ -10,11 +10,9 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * Seeded mutations of valid input, and the faults that they caused. {@code -Dmassif.fuzz.seed}
- * chooses other cases and {@code -Dmassif.fuzz.scale} multiplies their number. Each character of a
- * string stands for one byte.
- */
+/// Seeded mutations of valid input, and the faults that they caused. `-Dmassif.fuzz.seed` chooses
+/// other cases and `-Dmassif.fuzz.scale` multiplies their number. Each character of a string stands
+/// for one byte.
 public final class Fuzzer {
   private static final long SEED = Long.getLong("massif.fuzz.seed", 1);
   private static final int SCALE = Integer.getInteger("massif.fuzz.scale", 1);
@@ -45,7 +43,7 @@ public final class Fuzzer {
     return choices.get(below(choices.size()));
   }
 
-  /** Changes, cuts or repeats bytes, or overwrites them with an extreme length. */
+  /// Changes, cuts or repeats bytes, or overwrites them with an extreme length.
   public String bytes(String valid) {
     StringBuilder bytes = new StringBuilder(valid);
     do {
@@ -64,7 +62,7 @@ public final class Fuzzer {
     return bytes.toString();
   }
 
-  /** Puts extreme numbers and punctuation into the text of a value. */
+  /// Puts extreme numbers and punctuation into the text of a value.
   String text(String valid) {
     StringBuilder text = new StringBuilder(valid);
     do {
@@ -84,7 +82,7 @@ public final class Fuzzer {
     return TOKEN.matcher(sql).results().map(MatchResult::group).toList();
   }
 
-  /** Drops, repeats or swaps tokens, or puts in others. */
+  /// Drops, repeats or swaps tokens, or puts in others.
   String sql(String valid, List<String> words) {
     List<String> tokens = new ArrayList<>(tokens(valid));
     do {
@@ -107,7 +105,7 @@ public final class Fuzzer {
     return literal.replace("'", "");
   }
 
-  /** Notes an internal error, exhausted memory, a timeout and a lost connection. */
+  /// Notes an internal error, exhausted memory, a timeout and a lost connection.
   void check(String input, ByteClient.Answer answer) {
     checkError(input, answer);
     if (answer.status() == 0) {
@@ -123,7 +121,7 @@ public final class Fuzzer {
     }
   }
 
-  /** Keeps the shortest input for each kind of fault. */
+  /// Keeps the shortest input for each kind of fault.
   public void fault(String what, String input) {
     faults.merge(printable(what), printable(input), (a, b) -> a.length() <= b.length() ? a : b);
   }

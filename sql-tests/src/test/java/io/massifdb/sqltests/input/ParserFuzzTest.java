@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Whatever a client sends, it gets a result or a proper error in time, and the node lives on. */
+/// Whatever a client sends, it gets a result or a proper error in time, and the node lives on.
 final class ParserFuzzTest {
   @RegisterExtension static final Servers SERVERS = new Servers();
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** One node for the tests of a class, and a PostgreSQL if one of them asks for it. */
+/// One node for the tests of a class, and a PostgreSQL if one of them asks for it.
 final class Servers implements BeforeAllCallback, AfterAllCallback {
   private @Nullable EmbeddedCluster cluster;
   private @Nullable ThrowawayPostgres postgres;
@@ -38,7 +38,7 @@ final class Servers implements BeforeAllCallback, AfterAllCallback {
     return ByteClient.login(port(), parameters);
   }
 
-  /** Skips the test where PostgreSQL is not installed. */
+  /// Skips the test where PostgreSQL is not installed.
   ByteClient postgres() throws IOException {
     if (postgres == null) {
       postgres = ThrowawayPostgres.start().orElse(null);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Statements that would compute for hours leave an embedded node responsive. */
+/// Statements that would compute for hours leave an embedded node responsive.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BusyNodeTest {
   private static final String ENDLESS =

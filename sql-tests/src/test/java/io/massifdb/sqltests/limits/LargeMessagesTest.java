@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Statements whose requests, answers or commands would exceed a message if they were not cut. */
+/// Statements whose requests, answers or commands would exceed a message if they were not cut.
 @EnabledIfSystemProperty(named = "massif.large", matches = "true")
 class LargeMessagesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);

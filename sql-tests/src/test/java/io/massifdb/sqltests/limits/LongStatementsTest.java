@@ -18,10 +18,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Statements that wait or work for long can be stopped, and tell where the time went. */
+/// Statements that wait or work for long can be stopped, and tell where the time went.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LongStatementsTest {
-  /** Far less than any of the statements takes, and enough for a busy machine. */
+  /// Far less than any of the statements takes, and enough for a busy machine.
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
@@ -84,7 +84,7 @@ class LongStatementsTest {
     }
   }
 
-  /** One that took longer than a request may was never finished on another node. */
+  /// One that took longer than a request may was never finished on another node.
   @Test
   void aSlowFilterEndsItsPagesEarly() throws SQLException {
     try (Connection connection = CLUSTER.connect(0);
@@ -99,7 +99,7 @@ class LongStatementsTest {
     }
   }
 
-  /** Rows of a kilobyte: {@code -Dmassif.sort.rows=2100000} sorts 2 GiB. */
+  /// Rows of a kilobyte: `-Dmassif.sort.rows=2100000` sorts 2 GiB.
   @Test
   @Timeout(600)
   void aSortOfMoreThanTheQueryMayHoldGoesToDisk() throws SQLException {

@@ -26,17 +26,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * What statements cost that does not depend on the machine's speed: bytes allocated and threads put
- * to sleep, in all of three nodes and the client, which is part of both. Each test also runs the
- * longer path that it guards against, and fails if its bounds would admit that path.
- */
+/// What statements cost that does not depend on the machine's speed: bytes allocated and threads
+/// put to sleep, in all of three nodes and the client, which is part of both. Each test also runs
+/// the longer path that it guards against, and fails if its bounds would admit that path.
 @Tag("slow")
 class StatementEffortTest {
   private static final int READS = 4_000;
   private static final int WRITES = 300;
 
-  /** Most short windows miss the background work, which allocates too, so their median counts. */
+  /// Most short windows miss the background work, which allocates too, so their median counts.
   private static final int WINDOWS = 100;
 
   private record Effort(long allocatedBytes, double sleeps, double requests) {}
@@ -89,7 +87,7 @@ class StatementEffortTest {
     assertThat(effort.sleeps).isLessThan(80);
   }
 
-  /** The mean of one client at each node in turn. */
+  /// The mean of one client at each node in turn.
   private static Effort effort(String sql, int count) throws SQLException, IOException {
     long allocated = 0;
     long sleeps = 0;
@@ -135,7 +133,7 @@ class StatementEffortTest {
     }
   }
 
-  /** The batches that a node has sent to ranges. */
+  /// The batches that a node has sent to ranges.
   private static double requests(int node) throws IOException {
     URI metrics = URI.create("http://" + cluster.nodes().get(node).httpAddress() + "/metrics");
     try (InputStream page = metrics.toURL().openStream()) {
@@ -151,7 +149,7 @@ class StatementEffortTest {
     return ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getTotalThreadAllocatedBytes();
   }
 
-  /** How often a thread of this process has given up its processor to wait, in all. */
+  /// How often a thread of this process has given up its processor to wait, in all.
   private static long sleeps() throws IOException {
     long sum = 0;
     try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/self/task"))) {

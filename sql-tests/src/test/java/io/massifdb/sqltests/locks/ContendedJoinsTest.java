@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Statements that lock above joins neither fail nor lose an update at READ COMMITTED. */
+/// Statements that lock above joins neither fail nor lose an update at READ COMMITTED.
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ContendedJoinsTest {
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
@@ -25,7 +25,7 @@ class ContendedJoinsTest {
   private static final int CLIENTS = 4;
   private static final int ROUNDS = 8;
 
-  /** Each adds one to the counter. */
+  /// Each adds one to the counter.
   private static final List<String> INCREMENTS =
       List.of(
           "UPDATE counter SET n = n + amount FROM step WHERE step.kind = counter.kind",

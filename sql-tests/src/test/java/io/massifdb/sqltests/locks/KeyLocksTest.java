@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The four modes of row locks conflict as in PostgreSQL, and foreign keys take the weakest. */
+/// The four modes of row locks conflict as in PostgreSQL, and foreign keys take the weakest.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class KeyLocksTest {
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
@@ -47,7 +47,7 @@ class KeyLocksTest {
     }
   }
 
-  /** One digit for each mode that is asked for: 1 where the row is to be had. */
+  /// One digit for each mode that is asked for: 1 where the row is to be had.
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** At READ COMMITTED, a transaction over very many rows and writers of single rows all succeed. */
+/// At READ COMMITTED, a transaction over very many rows and writers of single rows all succeed.
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
 class ManyRowLocksTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
-  /** More than a gateway lists one by one. */
+  /// More than a gateway lists one by one.
   private static final int ROWS = 120_000;
 
   @BeforeAll

@@ -32,18 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.postgresql.PGConnection;
 
-/**
- * Two transactions at READ COMMITTED wait, fail and end as they do on PostgreSQL, except that it
- * waits where a commit here checks again.
- */
+/// Two transactions at READ COMMITTED wait, fail and end as they do on PostgreSQL, except that it
+/// waits where a commit here checks again.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReadCommittedTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
-  /**
-   * Scenarios are paragraphs of steps: `session statement [=> outcome]`. The outcome `waits` is
-   * followed by a step `session ... [=> outcome]`. Session S is outside of a transaction.
-   */
+  /// Scenarios are paragraphs of steps: `session statement [=> outcome]`. The outcome `waits` is
+  /// followed by a step `session ... [=> outcome]`. Session S is outside of a transaction.
   static Stream<Named<List<String>>> scenarios() throws IOException {
     return Stream.of(
             scenariosOf("read-committed.txt"),
@@ -140,7 +136,7 @@ class ReadCommittedTest {
     return id;
   }
 
-  /** The first column of the rows, or the SQLSTATE. */
+  /// The first column of the rows, or the SQLSTATE.
   private static String outcome(Connection connection, String sql) throws IOException {
     try (Statement statement = connection.createStatement()) {
       if (sql.startsWith("COPY")) {

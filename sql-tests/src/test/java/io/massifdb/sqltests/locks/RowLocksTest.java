@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A statement locks the rows that PostgreSQL would lock: no fewer, and no others. */
+/// A statement locks the rows that PostgreSQL would lock: no fewer, and no others.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RowLocksTest {
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
@@ -42,7 +42,7 @@ class RowLocksTest {
     }
   }
 
-  /** A scan of the whole table would be cheapest, and would make the two transactions conflict. */
+  /// A scan of the whole table would be cheapest, and would make the two transactions conflict.
   @Test
   void writersOfDifferentRowsOfASmallTableBothCommit() throws SQLException {
     try (Connection first = CLUSTER.connect(0);
@@ -228,7 +228,7 @@ class RowLocksTest {
     }
   }
 
-  /** The row is read before it is locked there. */
+  /// The row is read before it is locked there.
   @ParameterizedTest
   @ValueSource(strings = {"serializable", "repeatable read", "read committed"})
   void noUpdateThroughAJoinIsLost(String isolation) throws Exception {

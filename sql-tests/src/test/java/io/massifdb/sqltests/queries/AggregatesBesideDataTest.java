@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Aggregation in two phases over ranges on several nodes, beside what one phase answers. */
+/// Aggregation in two phases over ranges on several nodes, beside what one phase answers.
 class AggregatesBesideDataTest {
   private static final List<String> QUERIES =
       List.of(

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Sub-queries that are no joins read for many outer rows at once, and mean what they meant. */
+/// Sub-queries that are no joins read for many outer rows at once, and mean what they meant.
 class BatchedSubQueriesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -27,7 +27,7 @@ class BatchedSubQueriesTest {
 
   private static Connection sql;
 
-  /** Owner i has the items 1 to 3, with the values 10 i + 1 to 10 i + 3. */
+  /// Owner i has the items 1 to 3, with the values 10 i + 1 to 10 i + 3.
   @BeforeAll
   static void load() throws SQLException {
     sql = CLUSTER.connect(0);
@@ -79,7 +79,7 @@ class BatchedSubQueriesTest {
     assertThat(requests(query)).isBetween(2L, 30L);
   }
 
-  /** As long as it finds no rows, as in a trial, it goes on. */
+  /// As long as it finds no rows, as in a trial, it goes on.
   @Test
   void aRecursionThatEndsByWhatItReads() throws SQLException {
     String query =

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/**
- * Nested queries over tables t, u and v of two integers a and b. With one type and few values, a
- * column that is taken for another or a lost NULL changes the answer.
- */
+/// Nested queries over tables t, u and v of two integers a and b. With one type and few values, a
+/// column that is taken for another or a lost NULL changes the answer.
 final class CorrelatedQueries {
   private final SplittableRandom random;
   private int aliases;
@@ -51,7 +49,7 @@ final class CorrelatedQueries {
         };
   }
 
-  /** Adds its alias to {@code own}. */
+  /// Adds its alias to `own`.
   private String item(List<String> own, List<String> outer, int depth) {
     String rows =
         depth > 0 && random.nextInt(3) == 0

@@ -11,10 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Sub-queries as joins answer what they answer row by row. More: {@code
- * -Dmassif.correlated.queries=50000}.
- */
+/// Sub-queries as joins answer what they answer row by row. More:
+/// `-Dmassif.correlated.queries=50000`.
 class DecorrelationTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
-/**
- * The order of side effects where recorded scripts do not reach: COPY, batches and large inputs.
- */
+/// The order of side effects where recorded scripts do not reach: COPY, batches and large inputs.
 class EvaluationOrderTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -42,7 +40,7 @@ class EvaluationOrderTest {
     connection.close();
   }
 
-  /** The table is new, so without the function its rows would be ingested. */
+  /// The table is new, so without the function its rows would be ingested.
   @Test
   void aDefaultOfCopySeesEarlierLines() throws SQLException, IOException {
     run(connection, "BEGIN", "CREATE TABLE t (k int, n int DEFAULT size())");
@@ -103,7 +101,7 @@ class EvaluationOrderTest {
         .containsExactly("25005000");
   }
 
-  /** A batch draws all its numbers before the first row fails; a single row draws one. */
+  /// A batch draws all its numbers before the first row fails; a single row draws one.
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -125,7 +123,7 @@ class EvaluationOrderTest {
     assertThat(rows(connection, "SELECT currval('t_id_seq')")).containsExactly("50");
   }
 
-  /** Only a batch draws the numbers of all rows before it computes the next column. */
+  /// Only a batch draws the numbers of all rows before it computes the next column.
   @Test
   void separateSequencesAreDrawnInBatches() throws SQLException {
     run(

@@ -23,9 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Joins, sorts and aggregations on the nodes of the ranges, beside what the gateway alone answers.
- */
+/// Joins, sorts and aggregations on the nodes of the ranges, beside what the gateway alone answers.
 class FlowsTest {
   private static final String SORTED = "SELECT id, s FROM facts ORDER BY s";
 
@@ -243,7 +241,7 @@ class FlowsTest {
     return connection;
   }
 
-  /** One of two gateways does not lead all ranges, and so has somebody to shuffle with. */
+  /// One of two gateways does not lead all ranges, and so has somebody to shuffle with.
   private static String shuffled(String query, String... settings) throws SQLException {
     String plan = "";
     for (int node = 0; node < 2 && !IN_PARTITIONS.matcher(plan).find(); node++) {

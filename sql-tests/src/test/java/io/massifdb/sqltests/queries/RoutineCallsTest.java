@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.copy.CopyManager;
 
-/** What recorded scripts cannot show of routines: drivers, conflicts, and limits. */
+/// What recorded scripts cannot show of routines: drivers, conflicts, and limits.
 @Timeout(120)
 class RoutineCallsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
@@ -139,7 +139,7 @@ class RoutineCallsTest {
     }
   }
 
-  /** Half of the clients go each way, so there are deadlocks as well as stale reads. */
+  /// Half of the clients go each way, so there are deadlocks as well as stale reads.
   @ParameterizedTest
   @ValueSource(strings = {"serializable", "repeatable read"})
   void theServerRetriesATransactionInOneCall(String isolation) throws Exception {

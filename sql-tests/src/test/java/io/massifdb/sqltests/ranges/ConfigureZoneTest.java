@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** CONFIGURE ZONE and its views, on four nodes: eu has the zones a, b and c, and us has d. */
+/// CONFIGURE ZONE and its views, on four nodes: eu has the zones a, b and c, and us has d.
 @Timeout(60)
 class ConfigureZoneTest {
   private static final String URL =

@@ -24,10 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * The whole way of a statement, over real sockets, Raft, log files and RocksDB, on three nodes of
- * one process.
- */
+/// The whole way of a statement, over real sockets, Raft, log files and RocksDB, on three nodes of
+/// one process.
 class EmbeddedClusterTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -96,14 +94,14 @@ class EmbeddedClusterTest {
     }
   }
 
-  /** After five executions PgJDBC keeps a statement at the server. */
+  /// After five executions PgJDBC keeps a statement at the server.
   private static void executeOften(PreparedStatement statement) throws SQLException {
     for (int i = 0; i < 7; i++) {
       statement.executeQuery().close();
     }
   }
 
-  /** PgJDBC prepares the statement anew when it is told so, outside of a transaction. */
+  /// PgJDBC prepares the statement anew when it is told so, outside of a transaction.
   @Test
   void aPreparedStatementSeesColumnsThatWereAdded() throws SQLException {
     try (Connection one = CLUSTER.connect(0);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** SHOW RANGES and the view of hot ranges. */
+/// SHOW RANGES and the view of hot ranges.
 @Timeout(60)
 class ShowRangesTest {
   private static Connection sql;

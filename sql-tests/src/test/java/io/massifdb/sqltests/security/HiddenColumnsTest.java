@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a view leaves out stays unseen, where PostgreSQL would take the statement and we do not. */
+/// What a view leaves out stays unseen, where PostgreSQL would take the statement and we do not.
 class HiddenColumnsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 
-/** Errors and system views show no values that the role may not read. */
+/// Errors and system views show no values that the role may not read.
 class HiddenValuesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -22,7 +22,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Privileges of several users whose sessions share plans, on several nodes. */
+/// Privileges of several users whose sessions share plans, on several nodes.
 class PrivilegesAcrossSessionsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

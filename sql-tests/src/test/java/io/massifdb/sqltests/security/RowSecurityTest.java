@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-/** The ways to a hidden row that one recorded session cannot try. */
+/// The ways to a hidden row that one recorded session cannot try.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RowSecurityTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);

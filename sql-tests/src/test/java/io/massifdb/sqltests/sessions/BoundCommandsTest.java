@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
-/** Commands as drivers send them: with parameters, and with values in binary form. */
+/// Commands as drivers send them: with parameters, and with values in binary form.
 class BoundCommandsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
-  /** What PostgreSQL 15 sends for the rows (1, 'é'), (NULL, ''). */
+  /// What PostgreSQL 15 sends for the rows (1, 'é'), (NULL, '').
   private static final byte[] ROWS =
       HexFormat.of()
           .parseHex(

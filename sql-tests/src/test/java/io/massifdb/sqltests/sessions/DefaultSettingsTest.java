@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What sessions begin with, and databases that go while somebody uses them. */
+/// What sessions begin with, and databases that go while somebody uses them.
 class DefaultSettingsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -21,7 +21,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.largeobject.LargeObject;
 import org.postgresql.largeobject.LargeObjectManager;
 
-/** BLOBs as JDBC has them: large objects, which the driver reaches by calls outside of queries. */
+/// BLOBs as JDBC has them: large objects, which the driver reaches by calls outside of queries.
 class LargeObjectsTest {
   private static @Nullable EmbeddedCluster cluster;
 

@@ -19,12 +19,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
-/** LISTEN and NOTIFY between sessions of different nodes. */
+/// LISTEN and NOTIFY between sessions of different nodes.
 class NotificationsTest {
   private static final int PATIENCE_MILLIS = 20_000;
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
-  /** Runs a block as clients do: again when it could not be serialized or met a deadlock. */
+  /// Runs a block as clients do: again when it could not be serialized or met a deadlock.
   private static void commit(Connection connection, String... statements) throws SQLException {
     while (true) {
       run(connection, "BEGIN");
@@ -41,7 +41,7 @@ class NotificationsTest {
     }
   }
 
-  /** Waits for this many, without asking the server anything. */
+  /// Waits for this many, without asking the server anything.
   private static List<String> heard(Connection connection, int count) throws SQLException {
     List<String> texts = new ArrayList<>();
     while (texts.size() < count) {
@@ -135,7 +135,7 @@ class NotificationsTest {
     }
   }
 
-  /** Counts up and tells the new number in the same transaction. */
+  /// Counts up and tells the new number in the same transaction.
   private static @Nullable Void count(int node, int times) throws SQLException {
     try (Connection connection = CLUSTER.connect(node)) {
       for (int i = 0; i < times; i++) {

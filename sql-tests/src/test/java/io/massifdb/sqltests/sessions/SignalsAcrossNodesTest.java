@@ -14,7 +14,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** pg_stat_activity, pg_cancel_backend and pg_terminate_backend for sessions of another node. */
+/// pg_stat_activity, pg_cancel_backend and pg_terminate_backend for sessions of another node.
 class SignalsAcrossNodesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

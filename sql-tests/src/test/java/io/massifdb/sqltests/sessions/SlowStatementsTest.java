@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code log_min_duration_statement}, under a binding of SLF4J that escapes nothing. */
+/// `log_min_duration_statement`, under a binding of SLF4J that escapes nothing.
 class SlowStatementsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

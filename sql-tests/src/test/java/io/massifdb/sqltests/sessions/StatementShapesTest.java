@@ -23,15 +23,13 @@ import org.junit.jupiter.api.Test;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
-/**
- * Statements by the plan of their shape must answer as if each had been planned by itself: the same
- * statements run on two connections, over tables of their own. One of them plans every text and
- * runs it in a block, so that it also writes without write programs.
- */
+/// Statements by the plan of their shape must answer as if each had been planned by itself: the
+/// same statements run on two connections, over tables of their own. One of them plans every text
+/// and runs it in a block, so that it also writes without write programs.
 class StatementShapesTest {
   private static @Nullable EmbeddedCluster cluster;
 
-  /** Each {@code #} stands for one of the values of the round. */
+  /// Each `#` stands for one of the values of the round.
   private static final List<String> STATEMENTS =
       List.of(
           "SELECT * FROM item WHERE id = #",
@@ -229,7 +227,7 @@ class StatementShapesTest {
     return sql.toString();
   }
 
-  /** Everything that a client sees of the statement. */
+  /// Everything that a client sees of the statement.
   private static String outcome(Connection connection, String sql) throws SQLException {
     StringBuilder seen = new StringBuilder();
     boolean done = false;

@@ -17,11 +17,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * Statements that are their whole transaction and change one row by its key (which are done beside
- * the data when they can) keep everything that hangs on the row: partial indexes, indexes of
- * expressions, generated columns, foreign keys. What an index says is compared with the table.
- */
+/// Statements that are their whole transaction and change one row by its key (which are done beside
+/// the data when they can) keep everything that hangs on the row: partial indexes, indexes of
+/// expressions, generated columns, foreign keys. What an index says is compared with the table.
 class WrittenTablesTest {
   private static @Nullable EmbeddedCluster cluster;
 

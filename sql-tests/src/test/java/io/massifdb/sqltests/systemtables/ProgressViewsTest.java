@@ -16,14 +16,14 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The {@code pg_stat_progress_} views show the statements of another node. */
+/// The `pg_stat_progress_` views show the statements of another node.
 class ProgressViewsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 
   private static final String COPIES = "SELECT * FROM pg_stat_progress_copy";
   private static final String BUILDS = "SELECT * FROM pg_stat_progress_create_index";
 
-  /** A session whose statement stands still where the test wants it. */
+  /// A session whose statement stands still where the test wants it.
   private record Reporter(int processId, long databaseId, StatementProgress progress)
       implements Backend {
     @Override

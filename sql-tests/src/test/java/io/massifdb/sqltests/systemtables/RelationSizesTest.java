@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The size functions count uncompressed bytes, on whichever node the ranges are. */
+/// The size functions count uncompressed bytes, on whichever node the ranges are.
 class RelationSizesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

@@ -23,14 +23,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/** The statistics views add up what was done through different nodes. */
+/// The statistics views add up what was done through different nodes.
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StatisticsViewsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
   private static Connection one;
 
-  /** Speaks the simple protocol. */
+  /// Speaks the simple protocol.
   private static Connection two;
 
   @BeforeAll

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Reads of system tables by key, and rows that sessions share, give what a fresh scan gives. */
+/// Reads of system tables by key, and rows that sessions share, give what a fresh scan gives.
 class SystemKeysTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -97,7 +97,7 @@ class SystemKeysTest {
         requireNonNull(CLUSTER.running().nodes().getFirst().node()).services().catalog().latest();
   }
 
-  /** For a snapshot of which nothing has been built. */
+  /// For a snapshot of which nothing has been built.
   private static SystemContext freshContext() {
     return new SystemContext(
         catalog.withVersion(catalog.version()),
@@ -148,7 +148,7 @@ class SystemKeysTest {
     assertThat(table.rows(freshContext()).getLast()).isEqualTo(first).isNotSameAs(first);
   }
 
-  /** The second query hides the condition from the planner. */
+  /// The second query hides the condition from the planner.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

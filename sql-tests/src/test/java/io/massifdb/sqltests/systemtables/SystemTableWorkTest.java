@@ -19,10 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * A question about one object takes the same work in a small schema and in a large one, even right
- * after DDL. The measure is allocated bytes, which also count what a catalog function enumerates.
- */
+/// A question about one object takes the same work in a small schema and in a large one, even right
+/// after DDL. The measure is allocated bytes, which also count what a catalog function enumerates.
 class SystemTableWorkTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -30,7 +28,7 @@ class SystemTableWorkTest {
   private static final int MANY = 400;
   private static final int ROUNDS = 5;
 
-  /** No key leads to these rows. */
+  /// No key leads to these rows.
   private static final String SCAN = "SELECT count(*) FROM pg_index WHERE indisprimary";
 
   private static final Map<String, Long> SMALL = new LinkedHashMap<>();
@@ -114,7 +112,7 @@ class SystemTableWorkTest {
     run(connection, "COMMIT");
   }
 
-  /** The least of several rounds counts, because background work allocates too. */
+  /// The least of several rounds counts, because background work allocates too.
   private static void measureAll(Connection connection, Map<String, Long> bytes)
       throws SQLException {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** AS OF SYSTEM TIME through the protocol, and its reads on followers. */
+/// AS OF SYSTEM TIME through the protocol, and its reads on followers.
 class AsOfSystemTimeTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -43,7 +43,7 @@ class AsOfSystemTimeTest {
             SQLException.class, e -> assertThat(e.getSQLState()).as(sql).isEqualTo(state));
   }
 
-  /** A moment after everything before and before everything after. */
+  /// A moment after everything before and before everything after.
   private static String moment(Connection connection) throws SQLException, InterruptedException {
     Thread.sleep(20);
     String now = ask(connection, "SELECT clock_timestamp()").replace(";", "");

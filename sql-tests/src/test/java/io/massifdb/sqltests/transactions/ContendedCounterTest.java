@@ -20,10 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * One row that everybody increments, in autocommit: nobody sees an error at any isolation level, no
- * increment is lost, and more clients do not make it slower.
- */
+/// One row that everybody increments, in autocommit: nobody sees an error at any isolation level,
+/// no increment is lost, and more clients do not make it slower.
 class ContendedCounterTest {
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
@@ -44,7 +42,7 @@ class ContendedCounterTest {
     }
   }
 
-  /** Increments per second. */
+  /// Increments per second.
   private static double increment(int clients, int each, String isolation) throws Exception {
     int before = count();
     List<Connection> connections = new ArrayList<>();
@@ -83,7 +81,7 @@ class ContendedCounterTest {
     increment(32, 6, isolation);
   }
 
-  /** A measurement: on a machine with other work it says little, so it is asked for by name. */
+  /// A measurement: on a machine with other work it says little, so it is asked for by name.
   @Test
   @EnabledIfSystemProperty(
       named = "massif.contention",

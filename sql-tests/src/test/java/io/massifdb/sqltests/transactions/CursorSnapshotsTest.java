@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cursors and portals show the rows of the moment at which they were opened. */
+/// Cursors and portals show the rows of the moment at which they were opened.
 class CursorSnapshotsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

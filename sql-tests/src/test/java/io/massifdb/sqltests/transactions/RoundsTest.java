@@ -21,16 +21,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What is sent in one go is run again as a whole, and once in effect, in whatever form it comes.
- */
+/// What is sent in one go is run again as a whole, and once in effect, in whatever form it comes.
 class RoundsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
   private static final int CLIENTS = 6;
   private static final int EACH = 8;
   private static final int ALL = CLIENTS * EACH;
 
-  /** Any two of them conflict, which shows at the commit. */
+  /// Any two of them conflict, which shows at the commit.
   private static final String NEXT = "INSERT INTO numbers SELECT count(*) FROM numbers";
 
   private interface Work {

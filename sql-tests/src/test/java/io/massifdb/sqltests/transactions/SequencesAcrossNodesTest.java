@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
-/** Sessions of different nodes see one sequence, as sessions of one PostgreSQL server do. */
+/// Sessions of different nodes see one sequence, as sessions of one PostgreSQL server do.
 class SequencesAcrossNodesTest {
   @RegisterExtension static final TestCluster CLUSTER = TestCluster.shared();
 
@@ -41,7 +41,7 @@ class SequencesAcrossNodesTest {
     two.close();
   }
 
-  /** Takes values from the two nodes in turn. */
+  /// Takes values from the two nodes in turn.
   private List<String> alternate(String sequence, int count) throws SQLException {
     List<String> values = new ArrayList<>();
     for (int i = 0; i < count; i++) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** {@code pg_export_snapshot()} on one node and SET TRANSACTION SNAPSHOT on another. */
+/// `pg_export_snapshot()` on one node and SET TRANSACTION SNAPSHOT on another.
 @Timeout(30)
 class SharedSnapshotTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
@@ -191,7 +191,7 @@ class SharedSnapshotTest {
     return "SET TRANSACTION SNAPSHOT '" + snapshot + "'";
   }
 
-  /** Also ends the failed transaction. */
+  /// Also ends the failed transaction.
   private static void assertRefused(Connection connection, String sql, String state)
       throws SQLException {
     assertThatThrownBy(() -> run(connection, sql), "%s", sql)

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 
-/** What a client meets at the edges of transactions: timeouts, modes, tokens, size. */
+/// What a client meets at the edges of transactions: timeouts, modes, tokens, size.
 class TransactionEdgesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 

@@ -17,11 +17,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/** Loads and index builds that are large enough to be ingested. */
+/// Loads and index builds that are large enough to be ingested.
 class BulkLoadTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 
-  /** 10,000 rows in no order. */
+  /// 10,000 rows in no order.
   private static final String ROWS =
       "SELECT g * 7919 % 10007, md5(g::text) FROM generate_series(1, 10000) g";
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
-/** COPY into a committed, empty table is ingested only where no other session can tell. */
+/// COPY into a committed, empty table is ingested only where no other session can tell.
 class EmptyTableLoadTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
   private static final int ROWS = 5000;
@@ -75,7 +75,7 @@ class EmptyTableLoadTest {
         .id();
   }
 
-  /** Returns when the COPY has chosen its way. */
+  /// Returns when the COPY has chosen its way.
   private CopyIn begin() throws Exception {
     CopyIn copy =
         loader.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY t (id, v) FROM STDIN");

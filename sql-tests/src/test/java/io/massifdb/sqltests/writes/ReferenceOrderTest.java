@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** One part of a statement references a key that another part removes. */
+/// One part of a statement references a key that another part removes.
 class ReferenceOrderTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

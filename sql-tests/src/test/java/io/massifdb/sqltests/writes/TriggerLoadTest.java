@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 
-/** Triggers on the ways of writing that recorded scripts do not reach. */
+/// Triggers on the ways of writing that recorded scripts do not reach.
 class TriggerLoadTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
@@ -51,7 +51,7 @@ class TriggerLoadTest {
     }
   }
 
-  /** The table is new, so without triggers its rows would be ingested. */
+  /// The table is new, so without triggers its rows would be ingested.
   @Test
   void copyIsOneStatementWhateverItsBatches() throws SQLException, IOException {
     try (Connection connection = CLUSTER.connect(0)) {

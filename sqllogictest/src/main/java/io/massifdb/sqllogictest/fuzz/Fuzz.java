@@ -45,28 +45,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/**
- * The command {@code fuzz}: generated statements on MassifDB and on PostgreSQL, compared.
- *
- * <p>A seed makes a row of batches, a batch a schema and cases on it; batch N of a seed is the same
- * whatever ran before. A difference that nothing allows is made small and printed as a script that
- * both psql and the shell take; of one kind only the first in a batch is. What is allowed, and why,
- * is said by {@link Comparison} and {@link KnownDifferences}.
- *
- * <p>Without a PostgreSQL the answers of MassifDB are compared with each other ({@link
- * SelfComparison}).
- *
- * <p>With {@code --dml} the cases change rows and build on each other ({@link DmlComparison}).
- *
- * <p>With {@code --schemas} each case has a schema that crosses features ({@link CrossCampaign}).
- *
- * <p>With {@code --interleavings} several connections take turns ({@link InterleavingCampaign}).
- *
- * <p>With {@code --orm} or {@code --query-file} the rows read are compared too ({@link
- * OrmCampaign}).
- *
- * <p>Exit code 0: no difference; 1: some; 2: bad usage; 3: no difference, but too many rows read.
- */
+/// The command `fuzz`: generated statements on MassifDB and on PostgreSQL, compared.
+///
+/// A seed makes a row of batches, a batch a schema and cases on it; batch N of a seed is the same
+/// whatever ran before. A difference that nothing allows is made small and printed as a script that
+/// both psql and the shell take; of one kind only the first in a batch is. What is allowed, and
+/// why, is said by [Comparison] and [KnownDifferences].
+///
+/// Without a PostgreSQL the answers of MassifDB are compared with each other ([SelfComparison]).
+///
+/// With `--dml` the cases change rows and build on each other ([DmlComparison]).
+///
+/// With `--schemas` each case has a schema that crosses features ([CrossCampaign]).
+///
+/// With `--interleavings` several connections take turns ([InterleavingCampaign]).
+///
+/// With `--orm` or `--query-file` the rows read are compared too ([OrmCampaign]).
+///
+/// Exit code 0: no difference; 1: some; 2: bad usage; 3: no difference, but too many rows read.
 @Command(
     name = "fuzz",
     mixinStandardHelpOptions = true,
@@ -89,7 +85,7 @@ import picocli.CommandLine.Option;
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
 
-  /** Of the cases of a run without {@code --forms}, each so many-th is of a form. */
+  /// Of the cases of a run without `--forms`, each so many-th is of a form.
   private static final int CASES_PER_FORM = 5;
 
   @Option(names = "--url", required = true, paramLabel = "JDBC-URL", description = "MassifDB.")
@@ -183,7 +179,7 @@ public final class Fuzz implements Callable<Integer> {
   private final Map<String, Integer> different = new TreeMap<>();
   private int run;
 
-  /** picocli needs an instance to describe the options of a mixin. */
+  /// picocli needs an instance to describe the options of a mixin.
   Fuzz() {
     this(System.out);
   }
@@ -192,12 +188,12 @@ public final class Fuzz implements Callable<Integer> {
     this.out = out;
   }
 
-  /** Runs the command and ends the process with its exit code. */
+  /// Runs the command and ends the process with its exit code.
   public static void main(String... arguments) {
     System.exit(run(new PrintStream(System.out, true, StandardCharsets.UTF_8), arguments));
   }
 
-  /** Runs the command and returns its exit code. */
+  /// Runs the command and returns its exit code.
   public static int run(PrintStream out, String... arguments) {
     CommandLine line = new CommandLine(new Fuzz(out));
     line.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));

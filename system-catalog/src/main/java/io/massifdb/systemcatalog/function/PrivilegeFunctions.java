@@ -178,13 +178,15 @@ final class PrivilegeFunctions {
     };
   }
 
-  private static boolean may(Rights rights, RequestedPrivilege asked, Owner owner, List<Privilege> held) {
+  private static boolean may(
+      Rights rights, RequestedPrivilege asked, Owner owner, List<Privilege> held) {
     return asked.option()
         ? rights.mayGrant(asked.name(), 0, owner, held)
         : rights.may(asked.name(), owner, held);
   }
 
-  private boolean mayOnRelation(boolean anyColumn, Rights rights, long oid, RequestedPrivilege asked) {
+  private boolean mayOnRelation(
+      boolean anyColumn, Rights rights, long oid, RequestedPrivilege asked) {
     return switch (database.catalog().relation(oid).map(rights::governing).orElse(null)) {
       case TableDescriptor table ->
           asked.option()

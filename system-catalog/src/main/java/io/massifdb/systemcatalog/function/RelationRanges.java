@@ -46,7 +46,8 @@ final class RelationRanges {
     TableDescriptor table = database.table(oid).filter(it -> !it.isView()).orElse(null);
     if (table != null) {
       requireSelect(rights, table);
-      return rows(database, span -> KeyNames.holds(span, table), key -> names.formatBoundary(table, key));
+      return rows(
+          database, span -> KeyNames.holds(span, table), key -> names.formatBoundary(table, key));
     }
     TableIndex found = database.index(oid).orElseThrow(() -> notStored(oid, database));
     requireSelect(rights, found.table());

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction that is being recorded; confined to its client's thread. */
+/// A transaction that is being recorded; confined to its client's thread.
 public final class Attempt {
   private final int process;
   private final long begin;
@@ -17,7 +17,7 @@ public final class Attempt {
     this.begin = begin;
   }
 
-  /** To be called before the statement is sent: it may take effect without an answer. */
+  /// To be called before the statement is sent: it may take effect without an answer.
   public void append(long key, long value) {
     operations.add(new Operation.Append(key, value));
   }
@@ -26,7 +26,7 @@ public final class Attempt {
     operations.add(new Operation.ReadList(key, values.clone()));
   }
 
-  /** To be called before the statement is sent. */
+  /// To be called before the statement is sent.
   public void write(long key, long value) {
     operations.add(new Operation.Write(key, value));
   }
@@ -35,17 +35,17 @@ public final class Attempt {
     operations.add(new Operation.ReadRegister(key, value));
   }
 
-  /** The commit was acknowledged. */
+  /// The commit was acknowledged.
   public void committed(long time) {
     end(time, Fate.COMMITTED);
   }
 
-  /** It certainly has no effect. */
+  /// It certainly has no effect.
   public void aborted(long time) {
     end(time, Fate.ABORTED);
   }
 
-  /** Whether it took effect is not known; the same holds for an attempt that is never ended. */
+  /// Whether it took effect is not known; the same holds for an attempt that is never ended.
   public void unknown(long time) {
     end(time, Fate.UNKNOWN);
   }

@@ -9,11 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Looks for cycles, from the kinds that fewer models allow to those that more do, first without and
- * then with the orders of time. In each component a cycle of a kind is looked for only while none
- * that is at least as bad was found in it.
- */
+/// Looks for cycles, from the kinds that fewer models allow to those that more do, first without
+/// and then with the orders of time. In each component a cycle of a kind is looked for only while
+/// none that is at least as bad was found in it.
 final class CycleSearch {
   private static final int WW = Dependency.WRITE.mask();
   private static final int WR = Dependency.READ.mask();
@@ -28,7 +26,7 @@ final class CycleSearch {
   private long stepsAllowed = MOST_STEPS;
   private boolean complete = true;
 
-  /** A kind of cycle: an edge that it must have, what its other edges may be. */
+  /// A kind of cycle: an edge that it must have, what its other edges may be.
   private record Search(Kind kind, int first, int others, boolean spaced) {}
 
   private static final List<Search> SEARCHES =
@@ -45,7 +43,7 @@ final class CycleSearch {
     this.shortest = new ShortestCycle(graph);
   }
 
-  /** Adds all kinds of cycles to the findings; false when it gave up before all was searched. */
+  /// Adds all kinds of cycles to the findings; false when it gave up before all was searched.
   boolean run() {
     if (new StrongComponents(graph, WW | WR | RW | Dependency.ORDERS).cyclic().isEmpty()) {
       return true;

@@ -2,10 +2,8 @@ package io.massifdb.testkit.history;
 
 import java.util.Arrays;
 
-/**
- * The transactions of a history and their dependencies: collected first, then {@link #seal sealed}
- * into arrays in which the edges of a node lie side by side.
- */
+/// The transactions of a history and their dependencies: collected first, then [sealed][#seal] into
+/// arrays in which the edges of a node lie side by side.
 final class DependencyGraph {
   private static final Dependency[] KINDS = Dependency.values();
 
@@ -23,7 +21,7 @@ final class DependencyGraph {
     this.nodes = nodes;
   }
 
-  /** Adds an edge; one from a node to itself says nothing and is left out. */
+  /// Adds an edge; one from a node to itself says nothing and is left out.
   void add(int source, int target, Dependency kind, long key) {
     if (source == target) {
       return;
@@ -62,7 +60,7 @@ final class DependencyGraph {
     return nodes;
   }
 
-  /** The first edge of a node; its edges end where those of the next node begin. */
+  /// The first edge of a node; its edges end where those of the next node begin.
   int firstEdge(int node) {
     return first[node];
   }

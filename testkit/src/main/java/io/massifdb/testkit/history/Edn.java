@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/**
- * A history in Jepsen's form, one operation a line, for Elle and its tools. Registers and lists are
- * different workloads there: a history with both is to be split by its caller.
- */
+/// A history in Jepsen's form, one operation a line, for Elle and its tools. Registers and lists
+/// are different workloads there: a history with both is to be split by its caller.
 public final class Edn {
   private record Line(long time, int kind, RecordedTransaction transaction) {}
 
@@ -19,7 +17,7 @@ public final class Edn {
 
   private Edn() {}
 
-  /** Writes the events in the order of their times. */
+  /// Writes the events in the order of their times.
   public static void write(List<RecordedTransaction> transactions, Appendable target)
       throws IOException {
     int processes =
@@ -65,7 +63,7 @@ public final class Edn {
     };
   }
 
-  /** A process whose operation never ended cannot begin another: the client gets a new number. */
+  /// A process whose operation never ended cannot begin another: the client gets a new number.
   private static final class Logical {
     private final int[] of;
 

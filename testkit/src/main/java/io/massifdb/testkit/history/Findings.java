@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The anomalies of one check; of each name only the first few, which are enough to work on. */
+/// The anomalies of one check; of each name only the first few, which are enough to work on.
 final class Findings {
   private static final int MOST_OF_ONE_KIND = 8;
 
@@ -21,7 +21,7 @@ final class Findings {
     this.transactions = transactions;
   }
 
-  /** Whether another anomaly of this name would be kept. */
+  /// Whether another anomaly of this name would be kept.
   boolean wants(Kind kind, Order order) {
     return counts.getOrDefault(kind, Map.of()).getOrDefault(order, 0) < MOST_OF_ONE_KIND;
   }

@@ -13,11 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a transaction saw of others and left to others: of each key the first read, less the
- * transaction's own writes before it, and the writes. What it must have seen of itself is checked
- * on the way.
- */
+/// What a transaction saw of others and left to others: of each key the first read, less the
+/// transaction's own writes before it, and the writes. What it must have seen of itself is checked
+/// on the way.
 final class Footprint {
   private final Map<Long, long[]> listsRead = new LinkedHashMap<>();
   private final Map<Long, RegisterRead> registersRead = new LinkedHashMap<>();
@@ -25,7 +23,7 @@ final class Footprint {
   private final Map<Long, List<Long>> written = new LinkedHashMap<>();
   private final List<String> contradictions = new ArrayList<>();
 
-  /** The value of a register; null when nobody had written it. */
+  /// The value of a register; null when nobody had written it.
   record RegisterRead(@Nullable Long value) {}
 
   static Footprint of(RecordedTransaction transaction) {
@@ -97,7 +95,7 @@ final class Footprint {
     }
   }
 
-  /** The lists as others left them. */
+  /// The lists as others left them.
   Map<Long, long[]> listsRead() {
     return listsRead;
   }
@@ -106,17 +104,17 @@ final class Footprint {
     return registersRead;
   }
 
-  /** What was appended to each list, in order. */
+  /// What was appended to each list, in order.
   Map<Long, List<Long>> appended() {
     return appended;
   }
 
-  /** What each register was set to, in order. */
+  /// What each register was set to, in order.
   Map<Long, List<Long>> written() {
     return written;
   }
 
-  /** Where it did not see itself. */
+  /// Where it did not see itself.
   List<String> contradictions() {
     return contradictions;
   }

@@ -2,7 +2,7 @@ package io.massifdb.testkit.history;
 
 import java.util.Arrays;
 
-/** Numbers without boxes: histories have millions of edges. */
+/// Numbers without boxes: histories have millions of edges.
 final class Growing {
   private int[] items = new int[64];
   private int size;

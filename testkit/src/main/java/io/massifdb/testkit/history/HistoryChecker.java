@@ -6,17 +6,13 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Checks a history:
- *
- * <ol>
- *   <li>each transaction against itself ({@link Footprint});
- *   <li>each read against what was written ({@link Lists}, {@link Registers}). A transaction of
- *       unknown fate took effect if one that did read its writes; then its own reads count too;
- *   <li>dependencies and time as edges of one graph ({@link DependencyGraph}, {@link OrderEdges});
- *   <li>cycles of it ({@link CycleSearch}).
- * </ol>
- */
+/// Checks a history:
+///
+/// 1. each transaction against itself ([Footprint]);
+/// 2. each read against what was written ([Lists], [Registers]). A transaction of unknown fate took
+///    effect if one that did read its writes; then its own reads count too;
+/// 3. dependencies and time as edges of one graph ([DependencyGraph], [OrderEdges]);
+/// 4. cycles of it ([CycleSearch]).
 public final class HistoryChecker {
   private final ConsistencyModel model;
   private final List<RecordedTransaction> transactions;
@@ -42,12 +38,12 @@ public final class HistoryChecker {
     registers = new Registers(transactions, footprints, counts, findings);
   }
 
-  /** Holds what clients saw against a model. */
+  /// Holds what clients saw against a model.
   public static Verdict check(ConsistencyModel model, History history) {
     return check(model, history.transactions());
   }
 
-  /** Holds transactions against a model; each one's index is its place in the list. */
+  /// Holds transactions against a model; each one's index is its place in the list.
   public static Verdict check(ConsistencyModel model, List<RecordedTransaction> transactions) {
     return new HistoryChecker(model, transactions).check();
   }

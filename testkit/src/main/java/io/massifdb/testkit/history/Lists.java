@@ -13,11 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dependencies through lists. Every read of a list shows the whole order of the versions before it,
- * so the longest read of a key is its order. Values that were committed and are in no read must
- * have come after all that are.
- */
+/// Dependencies through lists. Every read of a list shows the whole order of the versions before
+/// it, so the longest read of a key is its order. Values that were committed and are in no read
+/// must have come after all that are.
 final class Lists {
   private static final int LOST_UPDATES_SHOWN = 2;
 
@@ -28,7 +26,7 @@ final class Lists {
   private final Map<Long, ListKey> keys = new TreeMap<>();
   private final Deque<Integer> unread = new ArrayDeque<>();
 
-  /** One list. */
+  /// One list.
   private static final class ListKey {
     private final Writers writers = new Writers();
     private final Growing committed = new Growing();
@@ -62,13 +60,13 @@ final class Lists {
     return keys.computeIfAbsent(key, _ -> new ListKey());
   }
 
-  /** Takes in the reads of a transaction that took effect; tells of others that then must have. */
+  /// Takes in the reads of a transaction that took effect; tells of others that then must have.
   void read(int reader) {
     footprints[reader].listsRead().forEach((key, values) -> read(reader, key, values));
     footprints[reader].appended().keySet().forEach(key -> key(key).committed.add(reader));
   }
 
-  /** A transaction of unknown fate of which something was read; null when there is no further. */
+  /// A transaction of unknown fate of which something was read; null when there is no further.
   @Nullable Integer nextSeen() {
     return unread.poll();
   }
@@ -128,7 +126,7 @@ final class Lists {
     }
   }
 
-  /** When all reads are in: the edges. */
+  /// When all reads are in: the edges.
   void connect(DependencyGraph graph) {
     keys.forEach((key, list) -> connect(graph, key, list));
   }
@@ -160,7 +158,7 @@ final class Lists {
     findLostUpdates(key, list);
   }
 
-  /** Transactions whose values of this key no read shows: they wrote after the longest read. */
+  /// Transactions whose values of this key no read shows: they wrote after the longest read.
   private static List<Integer> writtenAfter(ListKey list, Set<Integer> read) {
     List<Integer> later = new ArrayList<>();
     for (int i = 0; i < list.committed.size(); i++) {

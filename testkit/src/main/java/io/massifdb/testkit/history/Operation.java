@@ -5,22 +5,20 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One step of a transaction. Lists and registers have key spaces of their own. Whatever is written
- * to one key must be unique in the history, also over aborted attempts: a value names its write.
- */
+/// One step of a transaction. Lists and registers have key spaces of their own. Whatever is written
+/// to one key must be unique in the history, also over aborted attempts: a value names its write.
 public sealed interface Operation {
   long key();
 
-  /** The step as Elle writes it. */
+  /// The step as Elle writes it.
   String edn();
 
-  /** The step as it is asked for, before anything is known. */
+  /// The step as it is asked for, before anything is known.
   default String ednInvocation() {
     return edn();
   }
 
-  /** Added a value to the end of a list. */
+  /// Added a value to the end of a list.
   record Append(long key, long value) implements Operation {
     @Override
     public String edn() {
@@ -28,7 +26,7 @@ public sealed interface Operation {
     }
   }
 
-  /** Read a whole list; one that was never appended to is empty. */
+  /// Read a whole list; one that was never appended to is empty.
   record ReadList(long key, long[] values) implements Operation {
     @Override
     public String edn() {
@@ -60,7 +58,7 @@ public sealed interface Operation {
     }
   }
 
-  /** Set a register. */
+  /// Set a register.
   record Write(long key, long value) implements Operation {
     @Override
     public String edn() {
@@ -68,7 +66,7 @@ public sealed interface Operation {
     }
   }
 
-  /** Read a register; null when nobody had written it. */
+  /// Read a register; null when nobody had written it.
   record ReadRegister(long key, @Nullable Long value) implements Operation {
     @Override
     public String edn() {

@@ -8,19 +8,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/**
- * Which transaction came before which by time. Only edges that do not follow from others are added:
- * from those that ended last before a transaction began. One whose fate is unknown may take effect
- * at any time after it began, so nothing comes after it.
- */
+/// Which transaction came before which by time. Only edges that do not follow from others are
+/// added: from those that ended last before a transaction began. One whose fate is unknown may take
+/// effect at any time after it began, so nothing comes after it.
 final class OrderEdges {
   private final List<RecordedTransaction> transactions;
   private final boolean[] counts;
   private final DependencyGraph graph;
 
-  /**
-   * @param counts which transactions took effect, as far as is known
-   */
+  /// @param counts which transactions took effect, as far as is known
   OrderEdges(List<RecordedTransaction> transactions, boolean[] counts, DependencyGraph graph) {
     this.transactions = transactions;
     this.counts = counts;

@@ -3,15 +3,14 @@ package io.massifdb.testkit.history;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A transaction as its client saw it.
- *
- * @param index its place in the history
- * @param process which client; runs one transaction after another
- * @param begin when the client asked for it, on one clock for all clients
- * @param end when the client learned its fate; without meaning when the fate is unknown
- * @param operations what it did, in its order; reads whose answer the client never got are left out
- */
+/// A transaction as its client saw it.
+///
+/// @param index its place in the history
+/// @param process which client; runs one transaction after another
+/// @param begin when the client asked for it, on one clock for all clients
+/// @param end when the client learned its fate; without meaning when the fate is unknown
+/// @param operations what it did, in its order; reads whose answer the client never got are left
+///   out
 public record RecordedTransaction(
     int index, int process, long begin, long end, Fate fate, List<Operation> operations) {
 
@@ -22,7 +21,7 @@ public record RecordedTransaction(
     }
   }
 
-  /** Whether its effects were all in place at {@link #end}. */
+  /// Whether its effects were all in place at [#end].
   boolean hasEnded() {
     return fate != Fate.UNKNOWN;
   }

@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What is known of the order of one register's versions; a version is named by its writer. */
+/// What is known of the order of one register's versions; a version is named by its writer.
 final class RegisterVersions {
-  /** The version before all writes. */
+  /// The version before all writes.
   static final int START = -1;
 
-  /** No version is known. */
+  /// No version is known.
   static final int NONE = -2;
 
   private final Map<Integer, Set<Integer>> next = new TreeMap<>();
@@ -23,15 +23,15 @@ final class RegisterVersions {
   private final List<Touch> touches = new ArrayList<>();
   private final Set<Integer> written = new TreeSet<>();
 
-  /** A transaction and the version that was there when it ended. */
+  /// A transaction and the version that was there when it ended.
   private record Touch(RecordedTransaction transaction, int version, boolean writes) {}
 
-  /** Takes an edge of the order. */
+  /// Takes an edge of the order.
   interface EdgeVisitor {
     void edge(int before, int after);
   }
 
-  /** A transaction read one version and wrote another; answers who else did so, or -1. */
+  /// A transaction read one version and wrote another; answers who else did so, or -1.
   int follow(int read, int writer) {
     before(read, writer);
     Integer other = updates.putIfAbsent(read, writer);
@@ -54,7 +54,7 @@ final class RegisterVersions {
     }
   }
 
-  /** A version that was seen before another one's writer began is older. */
+  /// A version that was seen before another one's writer began is older.
   void orderByTime() {
     List<Touch> begins =
         touches.stream()
@@ -83,7 +83,7 @@ final class RegisterVersions {
     }
   }
 
-  /** Puts the start before everything; answers a cycle if the order has one, else nothing. */
+  /// Puts the start before everything; answers a cycle if the order has one, else nothing.
   List<Integer> connectFromStart() {
     for (int version : written) {
       if (!hasPredecessor.contains(version)) {
@@ -99,7 +99,7 @@ final class RegisterVersions {
     return cycle();
   }
 
-  /** What remains when versions without successors are taken away again and again. */
+  /// What remains when versions without successors are taken away again and again.
   private List<Integer> cycle() {
     Map<Integer, Integer> incoming = new TreeMap<>();
     next.values()

@@ -11,11 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Dependencies through registers. A read tells one version and not what was before it; the order of
- * versions is inferred from transactions that read one and wrote the next, and, where the model
- * knows real time, from values that had been seen before another one's writer began.
- */
+/// Dependencies through registers. A read tells one version and not what was before it; the order
+/// of versions is inferred from transactions that read one and wrote the next, and, where the model
+/// knows real time, from values that had been seen before another one's writer began.
 final class Registers {
   private final List<RecordedTransaction> transactions;
   private final Footprint[] footprints;
@@ -24,7 +22,7 @@ final class Registers {
   private final Map<Long, RegisterKey> keys = new TreeMap<>();
   private final Deque<Integer> unread = new ArrayDeque<>();
 
-  /** One register, and the transactions that took effect and touched it. */
+  /// One register, and the transactions that took effect and touched it.
   private static final class RegisterKey {
     private final Writers writers = new Writers();
     private final Growing touched = new Growing();
@@ -50,7 +48,7 @@ final class Registers {
     return keys.computeIfAbsent(key, _ -> new RegisterKey());
   }
 
-  /** Takes in a transaction that took effect. */
+  /// Takes in a transaction that took effect.
   void read(int index) {
     Footprint footprint = footprints[index];
     footprint.written().keySet().forEach(key -> key(key).touched.add(index));
@@ -66,7 +64,7 @@ final class Registers {
         });
   }
 
-  /** A transaction of unknown fate of which something was read; null when there is no further. */
+  /// A transaction of unknown fate of which something was read; null when there is no further.
   @Nullable Integer nextSeen() {
     return unread.poll();
   }
@@ -97,7 +95,7 @@ final class Registers {
     }
   }
 
-  /** When all transactions are in: the edges. */
+  /// When all transactions are in: the edges.
   void connect(DependencyGraph graph, boolean realTime) {
     keys.forEach((key, register) -> connect(graph, key, register, realTime));
   }
@@ -130,10 +128,7 @@ final class Registers {
     });
   }
 
-  /**
-   * Versions are named by their writers; the one before all writes is {@link
-   * RegisterVersions#START}.
-   */
+  /// Versions are named by their writers; the one before all writes is [RegisterVersions#START].
   private void touch(
       DependencyGraph graph,
       long key,

@@ -5,19 +5,17 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Breadth-first search for the way back from the end of an edge to its start. */
+/// Breadth-first search for the way back from the end of an edge to its start.
 final class ShortestCycle {
   private static final int UNSEEN = -1;
   private static final int START = -2;
 
   private final DependencyGraph graph;
 
-  /**
-   * By which edge a node was reached; for spaced cycles once by an anti-dependency and once not.
-   */
+  /// By which edge a node was reached; for spaced cycles once by an anti-dependency and once not.
   private final int[] reachedBy;
 
-  /** From where it was reached. */
+  /// From where it was reached.
   private final int[] previous;
 
   private final Growing touched = new Growing();
@@ -30,16 +28,14 @@ final class ShortestCycle {
     Arrays.fill(reachedBy, UNSEEN);
   }
 
-  /** How many nodes the last search went through. */
+  /// How many nodes the last search went through.
   int steps() {
     return touched.size();
   }
 
-  /**
-   * The edges of a cycle that begins with the given one.
-   *
-   * @param spaced whether no two anti-dependencies may follow each other
-   */
+  /// The edges of a cycle that begins with the given one.
+  ///
+  /// @param spaced whether no two anti-dependencies may follow each other
   @Nullable List<Integer> find(
       int source, int first, int mask, boolean spaced, StrongComponents components) {
     for (int i = 0; i < touched.size(); i++) {

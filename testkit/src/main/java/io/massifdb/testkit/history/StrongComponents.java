@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Tarjan's algorithm without recursion, over the edges of some kinds: every cycle lies within one
- * component of more than one node.
- */
+/// Tarjan's algorithm without recursion, over the edges of some kinds: every cycle lies within one
+/// component of more than one node.
 final class StrongComponents {
   private static final int UNSEEN = -1;
 
@@ -40,7 +38,7 @@ final class StrongComponents {
     }
   }
 
-  /** The components that hold cycles, each as its nodes in ascending order. */
+  /// The components that hold cycles, each as its nodes in ascending order.
   List<int[]> cyclic() {
     return cyclic;
   }

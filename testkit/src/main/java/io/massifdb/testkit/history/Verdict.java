@@ -5,18 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/**
- * What a check found.
- *
- * @param model what the history was held against
- * @param fates how many transactions ended how
- * @param anomalies everything found, also what the model allows
- * @param complete whether all was searched: a history with very many anomalies is not
- */
+/// What a check found.
+///
+/// @param model what the history was held against
+/// @param fates how many transactions ended how
+/// @param anomalies everything found, also what the model allows
+/// @param complete whether all was searched: a history with very many anomalies is not
 public record Verdict(
     ConsistencyModel model, Map<Fate, Integer> fates, List<Anomaly> anomalies, boolean complete) {
 
-  /** The anomalies that the model does not allow. */
+  /// The anomalies that the model does not allow.
   public List<Anomaly> violations() {
     return anomalies.stream().filter(model::forbids).toList();
   }
@@ -25,7 +23,7 @@ public record Verdict(
     return violations().isEmpty();
   }
 
-  /** A few lines for people. */
+  /// A few lines for people.
   public String report() {
     Map<Fate, Integer> counts = new EnumMap<>(fates);
     String summary =

@@ -7,30 +7,28 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A file of directives in the format of the Go library {@code datadriven}:
- *
- * <pre>
- *   # a comment
- *   command word key=value key=(value, value)
- *   input, any number of lines
- *   ----
- *   expected output, up to the next blank line
- *
- *   command
- *   ----
- *   ----
- *   expected output that contains blank lines
- *   ----
- *   ----
- * </pre>
- *
- * <p>A backslash at the end of the first line continues it.
- */
+/// A file of directives in the format of the Go library `datadriven`:
+///
+/// ```
+///   # a comment
+///   command word key=value key=(value, value)
+///   input, any number of lines
+///   ----
+///   expected output, up to the next blank line
+///
+///   command
+///   ----
+///   ----
+///   expected output that contains blank lines
+///   ----
+///   ----
+/// ```
+///
+/// A backslash at the end of the first line continues it.
 public record Script(String name, List<Directive> directives) {
   private static final String SEPARATOR = "----";
 
-  /** Reads a file. */
+  /// Reads a file.
   public static Script read(Path file) {
     try {
       return parse(file.getFileName().toString(), Files.readString(file));
@@ -39,7 +37,7 @@ public record Script(String name, List<Directive> directives) {
     }
   }
 
-  /** Reads a text. */
+  /// Reads a text.
   public static Script parse(String name, String text) {
     return new Script(name, new Parser(name, text.lines().toList()).parse());
   }

@@ -8,15 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * Runs a script: every directive must give the output it is expected to give. With {@code
- * -Drewrite=true} the outputs are written into the file instead; whoever does that reads the
- * difference before committing it.
- */
+/// Runs a script: every directive must give the output it is expected to give. With
+/// `-Drewrite=true` the outputs are written into the file instead; whoever does that reads the
+/// difference before committing it.
 public final class ScriptRunner {
   private ScriptRunner() {}
 
-  /** Runs the script of a file. */
+  /// Runs the script of a file.
   public static void run(Path file, Function<Directive, String> interpreter) {
     Script script = Script.read(file);
     boolean rewrite = Boolean.getBoolean("rewrite");

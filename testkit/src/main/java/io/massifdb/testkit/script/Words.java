@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Takes the first line of a directive apart. */
+/// Takes the first line of a directive apart.
 final class Words {
   private Words() {}
 
@@ -23,7 +23,7 @@ final class Words {
     return words;
   }
 
-  /** A blank ends a word, unless within parentheses. */
+  /// A blank ends a word, unless within parentheses.
   private static int endOfWord(String line, int start) {
     int depth = 0;
     int end = start;

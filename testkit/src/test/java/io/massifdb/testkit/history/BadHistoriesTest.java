@@ -11,9 +11,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each anomaly in the smallest history that shows it, and which models allow it. */
+/// Each anomaly in the smallest history that shows it, and which models allow it.
 class BadHistoriesTest {
-  /** All transactions overlap unless a test says otherwise: time then says nothing. */
+  /// All transactions overlap unless a test says otherwise: time then says nothing.
   private static final String TOGETHER = " 0 100 ";
 
   private static String together(String... transactions) {
@@ -132,7 +132,7 @@ class BadHistoriesTest {
         .containsExactly("G-single-realtime");
   }
 
-  /** Writes to different keys, seen in an order against real time by one snapshot. */
+  /// Writes to different keys, seen in an order against real time by one snapshot.
   @Test
   void causalReverseIsFoundByTime() {
     String history =

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-/** The form that Elle reads. */
+/// The form that Elle reads.
 class EdnTest {
   @Test
   void eventsAreInTheOrderOfTime() throws IOException {

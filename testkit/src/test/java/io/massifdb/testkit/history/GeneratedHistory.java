@@ -8,10 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Histories that a strictly serializable database could give: each transaction takes effect at one
- * point between its begin and its end; some fail there, some take effect and nobody is told.
- */
+/// Histories that a strictly serializable database could give: each transaction takes effect at one
+/// point between its begin and its end; some fail there, some take effect and nobody is told.
 final class GeneratedHistory {
   private static final int WRITES_PER_KEY = 64;
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Histories of a correct database pass; with one read changed they mostly do not. */
+/// Histories of a correct database pass; with one read changed they mostly do not.
 class GoodHistoriesTest {
   private static final Duration SECONDS = Duration.ofSeconds(20);
 
@@ -75,7 +75,7 @@ class GoodHistoriesTest {
             .toList());
   }
 
-  /** The figure that the workloads count on; a laptop needs about two seconds. */
+  /// The figure that the workloads count on; a laptop needs about two seconds.
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   @Tag("slow")
@@ -88,7 +88,7 @@ class GoodHistoriesTest {
     assertThat(taken).isLessThan(SECONDS);
   }
 
-  /** A database that loses everything must not make the checker lose itself. */
+  /// A database that loses everything must not make the checker lose itself.
   @Test
   void aHistoryFullOfAnomaliesEndsInTime() {
     SeededRandom random = new SeededRandom(7);

@@ -4,11 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * Histories as text, a transaction a line: {@code process fate begin end operations}. Operations
- * are {@code a1=3} (append 3 to list 1), {@code r1=[3,4]}, {@code w1=3} (set register 1), {@code
- * g1=3}, {@code g1=nil}.
- */
+/// Histories as text, a transaction a line: `process fate begin end operations`. Operations are
+/// `a1=3` (append 3 to list 1), `r1=[3,4]`, `w1=3` (set register 1), `g1=3`, `g1=nil`.
 final class HistoryText {
   private HistoryText() {}
 

@@ -1,4 +1,4 @@
-/** Histories that must be flagged, by name, and histories that must pass. */
+/// Histories that must be flagged, by name, and histories that must pass.
 @NullMarked
 package io.massifdb.testkit.history;
 

@@ -53,9 +53,7 @@ public final class ChangeReader {
   private final Runnable requireVersion;
   private final AtomicReference<Timestamp> issued = new AtomicReference<>(Timestamp.ZERO);
 
-  /**
-   * @param requireVersion throws while a node may not know these requests
-   */
+  /// @param requireVersion throws while a node may not know these requests
   public ChangeReader(
       RangeSender sender,
       TransactionCoordinator transactions,

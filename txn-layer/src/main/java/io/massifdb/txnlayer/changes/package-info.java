@@ -1,7 +1,5 @@
-/**
- * Reads the committed versions between two timestamps from the ranges that hold them ({@link
- * ChangeReader}).
- */
+/// Reads the committed versions between two timestamps from the ranges that hold them
+/// ([ChangeReader]).
 @NullMarked
 package io.massifdb.txnlayer.changes;
 

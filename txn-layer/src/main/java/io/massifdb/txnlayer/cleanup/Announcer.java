@@ -18,10 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
-/**
- * Tells the leaseholders of a transaction's locks and intents that it has committed, with one call
- * to each node. Thread-safe.
- */
+/// Tells the leaseholders of a transaction's locks and intents that it has committed, with one call
+/// to each node. Thread-safe.
 public final class Announcer {
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
@@ -72,10 +70,8 @@ public final class Announcer {
     }
   }
 
-  /**
-   * Frees the locks without announcing the commit. A request that then meets one of the intents has
-   * to look up the transaction's record.
-   */
+  /// Frees the locks without announcing the commit. A request that then meets one of the intents
+  /// has to look up the transaction's record.
   private void release(TransactionHeader header, List<KeySpan> spans) {
     sender.sendAcross(
         header, spans.stream().<Request>map(Request.ReleaseLocks::new).toList(), BUDGET, null);

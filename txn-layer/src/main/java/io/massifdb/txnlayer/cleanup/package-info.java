@@ -1,7 +1,5 @@
-/**
- * What a gateway does for a commit over several ranges after its commit point: it announces the
- * commit to the leaseholders, and later turns its intents into versions.
- */
+/// What a gateway does for a commit over several ranges after its commit point: it announces the
+/// commit to the leaseholders, and later turns its intents into versions.
 @NullMarked
 package io.massifdb.txnlayer.cleanup;
 

@@ -9,11 +9,11 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.CommitResult;
-import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionCancelledException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionException.Origin;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
@@ -318,7 +318,8 @@ final class Committer {
           new CommitForm.Stage(List.copyOf(plan.staged()), List.of(), state.limit.get());
       try (Heartbeat _ = heartbeat()) {
         WriteRoundResult verdict =
-            WriteRoundResult.of(state.sendWaitingForLocks(header, plan.with(stage), state.cancellation));
+            WriteRoundResult.of(
+                state.sendWaitingForLocks(header, plan.with(stage), state.cancellation));
         return switch (verdict) {
           case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
           case WriteRoundResult.InPlace(Timestamp highest, boolean staged) -> {
@@ -331,7 +332,8 @@ final class Committer {
           case WriteRoundResult.Aborted() -> throw aborted();
           // One write is definitely missing, so aborting is allowed. The abort may still find
           // COMMITTED.
-          case WriteRoundResult.Refused(TransactionException why) -> finishWith(record.abort(), why);
+          case WriteRoundResult.Refused(TransactionException why) ->
+              finishWith(record.abort(), why);
           case WriteRoundResult.Unknown _ -> finishWith(record.recover(), lostReply());
         };
       }
@@ -342,13 +344,15 @@ final class Committer {
     CommitResult twoRounds() {
       try (Heartbeat _ = heartbeat()) {
         List<RoutedAnswer> answers =
-            state.sendWaitingForLocks(header, plan.with(new CommitForm.Prepare()), state.cancellation);
+            state.sendWaitingForLocks(
+                header, plan.with(new CommitForm.Prepare()), state.cancellation);
         return switch (WriteRoundResult.of(answers)) {
           case WriteRoundResult.Committed(Timestamp at) -> done(at, false);
           case WriteRoundResult.InPlace(Timestamp highest, boolean _) ->
               commitRecordAt(Timestamp.max(highest, header.readTimestamp()));
           case WriteRoundResult.Aborted() -> throw aborted();
-          case WriteRoundResult.Refused(TransactionException why) -> finishWith(record.abort(), why);
+          case WriteRoundResult.Refused(TransactionException why) ->
+              finishWith(record.abort(), why);
           // Aborting is safe, because only this coordinator can commit a PENDING record.
           case WriteRoundResult.Unknown _ -> finishWith(record.abort(), lostReply());
         };

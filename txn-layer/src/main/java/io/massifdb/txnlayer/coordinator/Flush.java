@@ -29,12 +29,13 @@ record Flush(
     List<Request.Lock> locks,
     Map<Key, Timestamp> lockedSince,
     @Nullable Key creates) {
-  /** Returns the largest timestamp of the intents. */
+  /// Returns the largest timestamp of the intents.
   Timestamp run(TransactionState state, Cancellation cancellation) {
     Timestamp highest = Timestamp.ZERO;
     for (int i = 0; i < layers.size(); i++) {
       List<Request> requests = requests(layers.get(i), i == 0);
-      WriteRoundResult verdict = WriteRoundResult.of(state.sendWaitingForLocks(header, requests, cancellation));
+      WriteRoundResult verdict =
+          WriteRoundResult.of(state.sendWaitingForLocks(header, requests, cancellation));
       highest = Timestamp.max(highest, placedAt(verdict, cancellation));
     }
     return highest;

@@ -63,7 +63,7 @@ final class Heartbeat implements AutoCloseable {
     var _ = beat(BUDGET);
   }
 
-  /** True if the record was alive at some moment during the call. */
+  /// True if the record was alive at some moment during the call.
   private boolean beat(Duration budget) {
     long sent = gateway.clock().monotonicNanos();
     Answer answer = gateway.sender().send(new Request.HeartbeatTransaction(anchor, id), budget);

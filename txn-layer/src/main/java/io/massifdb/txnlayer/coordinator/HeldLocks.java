@@ -39,17 +39,17 @@ final class HeldLocks {
 
   private int grantsSinceSurplus;
 
-  /** From this step on, the lists are incomplete. */
+  /// From this step on, the lists are incomplete.
   private long fullSince = Long.MAX_VALUE;
 
-  /** The locked rows that no statement has written or is about to write. */
+  /// The locked rows that no statement has written or is about to write.
   private final Set<Key> unwritten = ConcurrentHashMap.newKeySet();
 
   /// The keys that were removed from [#unwritten], by step. A rollback to a savepoint restores
   /// them.
   private final NavigableMap<Long, Key> undoLog = new TreeMap<>();
 
-  /** The rows that the running statement has locked and has yet to write, at READ COMMITTED. */
+  /// The rows that the running statement has locked and has yet to write, at READ COMMITTED.
   private final Set<Key> toWrite = new HashSet<>();
 
   /// A granted lock.

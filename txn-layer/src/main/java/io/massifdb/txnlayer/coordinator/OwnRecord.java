@@ -48,7 +48,8 @@ final class OwnRecord {
   /// Tries to abort the record, and reports a commit that came first.
   TransactionOutcome abort() {
     Deadline deadline = deadline();
-    TransactionOutcome fate = new TransactionOutcome.Unknown("no reply from the transaction's record");
+    TransactionOutcome fate =
+        new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = abortOnce(deadline.remaining());
       if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
@@ -88,7 +89,8 @@ final class OwnRecord {
   /// Determines the outcome after STAGING may have been written.
   TransactionOutcome recover() {
     Deadline deadline = deadline();
-    TransactionOutcome fate = new TransactionOutcome.Unknown("no reply from the transaction's record");
+    TransactionOutcome fate =
+        new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
       fate = recoverOnce(deadline.remainingUpTo(ROUND));
       if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
@@ -108,7 +110,8 @@ final class OwnRecord {
     return switch (state) {
       case RecordState.Committed(Timestamp at) -> new TransactionOutcome.Committed(at);
       case RecordState.Aborted() -> new TransactionOutcome.Aborted();
-      case RecordState.Unknown() -> new TransactionOutcome.Unknown("the record is too old to be known");
+      case RecordState.Unknown() ->
+          new TransactionOutcome.Unknown("the record is too old to be known");
       // The record is not STAGING. Either the commit was pushed, or the request has not arrived and
       // will find ABORTED.
       case RecordState.Absent() -> abortOnce(budget);

@@ -107,7 +107,7 @@ final class PointReads {
         state.hasConditionalLocks ? condition : LockCondition.ALWAYS);
   }
 
-  /** See {@link Transaction#followRows}. */
+  /// See [Transaction#followRows].
   List<@Nullable KeyValue> lockNewest(
       List<Key> keys, LockStrength lock, WaitPolicy waitPolicy, boolean searched) {
     Spec spec = conditional(lock, waitPolicy, false, LockCondition.IF_SAME_ROW);
@@ -244,7 +244,10 @@ final class PointReads {
         requests.add(new Request.Get(it.start(), LockStrength.SPECULATIVE, read.waitPolicy())));
     Spec spec =
         new Spec(
-            LockStrength.SPECULATIVE, WaitPolicy.WAIT, false, false); // a beginning read never waits
+            LockStrength.SPECULATIVE,
+            WaitPolicy.WAIT,
+            false,
+            false); // a beginning read never waits
     Answer first =
         mayBeginWith(requests, spec)
             ? beginWith(
@@ -324,8 +327,7 @@ final class PointReads {
               || isRefused(answer, Reason.NEWER_VERSION);
       if (isDone || isRefused(answer, Reason.LOCK_NOT_AVAILABLE)) {
         if (spec.lock() != LockStrength.NONE && spec.lock() != LockStrength.SPECULATIVE) {
-          state.noteLocked(
-              get.span(), spec.lock()); // before begin, which may throw
+          state.noteLocked(get.span(), spec.lock()); // before begin, which may throw
         }
         state.begin(begin);
       }
@@ -385,7 +387,7 @@ final class PointReads {
       return lock != LockStrength.NONE && !presenceOnly;
     }
 
-    /** Whether the lock keeps others from changing the row, or from inserting it. */
+    /// Whether the lock keeps others from changing the row, or from inserting it.
     boolean keepsValues() {
       return lock != LockStrength.NONE
           && lock != LockStrength.KEY_SHARED

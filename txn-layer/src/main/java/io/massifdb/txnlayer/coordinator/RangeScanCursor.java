@@ -20,8 +20,8 @@ import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.footprint.ReclaimHistory;
-import io.massifdb.txnlayer.prefetch.PrefetchQueue;
 import io.massifdb.txnlayer.prefetch.PagePrefetcher;
+import io.massifdb.txnlayer.prefetch.PrefetchQueue;
 import io.massifdb.txnlayer.prefetch.RangePrefetcher;
 import io.massifdb.txnlayer.prefetch.ScanPart;
 import io.massifdb.txnlayer.routing.Cancellation;
@@ -43,7 +43,7 @@ final class RangeScanCursor implements ScanCursor {
   /// How many buffered writes one request carries. The page ends before any further ones.
   private static final int OVERLAY_MAX = 2_000;
 
-  /** The same for the first page of a scan that wants few rows, such as that of {@code max}. */
+  /// The same for the first page of a scan that wants few rows, such as that of `max`.
   private static final int SHORT_OVERLAY_MAX = 64;
 
   private static final int FITTING_ROWS_FIRST = 16;
@@ -97,7 +97,8 @@ final class RangeScanCursor implements ScanCursor {
     this.spec = spec;
     this.position = spec.seesOwnStatement() ? Integer.MAX_VALUE : state.statementStart;
     this.ahead = new PagePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
-    this.rangesAhead = new RangePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
+    this.rangesAhead =
+        new RangePrefetcher(state.gateway.sender().cache(), state.gateway.scheduler());
     this.rest = spec.spans();
     this.rowsLeft = spec.rowLimit();
     boolean plain =
@@ -553,7 +554,7 @@ final class RangeScanCursor implements ScanCursor {
     return keys.stream().noneMatch(sent::precedesReclaimOf);
   }
 
-  /** Locked rows are guarded one by one (R12), unless their span is. */
+  /// Locked rows are guarded one by one (R12), unless their span is.
   private void noteRow(Key key) {
 
     boolean spanIsGuarded =

@@ -5,10 +5,8 @@ import io.massifdb.kvapi.port.TransactionStatusSource;
 import io.massifdb.txnlayer.ExportedSnapshot;
 import java.time.Duration;
 
-/**
- * Passes a snapshot's protection from garbage collection from its exporter to an importer.
- * Thread-safe.
- */
+/// Passes a snapshot's protection from garbage collection from its exporter to an importer.
+/// Thread-safe.
 public record SnapshotHandover(GarbageHorizon horizon, TransactionStatusSource gateways) {
   /// Must be called after the importer is in this gateway's registry. Blocks.
   ///

@@ -3,24 +3,22 @@ package io.massifdb.txnlayer.coordinator;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.txnlayer.ExportedSnapshot;
-import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 
-/** Begins transactions at this gateway. Thread-safe. */
+/// Begins transactions at this gateway. Thread-safe.
 public interface TransactionCoordinator {
   /// Begins a transaction. Its begin timestamp is allocated only when it first accesses data (F15).
   Transaction begin(IsolationLevel isolation, boolean readOnly);
 
-  /**
-   * A read-only transaction at a chosen time, {@code AS OF SYSTEM TIME} (F16).
-   *
-   * @throws IllegalArgumentException when {@code millis} is not below the oracle's present
-   */
+  /// A read-only transaction at a chosen time, `AS OF SYSTEM TIME` (F16).
+  ///
+  /// @throws IllegalArgumentException when `millis` is not below the oracle's present
   Transaction beginAsOf(long millis);
 
   /// Like [#beginAsOf(long)]. `chosen` computes the snapshot's millisecond from that of a fresh
@@ -36,10 +34,10 @@ public interface TransactionCoordinator {
   /// a transaction that has not committed, so the answer is final. Blocks.
   TransactionOutcome outcome(TransactionToken token);
 
-  /** Writes sorted entries outside of any transaction. */
+  /// Writes sorted entries outside of any transaction.
   Ingester ingester(Ingester.Target target);
 
-  /** A load of fewer bytes is cheaper as ordinary writes than through an {@link Ingester}. */
+  /// A load of fewer bytes is cheaper as ordinary writes than through an [Ingester].
   long ingestBytesMin();
 
   /// Returns a fresh oracle timestamp, which is the current time for `now()`, expiry and TTL.

@@ -85,7 +85,7 @@ public final class TransactionRegistry {
         .min(Timestamp::compareTo);
   }
 
-  /** Serves channel TRANSACTION_STATUS. */
+  /// Serves channel TRANSACTION_STATUS.
   public Transport.Handler handler() {
     return (from, payload, reply) -> {
       TransactionId id;

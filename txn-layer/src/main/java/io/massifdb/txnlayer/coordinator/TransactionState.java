@@ -75,7 +75,7 @@ final class TransactionState {
   final HeldLocks held = new HeldLocks(this);
   final VacatedKeys left = new VacatedKeys(this);
 
-  /** See {@link Transaction#locksExplicitly}. */
+  /// See [Transaction#locksExplicitly].
   boolean locksExplicitly;
 
   /// A counter that numbers locks and guards in the order in which they are taken.
@@ -83,14 +83,14 @@ final class TransactionState {
 
   long statementStep;
 
-  /** The last step at which a statement began or a savepoint was set. */
+  /// The last step at which a statement began or a savepoint was set.
   long lastUndoStep;
 
   /// Locks and guards up to this step are never released early, because a cursor may still return
   /// their rows.
   long lastingStep;
 
-  /** Whether the running statement can be run again. */
+  /// Whether the running statement can be run again.
   BooleanSupplier mayRestart = () -> false;
 
   /// The keys of [#present], by step.
@@ -152,22 +152,22 @@ final class TransactionState {
   /// Whether any statement has read anything.
   boolean hasRead;
 
-  /** Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE. */
+  /// Whether all nodes know KEY_SHARED and NO_KEY_EXCLUSIVE.
   boolean hasKeyLocks;
 
-  /** Whether all nodes know {@link LockCondition}, and can weaken a lock. */
+  /// Whether all nodes know [LockCondition], and can weaken a lock.
   boolean hasConditionalLocks;
 
   /// Whether the commit confirms that its locks were never lost; see [HeldLocks#confirmations].
   boolean confirmsLocks;
 
-  /** Whether all nodes know {@link Request.Lock}. */
+  /// Whether all nodes know [Request.Lock].
   boolean hasLockIntents;
 
-  /** Whether all nodes know {@link Request.Upkeep.AnnounceCommit}. */
+  /// Whether all nodes know [Request.Upkeep.AnnounceCommit].
   boolean announcesCommit;
 
-  /** Whether all nodes leave {@link MoveTraces}. */
+  /// Whether all nodes leave [MoveTraces].
   boolean hasMoveTraces;
 
   /// Whether the commit also validates reads that are not guards.
@@ -352,7 +352,7 @@ final class TransactionState {
     return key.compareTo(Keys.TABLES_START) >= 0;
   }
 
-  /** The spans in which any change is a conflict. */
+  /// The spans in which any change is a conflict.
   List<ReadSpans.ReadSpan> validatedReads() {
     List<ReadSpans.ReadSpan> all = reads.all();
     guards.addTo(all);

@@ -22,7 +22,7 @@ sealed interface WriteRoundResult {
 
   record Aborted() implements WriteRoundResult {}
 
-  /** At least one write or the record was definitely refused; the exception says why. */
+  /// At least one write or the record was definitely refused; the exception says why.
   record Refused(TransactionException why) implements WriteRoundResult {}
 
   /// Nothing was refused, but at least one answer is unknown.

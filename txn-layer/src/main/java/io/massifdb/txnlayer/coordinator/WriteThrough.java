@@ -82,7 +82,8 @@ final class WriteThrough {
 
   void failIfDoomed() {
     if (doom != null) {
-      throw new TransactionAbortedException("an earlier flush of the transaction's writes failed: " + doom);
+      throw new TransactionAbortedException(
+          "an earlier flush of the transaction's writes failed: " + doom);
     }
   }
 

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Reports the waits of this node's lock tables to the detector. Thread-safe. */
+/// Reports the waits of this node's lock tables to the detector. Thread-safe.
 public final class DeadlockClient implements WaitsForSink {
   private static final Duration BUDGET = Duration.ofMillis(500);
 

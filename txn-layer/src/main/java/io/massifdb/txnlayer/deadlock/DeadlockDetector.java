@@ -34,7 +34,7 @@ final class DeadlockDetector {
 
   private record Suspect(TransactionId waiter, long report) {}
 
-  /** The numbers of the first and the last report of an edge. */
+  /// The numbers of the first and the last report of an edge.
   private record Seen(long first, long last, long endNanos) {}
 
   DeadlockDetector(long edgeNanos) {

@@ -28,7 +28,7 @@ public final class DeadlockServer {
     this.clock = clock;
   }
 
-  /** Serves channel WAITS; {@code leaderHint} guesses where the lease is. */
+  /// Serves channel WAITS; `leaderHint` guesses where the lease is.
   public Transport.Handler handler(Supplier<@Nullable NodeId> leaderHint) {
     return (from, payload, reply) -> {
       List<Edge> edges;

@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 /// proves that the row did not move. Reads never return a tombstone, and it is collected like any
 /// old version.
 public final class MoveTraces {
-  /** No index can have this id. */
+  /// No index can have this id.
   private static final byte[] INDEX_ID = {(byte) 0xF3, -1, -1, -1, -2};
 
   private static final int LARGEST_ONE_BYTE_ID = 239;

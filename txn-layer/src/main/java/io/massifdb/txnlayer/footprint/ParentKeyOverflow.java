@@ -24,7 +24,7 @@ public final class ParentKeyOverflow {
     spans = new ReadSpans(spansMax);
   }
 
-  /** Returns false if there is no room. */
+  /// Returns false if there is no room.
   public boolean add(Key key, Timestamp seenAt) {
     int bytes = Short.BYTES + key.length();
     if (pages.isEmpty() || pages.getLast().remaining() < bytes) {

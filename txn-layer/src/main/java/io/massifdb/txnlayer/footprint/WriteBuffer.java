@@ -62,12 +62,12 @@ public final class WriteBuffer {
     return newest.isEmpty();
   }
 
-  /** The first key written and not rolled back. */
+  /// The first key written and not rolled back.
   public @Nullable Key firstKey() {
     return log.isEmpty() ? null : log.getFirst().key();
   }
 
-  /** The lowest sequence in the buffer, which must not be empty. */
+  /// The lowest sequence in the buffer, which must not be empty.
   public int firstSequence() {
     return log.getFirst().sequence();
   }
@@ -88,7 +88,7 @@ public final class WriteBuffer {
     add(new Write(key, value, ++lastSequence, true, null, null));
   }
 
-  /** Replaces a conditional insert by a delete, after its condition was checked by a read. */
+  /// Replaces a conditional insert by a delete, after its condition was checked by a read.
   public void deleteChecked(Key key, Timestamp checkedAt) {
     add(new Write(key, null, ++lastSequence, false, checkedAt, newest.get(key)));
   }
@@ -99,7 +99,7 @@ public final class WriteBuffer {
     bytes += write.bytes();
   }
 
-  /** The newest write of the key at or below a position. */
+  /// The newest write of the key at or below a position.
   public @Nullable Write visible(Key key, int position) {
     Write write = newest.get(key);
     while (write != null && write.sequence() > position) {
@@ -142,7 +142,7 @@ public final class WriteBuffer {
     return fromEnd ? overlay.reversed() : overlay;
   }
 
-  /** The last write of each key, in key order. */
+  /// The last write of each key, in key order.
   Collection<Write> writes() {
     return newest.values();
   }

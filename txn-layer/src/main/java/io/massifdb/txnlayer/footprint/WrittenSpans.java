@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 
-/**
- * A bounded set of spans that cover a transaction's flushed writes. It also keeps apart what was
- * flushed after each savepoint, so a rollback to a savepoint does not walk older writes. Confined
- * to the transaction's thread.
- */
+/// A bounded set of spans that cover a transaction's flushed writes. It also keeps apart what was
+/// flushed after each savepoint, so a rollback to a savepoint does not walk older writes. Confined
+/// to the transaction's thread.
 public final class WrittenSpans {
-  /** Beyond this, neighbouring spans are merged. The transaction's record holds them all. */
+  /// Beyond this, neighbouring spans are merged. The transaction's record holds them all.
   private static final int SPANS_MAX = 1_000;
 
   private static final int KEYS_PER_SPAN = 100;
@@ -23,10 +21,10 @@ public final class WrittenSpans {
 
   private final ReadSpans all = new ReadSpans(SPANS_MAX);
 
-  /** Oldest first. */
+  /// Oldest first.
   private final List<Generation> generations = new ArrayList<>();
 
-  /** Consecutive flushes whose writes have sequences in {@code (above, upTo]}. */
+  /// Consecutive flushes whose writes have sequences in `(above, upTo]`.
   private record Generation(int above, int upTo, ReadSpans spans) {
     Generation mergedWith(Generation next) {
       addAll(next.spans, spans);

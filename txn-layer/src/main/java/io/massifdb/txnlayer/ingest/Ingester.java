@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// Ingests one ascending sequence of entries in batches. One batch is in flight while the caller
 /// fills the next. Confined to the caller's thread.
 public final class Ingester implements AutoCloseable {
-  /** Bounds how long a range holds the latch of a batch of small entries. */
+  /// Bounds how long a range holds the latch of a batch of small entries.
   private static final int ENTRIES_MAX = 40_000;
 
   private static final Duration POLL = Duration.ofMillis(20);
@@ -66,7 +66,7 @@ public final class Ingester implements AutoCloseable {
     this.target = target;
   }
 
-  /** Fewer bytes than this are not worth an SST file. */
+  /// Fewer bytes than this are not worth an SST file.
   public static long fileBytesMin(TransactionLimits limits) {
     return limits.bufferBytesMax() / 32;
   }
@@ -85,7 +85,7 @@ public final class Ingester implements AutoCloseable {
     batch.add(key, value);
   }
 
-  /** Returns when the ranges have applied all entries. */
+  /// Returns when the ranges have applied all entries.
   public void finish() {
     send();
     await();

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The reply of a service on the system range's leaseholder.
 public sealed interface LeaderReply {
-  /** Consecutive timestamps, issued to the caller alone. */
+  /// Consecutive timestamps, issued to the caller alone.
   record Allocated(Timestamp first, int count) implements LeaderReply {}
 
   /// The waiters that were chosen as deadlock victims.

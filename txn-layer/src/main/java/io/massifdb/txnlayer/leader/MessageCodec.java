@@ -180,7 +180,7 @@ public final class MessageCodec {
         .toByteArray();
   }
 
-  /** Null when the request asks for the status of a transaction. */
+  /// Null when the request asks for the status of a transaction.
   public static @Nullable KeySpan locksSpan(byte[] bytes) {
     TxnLayerProto.StatusRequest request = parse(() -> TxnLayerProto.StatusRequest.parseFrom(bytes));
     return request.getLocksEnd().isEmpty()

@@ -123,7 +123,8 @@ public final class OracleClient implements TimestampSource {
   private void send(List<CompletableFuture<Timestamp>> batch, Deadline deadline) {
     try {
       LeaderReply reply = leader.call(MessageCodec.allocationRequest(batch.size()), deadline);
-      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count) && count >= batch.size()) {
+      if (reply instanceof LeaderReply.Allocated(Timestamp first, int count)
+          && count >= batch.size()) {
         for (int i = 0; i < batch.size(); i++) {
           batch.get(i).complete(new Timestamp(first.value() + i));
         }

@@ -85,7 +85,7 @@ public final class OracleServer {
     this(lease, sender, clock, voters, scheduler, WINDOW_MILLIS, JUMP_MILLIS_MAX);
   }
 
-  /** Serves channel ORACLE; {@code leaderHint} guesses where the lease is. */
+  /// Serves channel ORACLE; `leaderHint` guesses where the lease is.
   public Transport.Handler handler(Supplier<@Nullable NodeId> leaderHint) {
     return (from, payload, reply) -> {
       int count;
@@ -201,12 +201,14 @@ public final class OracleServer {
           lease
               .confirmLeadership(RangeId.SYSTEM, term.getAsLong())
               .thenApply(leads ->
-                  leads ? new LeaderReply.Allocated(first, issued) : new LeaderReply.NotLeader(null));
+                  leads
+                      ? new LeaderReply.Allocated(first, issued)
+                      : new LeaderReply.NotLeader(null));
       case Allocation.WindowNeeded() -> null;
     };
   }
 
-  /** Called with the lock held. */
+  /// Called with the lock held.
   private long presentMillis() {
     return core.presentMillis(voters.wallMillis(), clock.monotonicNanos());
   }

@@ -75,12 +75,12 @@ final class TimestampOracle {
     return untilReserved >= count ? from : from + untilReserved + 1;
   }
 
-  /** True when a window was made durable in this term. */
+  /// True when a window was made durable in this term.
   boolean holds(long currentTerm) {
     return currentTerm == term;
   }
 
-  /** True when the next window should be made durable in the background. */
+  /// True when the next window should be made durable in the background.
   boolean wantsExtension(long currentTerm, long presentMillis) {
     long reserve = Timestamp.ofMillis(windowMillis(time.isBehind()) / 2).value();
     return currentTerm == term

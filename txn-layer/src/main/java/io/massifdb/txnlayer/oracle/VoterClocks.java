@@ -35,7 +35,7 @@ public final class VoterClocks {
     this.voters = voters;
   }
 
-  /** Serves channel WALL_CLOCK: milliseconds since 1970 in eight bytes. */
+  /// Serves channel WALL_CLOCK: milliseconds since 1970 in eight bytes.
   public Transport.Handler handler() {
     return (_, _, reply) ->
         reply.ok(ByteBuffer.allocate(Long.BYTES).putLong(clock.wallMillis()).array());

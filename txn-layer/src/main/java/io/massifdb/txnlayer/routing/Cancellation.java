@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Ends the blocked calls of one transaction from another thread. Threads are interrupted only while
- * they are inside a send, and leave it with the interrupt flag as they found it. Thread-safe.
- */
+/// Ends the blocked calls of one transaction from another thread. Threads are interrupted only
+/// while they are inside a send, and leave it with the interrupt flag as they found it.
+/// Thread-safe.
 public final class Cancellation {
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Thread> inside = new ArrayList<>();

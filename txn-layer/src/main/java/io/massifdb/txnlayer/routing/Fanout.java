@@ -9,10 +9,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
-/**
- * Runs tasks in parallel on virtual threads, a bounded number at a time, the calling thread among
- * them, and waits for all. Stateless.
- */
+/// Runs tasks in parallel on virtual threads, a bounded number at a time, the calling thread among
+/// them, and waits for all. Stateless.
 public final class Fanout {
   static final int THREADS_MAX = 32;
 
@@ -22,7 +20,7 @@ public final class Fanout {
     this.scheduler = scheduler;
   }
 
-  /** The results in the order of the tasks; an exception of any task is thrown after all ended. */
+  /// The results in the order of the tasks; an exception of any task is thrown after all ended.
   public <T> List<T> run(String name, List<? extends Supplier<T>> tasks) {
     List<CompletableFuture<T>> results = new ArrayList<>(tasks.size());
     for (int i = 0; i < tasks.size(); i++) {

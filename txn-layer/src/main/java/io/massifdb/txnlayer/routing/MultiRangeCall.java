@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// parallel, and regroups those that meet a range split. The requests themselves never change, so
 /// regrouping after a lost reply resends the same requests (R9). Confined to the calling thread.
 final class MultiRangeCall {
-  /** The batches of a bundle wait for each other's evaluation, so all must be short. */
+  /// The batches of a bundle wait for each other's evaluation, so all must be short.
   private static final int BUNDLED_REQUESTS_MAX = 256;
 
   private static final int BUNDLED_BYTES_MAX = 64 << 10;

@@ -22,11 +22,9 @@ public final class PeerWatch {
   private static final long NEVER = Long.MIN_VALUE;
   private static final int SMOOTHING = 4;
 
-  /**
-   * @param silentSince when the first ping since the last answer was sent
-   * @param earlierPing when the ping before the last was sent
-   * @param roundTrip a moving average; -1 before the first answer
-   */
+  /// @param silentSince when the first ping since the last answer was sent
+  /// @param earlierPing when the ping before the last was sent
+  /// @param roundTrip a moving average; -1 before the first answer
   private record Peer(long silentSince, long lastPing, long earlierPing, long roundTrip) {
     static final Peer UNKNOWN = new Peer(NEVER, NEVER, NEVER, -1);
 
@@ -72,7 +70,7 @@ public final class PeerWatch {
     return peers.getOrDefault(node, Peer.UNKNOWN);
   }
 
-  /** Whether an answer is overdue. Sends nothing. */
+  /// Whether an answer is overdue. Sends nothing.
   public boolean seemsSilent(NodeId node) {
     Peer peer = of(node);
     return peer.overdue(peer.silentSince, clock.monotonicNanos()) >= 0;
@@ -105,7 +103,7 @@ public final class PeerWatch {
     return overdue >= 0 && overdue <= RECENT_NANOS;
   }
 
-  /** Negative while unknown. */
+  /// Negative while unknown.
   public long roundTripNanos(NodeId node) {
     return of(node).roundTrip;
   }

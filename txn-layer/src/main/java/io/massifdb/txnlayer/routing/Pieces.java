@@ -7,14 +7,14 @@ import java.util.List;
 
 /// Helpers for splitting requests at range boundaries and packing them into batches.
 final class Pieces {
-  /** A Raft command is at most 4 MiB; keys, sequences and framing fit into the difference. */
+  /// A Raft command is at most 4 MiB; keys, sequences and framing fit into the difference.
   static final long BATCH_BYTES_MAX = 3_500_000;
 
   static final int BATCH_REQUESTS_MAX = 20_000;
 
   private Pieces() {}
 
-  /** A request, or a piece of one, that lies in one range. */
+  /// A request, or a piece of one, that lies in one range.
   record Piece(int index, Request request) {}
 
   /// Restricts a request to a part of its span. Point requests are never split.

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Fetches the point reads that a range left out of an answer because it was full. */
+/// Fetches the point reads that a range left out of an answer because it was full.
 final class PointReadPages {
   private PointReadPages() {}
 

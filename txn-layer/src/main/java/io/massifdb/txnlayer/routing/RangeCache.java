@@ -38,7 +38,7 @@ public final class RangeCache {
     }
   }
 
-  /** The cached range that holds the keys just below {@code end}. */
+  /// The cached range that holds the keys just below `end`.
   @Nullable RangeLocation findBefore(Key end) {
     lock.lock();
     try {
@@ -109,7 +109,7 @@ public final class RangeCache {
     return found;
   }
 
-  /** Forgets a descriptor that proved wrong, unless something newer has taken its place. */
+  /// Forgets a descriptor that proved wrong, unless something newer has taken its place.
   void evict(RangeDescriptor descriptor) {
     lock.lock();
     try {

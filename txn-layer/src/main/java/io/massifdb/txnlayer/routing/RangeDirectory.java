@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /// lookups of one key share their work. Thread-safe.
 final class RangeDirectory {
   interface MetaReader {
-    /** The last pair of a span that lies in one range, or null; throws {@link Unreachable}. */
+    /// The last pair of a span that lies in one range, or null; throws [Unreachable].
     @Nullable KeyValue last(KeySpan span, Deadline deadline);
   }
 
-  /** The directory could not be read in time. */
+  /// The directory could not be read in time.
   static final class Unreachable extends RuntimeException {
     Unreachable(String message) {
       super(message, null, false, false);
@@ -48,7 +48,7 @@ final class RangeDirectory {
     return cached != null ? cached : shared(key, deadline);
   }
 
-  /** The range that holds the keys just below {@code end}. */
+  /// The range that holds the keys just below `end`.
   RangeLocation locateBefore(Key end, Deadline deadline) {
     RangeLocation cached = cache.findBefore(end);
     if (cached != null) {

@@ -190,11 +190,9 @@ public final class RangeSender implements KvSender {
     }
   }
 
-  /**
-   * The ranges that cover the span, in key order, with leaseholder hints.
-   *
-   * @throws RoutingUnavailableException when the directory cannot be read within the budget
-   */
+  /// The ranges that cover the span, in key order, with leaseholder hints.
+  ///
+  /// @throws RoutingUnavailableException when the directory cannot be read within the budget
   public List<RangeLocation> locate(KeySpan span, Duration budget) {
     Deadline deadline = Deadline.in(clock, budget);
     List<RangeLocation> found = new ArrayList<>();
@@ -207,12 +205,12 @@ public final class RangeSender implements KvSender {
     return found;
   }
 
-  /** The range that holds the key; retries until the deadline. */
+  /// The range that holds the key; retries until the deadline.
   public RangeLocation locate(Key key, Deadline deadline, @Nullable Cancellation cancellation) {
     return located(() -> directory.locate(key, deadline), deadline, cancellation);
   }
 
-  /** The range that holds the keys just below {@code end}; retries until the deadline. */
+  /// The range that holds the keys just below `end`; retries until the deadline.
   public RangeLocation locateBefore(
       Key end, Deadline deadline, @Nullable Cancellation cancellation) {
     return located(() -> directory.locateBefore(end, deadline), deadline, cancellation);

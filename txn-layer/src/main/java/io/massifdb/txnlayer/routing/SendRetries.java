@@ -47,7 +47,7 @@ final class SendRetries {
         });
   }
 
-  /** Sleeps; false when the deadline passed or the call was cancelled or interrupted. */
+  /// Sleeps; false when the deadline passed or the call was cancelled or interrupted.
   boolean pause(Deadline deadline, @Nullable Cancellation cancellation) {
     pauses++;
     return goesOn(deadline, cancellation)

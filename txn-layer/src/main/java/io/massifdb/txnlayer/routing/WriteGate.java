@@ -22,7 +22,7 @@ public final class WriteGate {
 
   private volatile @Nullable Closed closed;
 
-  /** Replaces the closed spans, which may overlap. */
+  /// Replaces the closed spans, which may overlap.
   public void close(Collection<KeySpan> spans, String reason) {
     NavigableMap<Key, KeySpan> byStart = new TreeMap<>();
     union(spans).forEach(span -> byStart.put(span.start(), span));
@@ -43,7 +43,7 @@ public final class WriteGate {
     return refusal(key) == null;
   }
 
-  /** Throws {@link DiskFullException} if no value may be written under the key. */
+  /// Throws [DiskFullException] if no value may be written under the key.
   public void requireOpen(Key key) {
     String reason = refusal(key);
     if (reason != null) {

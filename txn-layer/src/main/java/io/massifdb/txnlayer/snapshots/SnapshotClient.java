@@ -59,7 +59,7 @@ public final class SnapshotClient implements GarbageHorizon, AutoCloseable {
             (request, _) -> local.register(MessageCodec.snapshotReport(request)));
   }
 
-  /** Registers from now on, until {@link #close}. */
+  /// Registers from now on, until [#close].
   public void start(Scheduler scheduler) {
     renewals.wake();
     renewals.start(scheduler);

@@ -27,7 +27,7 @@ public final class SnapshotServer {
     this.snapshots = new ProtectedSnapshots(length);
   }
 
-  /** Serves channel PROTECTED_SNAPSHOTS; {@code leaderHint} guesses where the lease is. */
+  /// Serves channel PROTECTED_SNAPSHOTS; `leaderHint` guesses where the lease is.
   public Transport.Handler handler(Supplier<@Nullable NodeId> leaderHint) {
     return (from, payload, reply) -> {
       MessageCodec.SnapshotReport report;

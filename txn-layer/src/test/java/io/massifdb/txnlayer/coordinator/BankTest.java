@@ -26,11 +26,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/**
- * Concurrent transfers over ranges that split, lose, delay and duplicate. Money is neither made nor
- * lost, a scan at any time sees the right sum, each transfer takes effect once if acknowledged,
- * never if refused, once or never if ambiguous.
- */
+/// Concurrent transfers over ranges that split, lose, delay and duplicate. Money is neither made
+/// nor lost, a scan at any time sees the right sum, each transfer takes effect once if
+/// acknowledged, never if refused, once or never if ambiguous.
 class BankTest {
   private static final int ACCOUNTS = 8;
   private static final int START = 100;

@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A transaction lets the range of its first read by key draw its begin timestamp. */
+/// A transaction lets the range of its first read by key draw its begin timestamp.
 @ExtendWith(InWorld.class)
 class BeginAtRangeTest implements InWorld.Inhabited {
   private final World world = new World(7);
@@ -138,7 +138,7 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     assertThat(world.ranges.sent(Request.ReleaseLocks.class)).hasSize(1);
   }
 
-  /** Also when it cannot go on, because what it relies on ends before B. */
+  /// Also when it cannot go on, because what it relies on ends before B.
   @Test
   void aBeginThatComesTooLateGivesBackItsLock() {
     known("a");
@@ -151,7 +151,7 @@ class BeginAtRangeTest implements InWorld.Inhabited {
     assertThat(world.registry.size()).isZero();
   }
 
-  /** An answer that was lost may have left a lock, which only the wait finds out about. */
+  /// An answer that was lost may have left a lock, which only the wait finds out about.
   @Test
   void whoWantsNoWaitBeginsAtHome() {
     known("a");

@@ -29,7 +29,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The scenarios of the protocol that are the coordinator's to survive, by their numbers. */
+/// The scenarios of the protocol that are the coordinator's to survive, by their numbers.
 @ExtendWith(InWorld.class)
 class CommitScenariosTest implements InWorld.Inhabited {
   private final World world = new World(7);
@@ -50,7 +50,7 @@ class CommitScenariosTest implements InWorld.Inhabited {
             request -> request instanceof Request.Put && request.span().start().equals(key(key)));
   }
 
-  /** The fault for the first batch of the kind, none afterwards. */
+  /// The fault for the first batch of the kind, none afterwards.
   private void once(Fault fault, Predicate<BatchRequest> kind) {
     AtomicInteger met = new AtomicInteger();
     world.ranges.faults =
@@ -279,7 +279,7 @@ class CommitScenariosTest implements InWorld.Inhabited {
     assertThat(world.ranges.log).anyMatch(batch -> ends(batch, CommitForm.Stage.class));
   }
 
-  /** Reads one key, then a later reader of the written keys pushes the writer above its S. */
+  /// Reads one key, then a later reader of the written keys pushes the writer above its S.
   private Transaction pushedWriter(String read, String... written) {
     Transaction transaction = world.begin();
     transaction.get(key(read));

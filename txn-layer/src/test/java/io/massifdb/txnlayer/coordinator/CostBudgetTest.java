@@ -14,11 +14,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * What one statement may cost, counted: draws from the oracle, rounds to ranges (by the virtual
- * time that they take: what is sent at once is one round) and rounds that write, each of which is
- * one consensus with one sync of the log. Each line is a row of the design's table.
- */
+/// What one statement may cost, counted: draws from the oracle, rounds to ranges (by the virtual
+/// time that they take: what is sent at once is one round) and rounds that write, each of which is
+/// one consensus with one sync of the log. Each line is a row of the design's table.
 @ExtendWith(InWorld.class)
 class CostBudgetTest implements InWorld.Inhabited {
   private static final int HOP_MILLIS = 10;
@@ -57,7 +55,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(cost(() -> world.begin().get(key("a")))).isEqualTo(new Cost(1, 1, 0));
   }
 
-  /** The one that draws is the leaseholder: there is no round to the oracle before. */
+  /// The one that draws is the leaseholder: there is no round to the oracle before.
   @Test
   void pointReadOfATransactionThatOnlyReads() {
     Runnable read =
@@ -72,7 +70,7 @@ class CostBudgetTest implements InWorld.Inhabited {
             assertThat(Objects.requireNonNull(batch.transaction()).isBeginning()).isTrue());
   }
 
-  /** Two locked reads, two updates, commit: three rounds, and none to the oracle. */
+  /// Two locked reads, two updates, commit: three rounds, and none to the oracle.
   @Test
   void transferOfAGatewayWithoutTheOracle() {
     Runnable transfer =
@@ -156,7 +154,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(cost.rounds()).isEqualTo(2);
   }
 
-  /** The record with the intents of its range, the other range's intents, the record's removal. */
+  /// The record with the intents of its range, the other range's intents, the record's removal.
   @Test
   void cleanUpAfterAWriteInTwoRanges() {
     world.ranges.split(key("m"));

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What an import keeps from the garbage collection. */
+/// What an import keeps from the garbage collection.
 @ExtendWith(InWorld.class)
 class ExportedSnapshotTest implements InWorld.Inhabited {
   private final World world = new World(7);

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Runs each test on a thread of its world, in virtual time that ends after an hour. */
+/// Runs each test on a thread of its world, in virtual time that ends after an hour.
 final class InWorld implements InvocationInterceptor {
-  /** A test class with a world. */
+  /// A test class with a world.
   interface Inhabited {
     World world();
   }

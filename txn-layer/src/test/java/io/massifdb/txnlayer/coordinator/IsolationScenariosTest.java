@@ -27,10 +27,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * Guards and isolation levels, and what is left when all is over. The ranges of this world keep no
- * locks: every lock counts as lost.
- */
+/// Guards and isolation levels, and what is left when all is over. The ranges of this world keep no
+/// locks: every lock counts as lost.
 @ExtendWith(InWorld.class)
 class IsolationScenariosTest implements InWorld.Inhabited {
   private static final List<IsolationLevel> LEVELS = List.of(IsolationLevel.values());
@@ -79,7 +77,7 @@ class IsolationScenariosTest implements InWorld.Inhabited {
     }
   }
 
-  /** Seed 800590 of the simulation: two workers took one job. */
+  /// Seed 800590 of the simulation: two workers took one job.
   @Test
   void f31RowsThatAScanLockedBehindAProgramAreValidated() {
     for (IsolationLevel level : IsolationLevel.values()) {

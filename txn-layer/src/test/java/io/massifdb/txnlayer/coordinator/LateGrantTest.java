@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A grant that a reclaim has overtaken counts for nothing. */
+/// A grant that a reclaim has overtaken counts for nothing.
 @ExtendWith(InWorld.class)
 class LateGrantTest implements InWorld.Inhabited {
   private static final Key ROW = World.key("a");
@@ -77,7 +77,7 @@ class LateGrantTest implements InWorld.Inhabited {
     assertThat(transaction.get(ROW, LockStrength.EXCLUSIVE, WaitPolicy.WAIT)).isNotNull();
   }
 
-  /** Counts the reads of the row, if the key is reclaimed while the first is on its way. */
+  /// Counts the reads of the row, if the key is reclaimed while the first is on its way.
   private int requests(Key reclaimed, Consumer<Transaction> locking) {
     world.write("a", "1");
     AtomicInteger reads = new AtomicInteger();

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Nothing is read at or above the end of the lease on which a transaction relies. */
+/// Nothing is read at or above the end of the lease on which a transaction relies.
 @ExtendWith(InWorld.class)
 class LeaseLimitTest implements InWorld.Inhabited {
   private final World world = new World(11, TransactionLimits.DEFAULT.withBuffer(100));
@@ -57,7 +57,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
     assertThat(world.registry.size()).isZero();
   }
 
-  /** Seed 301753 of the simulation: the rollback failed, and with it the statement as XX000. */
+  /// Seed 301753 of the simulation: the rollback failed, and with it the statement as XX000.
   @Test
   void aWriterWhoseBufferIsFullAfterTheEndIsRefusedAndRollsBack() {
     end.set(world.draw());

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** SELECT FOR UPDATE and then UPDATE: the row is read once. */
+/// SELECT FOR UPDATE and then UPDATE: the row is read once.
 @ExtendWith(InWorld.class)
 class LockedRowsTest implements InWorld.Inhabited {
   private final World world = new World(11);
@@ -38,7 +38,7 @@ class LockedRowsTest implements InWorld.Inhabited {
     return String.valueOf(text(transaction.get(key(key), lock, WaitPolicy.WAIT)));
   }
 
-  /** The rounds that it takes. */
+  /// The rounds that it takes.
   private int rounds(Runnable work) {
     world.ranges.log.clear();
     work.run();
@@ -72,7 +72,7 @@ class LockedRowsTest implements InWorld.Inhabited {
     transaction.rollback();
   }
 
-  /** The client may tell another at once to take the row with SKIP LOCKED. */
+  /// The client may tell another at once to take the row with SKIP LOCKED.
   @Test
   void anEndWithoutWritesReturnsWhenItsLocksAreGone() {
     for (Consumer<Transaction> end :
@@ -88,10 +88,8 @@ class LockedRowsTest implements InWorld.Inhabited {
     }
   }
 
-  /**
-   * Seed 511541 of the simulation: after SELECT FOR UPDATE and a lost lock the UPDATE found the row
-   * with the value that it was to get, and wrote nothing; so nothing was validated.
-   */
+  /// Seed 511541 of the simulation: after SELECT FOR UPDATE and a lost lock the UPDATE found the
+  /// row with the value that it was to get, and wrote nothing; so nothing was validated.
   @Test
   void anUpdateWithoutAChangeDoesNotHideALostLock() {
     statementsAroundALostLock(false);
@@ -115,7 +113,7 @@ class LockedRowsTest implements InWorld.Inhabited {
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
 
-  /** The model of the ranges keeps no locks: all of them are lost. */
+  /// The model of the ranges keeps no locks: all of them are lost.
   @Test
   void aRowThatChangedUnderALostLockFailsTheCommit() {
     Transaction transaction = world.begin();
@@ -128,7 +126,7 @@ class LockedRowsTest implements InWorld.Inhabited {
     assertThat(world.read("a")).isEqualTo("9");
   }
 
-  /** Seed 300104 of the simulation: 23505 at COMMIT of an INSERT ... ON CONFLICT. */
+  /// Seed 300104 of the simulation: 23505 at COMMIT of an INSERT ... ON CONFLICT.
   @Test
   void aRowThatCameUnderALostLockIsAConflictAndNoDuplicate() {
     for (IsolationLevel level : IsolationLevel.values()) {

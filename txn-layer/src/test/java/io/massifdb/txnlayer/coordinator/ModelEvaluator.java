@@ -30,15 +30,13 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The leaseholder's rules (R3, R4, R9, R10) in their plainest form: one batch at a time, no
- * latches, no lock table; a batch that meets a live foreign intent is not done and told to wait.
- */
+/// The leaseholder's rules (R3, R4, R9, R10) in their plainest form: one batch at a time, no
+/// latches, no lock table; a batch that meets a live foreign intent is not done and told to wait.
 final class ModelEvaluator {
   private final ModelStore store;
   private final Supplier<Timestamp> oracle;
 
-  /** Readers that meet a STAGING record recover it at once, as if its coordinator were silent. */
+  /// Readers that meet a STAGING record recover it at once, as if its coordinator were silent.
   boolean recoverEagerly;
 
   ModelEvaluator(ModelStore store, Supplier<Timestamp> oracle) {
@@ -46,20 +44,20 @@ final class ModelEvaluator {
     this.oracle = oracle;
   }
 
-  /** Attempts whose write program was answered without leaving a version. */
+  /// Attempts whose write program was answered without leaving a version.
   private final Set<TransactionId> answered = new TreeSet<>();
 
   private @Nullable Key blocked;
 
-  /** Somebody holds the key's lock from now on; null: nobody any more. */
+  /// Somebody holds the key's lock from now on; null: nobody any more.
   void block(@Nullable Key key) {
     blocked = key;
   }
 
-  /** A foreign intent is in the way. */
+  /// A foreign intent is in the way.
   private static final class Blocked extends RuntimeException {}
 
-  /** Null: wait and come again. */
+  /// Null: wait and come again.
   @Nullable List<Answer> evaluate(BatchRequest batch) {
     try {
       Request last = batch.requests().getLast();
@@ -81,7 +79,7 @@ final class ModelEvaluator {
     }
   }
 
-  /** The intents stay unless this batch commits the record. */
+  /// The intents stay unless this batch commits the record.
   private List<Answer> endAndResolve(BatchRequest batch, Request.EndTransaction end) {
     BatchRequest alone =
         new BatchRequest(
@@ -268,14 +266,14 @@ final class ModelEvaluator {
     return new Answer.Pairs(pairs, resume);
   }
 
-  /** Scan programs of the model count rows, as many in a page as their one byte says. */
+  /// Scan programs of the model count rows, as many in a page as their one byte says.
   private static Answer count(List<Key> found, int pageRows) {
     int rows = Math.min(found.size(), pageRows);
     Key resume = rows < found.size() ? found.get(rows) : null;
     return new Answer.Output(new byte[] {(byte) rows}, rows, rows, found.subList(0, rows), resume);
   }
 
-  /** What the transaction itself laid at the key, as its statement may see it. */
+  /// What the transaction itself laid at the key, as its statement may see it.
   private @Nullable Provisional ownValue(TransactionHeader header, Key key) {
     Intent intent = store.intents.get(key);
     return intent == null || !intent.transaction().equals(header.id())
@@ -283,9 +281,7 @@ final class ModelEvaluator {
         : intent.visible(header.readSequence());
   }
 
-  /**
-   * Makes a foreign intent at or below {@code upTo} harmless for a reader at {@code at}, or waits.
-   */
+  /// Makes a foreign intent at or below `upTo` harmless for a reader at `at`, or waits.
   private void settle(Key key, Timestamp upTo, Timestamp at, TransactionId reader) {
     Intent intent = store.intents.get(key);
     if (intent == null
@@ -306,7 +302,7 @@ final class ModelEvaluator {
     store.floors.merge(intent.transaction(), at, Timestamp::max);
   }
 
-  /** Resolves the intent if its transaction has ended (or can be recovered). */
+  /// Resolves the intent if its transaction has ended (or can be recovered).
   private boolean finish(Key key, Intent intent) {
     TransactionId id = intent.transaction();
     RecordEntry record = store.records.get(id);
@@ -393,7 +389,7 @@ final class ModelEvaluator {
 
   // ---- writes
 
-  /** What a write would do: an answer that ends the batch, or where it may sit. */
+  /// What a write would do: an answer that ends the batch, or where it may sit.
   private record Plan(@Nullable Answer answer, @Nullable Timestamp there, boolean fits) {}
 
   private Plan plan(TransactionHeader header, Request request) {
@@ -532,9 +528,7 @@ final class ModelEvaluator {
     return new EndEvaluation(header, record, batch.requests(), plans).end(end);
   }
 
-  /**
-   * Write programs of the model: {@code +x} appends, {@code !} fails; the output is the program.
-   */
+  /// Write programs of the model: `+x` appends, `!` fails; the output is the program.
   private List<Answer> rewrite(TransactionHeader header, Request.PointWrite write) {
     Key key = write.key();
     TransactionId own = header.id();

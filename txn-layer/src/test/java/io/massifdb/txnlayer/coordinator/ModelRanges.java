@@ -27,23 +27,21 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All ranges on one node, evaluated atomically by {@link ModelEvaluator}. Requests and answers pass
- * through the codec. A fault decides what happens to a message: it may be lost before or after it
- * was executed, kept for a late second delivery, or answered falsely by a stale node.
- */
+/// All ranges on one node, evaluated atomically by [ModelEvaluator]. Requests and answers pass
+/// through the codec. A fault decides what happens to a message: it may be lost before or after it
+/// was executed, kept for a late second delivery, or answered falsely by a stale node.
 final class ModelRanges implements RangeClient {
   static final NodeId NODE = new NodeId(1);
 
   enum Fault {
     NONE,
-    /** Executed, the reply is lost. */
+    /// Executed, the reply is lost.
     LOSE_REPLY,
-    /** Not executed, but the sender cannot know. */
+    /// Not executed, but the sender cannot know.
     LOSE_REQUEST,
-    /** Not executed now; a copy arrives when {@link #deliverLate} is called. */
+    /// Not executed now; a copy arrives when [#deliverLate] is called.
     DELAY,
-    /** Executed and answered; a copy arrives again when {@link #deliverLate} is called. */
+    /// Executed and answered; a copy arrives again when [#deliverLate] is called.
     DUPLICATE,
     UNAVAILABLE
   }
@@ -52,10 +50,10 @@ final class ModelRanges implements RangeClient {
   final List<BatchRequest> log = new ArrayList<>();
   Function<BatchRequest, Fault> faults = _ -> Fault.NONE;
 
-  /** Runs before a batch is executed: other transactions at exactly this moment. */
+  /// Runs before a batch is executed: other transactions at exactly this moment.
   Function<BatchRequest, @Nullable Runnable> before = _ -> null;
 
-  /** Milliseconds that a message takes. */
+  /// Milliseconds that a message takes.
   int hops;
 
   private final Clock clock;
@@ -110,7 +108,7 @@ final class ModelRanges implements RangeClient {
     }
   }
 
-  /** Delivers what was delayed or duplicated; the answers go nowhere. */
+  /// Delivers what was delayed or duplicated; the answers go nowhere.
   void deliverLate() {
     List<BatchRequest> copies = List.copyOf(late);
     late.clear();
@@ -145,7 +143,7 @@ final class ModelRanges implements RangeClient {
     };
   }
 
-  /** Other threads run meanwhile; an interrupt is noticed by whoever waits next. */
+  /// Other threads run meanwhile; an interrupt is noticed by whoever waits next.
   private void travel() {
     if (hops > 0) {
       try {
@@ -207,7 +205,7 @@ final class ModelRanges implements RangeClient {
         Collections.nCopies(count, new Answer.Refused(Answer.Reason.DEADLINE, "waiting")));
   }
 
-  /** Batches sent so far that hold a request of the type. */
+  /// Batches sent so far that hold a request of the type.
   List<BatchRequest> sent(Class<? extends Request> type) {
     return log.stream()
         .filter(batch -> batch.requests().stream().anyMatch(type::isInstance))

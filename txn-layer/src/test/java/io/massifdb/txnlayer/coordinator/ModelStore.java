@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The data of all ranges as plain maps: versions, intents, records, reads. */
+/// The data of all ranges as plain maps: versions, intents, records, reads.
 final class ModelStore {
   record Version(byte @Nullable [] value, TransactionId writer) {}
 
@@ -135,14 +135,14 @@ final class ModelStore {
     }
   }
 
-  /** As a reader does that finds the transaction silent. */
+  /// As a reader does that finds the transaction silent.
   void abort(TransactionId transaction) {
     records.put(
         transaction, new RecordEntry(Status.ABORTED, transaction.begin(), false, List.of()));
     List.copyOf(intents.keySet()).forEach(key -> resolve(key, transaction, null));
   }
 
-  /** In place = own intent with the sequence at or below C, or own version at C (recovery). */
+  /// In place = own intent with the sequence at or below C, or own version at C (recovery).
   boolean inPlace(Key key, TransactionId transaction, int sequence, Timestamp at) {
     Intent intent = intents.get(key);
     boolean laid =
@@ -153,7 +153,7 @@ final class ModelStore {
     return laid || at.equals(ownVersion(key, transaction));
   }
 
-  /** What is committed now, for final checks. */
+  /// What is committed now, for final checks.
   List<KeyValue> committed(KeySpan span) {
     List<KeyValue> pairs = new ArrayList<>();
     versions

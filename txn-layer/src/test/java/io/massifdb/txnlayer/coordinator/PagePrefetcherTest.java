@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Long scans that read several pages at a time. */
+/// Long scans that read several pages at a time.
 @ExtendWith(InWorld.class)
 class PagePrefetcherTest implements InWorld.Inhabited {
   private static final KeySpan TABLE = new KeySpan(key("t"), key("u"));
@@ -96,7 +96,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     return found;
   }
 
-  /** Another transaction deletes a row that is being read ahead; then the scan goes on. */
+  /// Another transaction deletes a row that is being read ahead; then the scan goes on.
   private List<Key> scannedAroundADelete(Transaction transaction, Runnable afterwards) {
     List<Key> found = new ArrayList<>();
     try (ScanCursor cursor = scan(transaction)) {
@@ -122,7 +122,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     assertThat(rounds).isLessThan(world.ranges.log.size() / 2);
   }
 
-  /** Whatever is guessed of where the rows lie. */
+  /// Whatever is guessed of where the rows lie.
   @Test
   void eachRowIsFoundOnceAndInOrder() {
     List<Key> keys = new ArrayList<>();
@@ -152,9 +152,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     assertThat(found).containsExactlyElementsOf(rows);
   }
 
-  /**
-   * What others commit meanwhile is not seen, and what was read ahead is validated with the rest.
-   */
+  /// What others commit meanwhile is not seen, and what was read ahead is validated with the rest.
   @Test
   void pagesAheadAreOfTheSameSnapshot() {
     fillEvenly(200);
@@ -165,7 +163,7 @@ class PagePrefetcherTest implements InWorld.Inhabited {
     assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
   }
 
-  /** A moved snapshot makes what was read ahead at the old one worthless. */
+  /// A moved snapshot makes what was read ahead at the old one worthless.
   @Test
   void pagesAheadOfAnOlderSnapshotAreReadAgain() {
     fillEvenly(200);

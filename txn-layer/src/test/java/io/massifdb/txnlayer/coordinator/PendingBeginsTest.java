@@ -6,7 +6,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
 import org.junit.jupiter.api.Test;
 
-/** What a gateway says of a holder whose begin timestamp may be on its way to it. */
+/// What a gateway says of a holder whose begin timestamp may be on its way to it.
 class PendingBeginsTest {
   private final TransactionRegistry registry = new TransactionRegistry();
 
@@ -44,7 +44,7 @@ class PendingBeginsTest {
     first.close();
   }
 
-  /** Its lock would stay for as long as the gateway has work. */
+  /// Its lock would stay for as long as the gateway has work.
   @Test
   void aLostOneHasEndedWhenThoseSentBeforeHaveArrived() {
     PendingBegins.InFlight lost = registry.beginning();

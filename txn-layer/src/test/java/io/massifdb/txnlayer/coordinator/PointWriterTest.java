@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Transactions of one write program, over messages that are lost, late and doubled (R9). */
+/// Transactions of one write program, over messages that are lost, late and doubled (R9).
 @ExtendWith(InWorld.class)
 class PointWriterTest implements InWorld.Inhabited {
   private final World world = new World(11);
@@ -35,7 +35,7 @@ class PointWriterTest implements InWorld.Inhabited {
     return ((PointWriteResult.Done) result).rows();
   }
 
-  /** What becomes of the first write programs, in order. */
+  /// What becomes of the first write programs, in order.
   private void faults(Fault... faults) {
     AtomicInteger next = new AtomicInteger();
     world.ranges.faults =
@@ -98,7 +98,7 @@ class PointWriterTest implements InWorld.Inhabited {
     assertThat(world.read("a")).isEqualTo("3");
   }
 
-  /** As by a new leaseholder, which cannot know what was answered before: run it again. */
+  /// As by a new leaseholder, which cannot know what was answered before: run it again.
   @Test
   void theReasonOfARefusalIsTold() {
     world.write("a", "1");

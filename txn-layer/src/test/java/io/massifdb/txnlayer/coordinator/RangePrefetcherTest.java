@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Scans that look at much and answer little: here they count rows, ten in a page. */
+/// Scans that look at much and answer little: here they count rows, ten in a page.
 @ExtendWith(InWorld.class)
 class RangePrefetcherTest implements InWorld.Inhabited {
   private static final KeySpan TABLE = new KeySpan(key("t"), key("u"));
@@ -41,7 +41,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
     world.settle();
   }
 
-  /** Ranges of fifty rows, known to the gateway. */
+  /// Ranges of fifty rows, known to the gateway.
   private void fillRanges(int count) {
     fill(0, 50 * count);
     for (int i = 1; i < count; i++) {
@@ -105,7 +105,7 @@ class RangePrefetcherTest implements InWorld.Inhabited {
     }
   }
 
-  /** Own writes travel with the requests, one range after the other. */
+  /// Own writes travel with the requests, one range after the other.
   @Test
   void ownWritesAreCounted() {
     fillRanges(4);

@@ -14,7 +14,6 @@ import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.WaitPolicy;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
-import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanChunk;
@@ -24,6 +23,7 @@ import io.massifdb.txnlayer.StatementRetryException;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionCancelledException;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionToken;
 import java.util.ArrayList;
@@ -319,12 +319,14 @@ class TransactionTest implements InWorld.Inhabited {
     committed.id();
     TransactionToken token = committed.token().orElseThrow();
     CommitResult.Committed result = (CommitResult.Committed) committed.commit();
-    assertThat(world.transactions.outcome(token)).isEqualTo(new TransactionOutcome.Committed(result.at()));
+    assertThat(world.transactions.outcome(token))
+        .isEqualTo(new TransactionOutcome.Committed(result.at()));
 
     Transaction lost = world.begin();
     lost.put(key("b"), bytes("1"), null);
     lost.id();
-    assertThat(world.transactions.outcome(lost.token().orElseThrow())).isEqualTo(new TransactionOutcome.Aborted());
+    assertThat(world.transactions.outcome(lost.token().orElseThrow()))
+        .isEqualTo(new TransactionOutcome.Aborted());
     assertThatThrownBy(lost::commit).isInstanceOf(TransactionAbortedException.class);
     assertThat(world.read("b")).isNull();
   }

@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** A gateway over model ranges in virtual time, from one seed. */
+/// A gateway over model ranges in virtual time, from one seed.
 final class World {
   final SeededRandom random;
   final Timeline timeline;
@@ -30,10 +30,10 @@ final class World {
   final TransactionRegistry registry = new TransactionRegistry();
   final GatewayTransactions transactions;
 
-  /** Requests of the gateway itself to the oracle. */
+  /// Requests of the gateway itself to the oracle.
   int askedOracle;
 
-  /** The oldest timestamp that the gateway last told the garbage collection to keep. */
+  /// The oldest timestamp that the gateway last told the garbage collection to keep.
   Timestamp reported = Timestamp.MAX;
 
   private final AtomicLong issued = new AtomicLong(Timestamp.ofMillis(1_000).value());
@@ -74,17 +74,17 @@ final class World {
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
   }
 
-  /** The model's oracle: every draw is a millisecond later. */
+  /// The model's oracle: every draw is a millisecond later.
   Timestamp draw() {
     return new Timestamp(issued.addAndGet(Timestamp.ofMillis(1).value()));
   }
 
-  /** Timestamps issued so far. */
+  /// Timestamps issued so far.
   long draws() {
     return issued.get() / Timestamp.ofMillis(1).value();
   }
 
-  /** From here on the gateway does not take the oracle to be on its own node. */
+  /// From here on the gateway does not take the oracle to be on its own node.
   void forgetWhereTheOracleIs() {
     RangeCache cache = sender.cache();
     cache.noteLeaseholder(cache.system().descriptor(), null);
@@ -98,7 +98,7 @@ final class World {
     return transactions.begin(isolation, false);
   }
 
-  /** Waits until nothing is left in the background. */
+  /// Waits until nothing is left in the background.
   void settle() {
     try {
       while (transactions.cleanupsRunning() > 0) {

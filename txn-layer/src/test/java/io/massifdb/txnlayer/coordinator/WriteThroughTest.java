@@ -14,7 +14,6 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.kvapi.Request;
 import io.massifdb.txnlayer.CommitResult;
 import io.massifdb.txnlayer.ConditionFailedException;
-import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.Savepoint;
 import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
@@ -23,6 +22,7 @@ import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionAbortedException;
 import io.massifdb.txnlayer.TransactionException;
 import io.massifdb.txnlayer.TransactionLimits;
+import io.massifdb.txnlayer.TransactionOutcome;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.TransactionUnavailableException;
 import io.massifdb.txnlayer.coordinator.ModelRanges.Fault;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Transactions whose writes outgrow the buffer: intents before the commit. */
+/// Transactions whose writes outgrow the buffer: intents before the commit.
 @ExtendWith(InWorld.class)
 class WriteThroughTest implements InWorld.Inhabited {
   private static final KeySpan ALL = KeySpan.prefix(Keys.TABLES_START);
@@ -349,7 +349,7 @@ class WriteThroughTest implements InWorld.Inhabited {
     assertThat(world.ranges.store.intents).isEmpty();
   }
 
-  /** Statements, savepoints and rollbacks agree with copies of a map, whatever was flushed. */
+  /// Statements, savepoints and rollbacks agree with copies of a map, whatever was flushed.
   @Property(tries = 60)
   void agreesWithCopiesOfAMap(@ForAll long seed) {
     long limit = 300L + Math.floorMod(seed, 3_000);

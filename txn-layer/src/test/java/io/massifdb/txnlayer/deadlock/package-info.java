@@ -1,4 +1,4 @@
-/** Tests of the deadlock. */
+/// Tests of the deadlock.
 @NullMarked
 package io.massifdb.txnlayer.deadlock;
 

@@ -21,7 +21,7 @@ class ReadSpansTest {
     return spans.all().stream().anyMatch(read -> read.span().contains(key));
   }
 
-  /** Else a long transaction would end with any change of the catalog. */
+  /// Else a long transaction would end with any change of the catalog.
   @Test
   void manyRowsOfATableDoNotReachOverToAnother() {
     ReadSpans spans = new ReadSpans(64);

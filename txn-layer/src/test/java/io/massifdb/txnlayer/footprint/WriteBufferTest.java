@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class WriteBufferTest {
-  /** The naive twin: a copy of the whole map at every position. */
+  /// The naive twin: a copy of the whole map at every position.
   @Property(tries = 300)
   void agreesWithCopiesOfAMap(@ForAll long seed) {
     Random random = new Random(seed);

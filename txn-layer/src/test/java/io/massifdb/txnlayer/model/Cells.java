@@ -2,7 +2,7 @@ package io.massifdb.txnlayer.model;
 
 import java.util.Arrays;
 
-/** A state: small numbers by index. Compared by content; changed only while it is being made. */
+/// A state: small numbers by index. Compared by content; changed only while it is being made.
 final class Cells implements Comparable<Cells> {
   private final byte[] values;
 
@@ -42,7 +42,7 @@ final class Cells implements Comparable<Cells> {
     return set(index, get(index) + difference);
   }
 
-  /** Exchanges two blocks: actors that are alike change places. */
+  /// Exchanges two blocks: actors that are alike change places.
   Cells swap(int left, int right, int length) {
     for (int i = 0; i < length; i++) {
       byte kept = values[left + i];

@@ -2,36 +2,34 @@ package io.massifdb.txnlayer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * One parallel commit that may be pushed, with everything that can happen to it: recovery by two
- * others at once, abort on silence, resolution, removal of the record, and a network that keeps
- * every message for ever and delivers it whenever and as often as it likes (R4, R5, R9, R10).
- *
- * <p>The transaction begins at 1 and stages at C = 1. It writes an anchor, which holds its record,
- * and other keys in ranges of their own. Values from 2 on are drawn by pushed writes, readers and
- * one foreign writer. Replies are read by the coordinator at any later time or never.
- */
+/// One parallel commit that may be pushed, with everything that can happen to it: recovery by two
+/// others at once, abort on silence, resolution, removal of the record, and a network that keeps
+/// every message for ever and delivers it whenever and as often as it likes (R4, R5, R9, R10).
+///
+/// The transaction begins at 1 and stages at C = 1. It writes an anchor, which holds its record,
+/// and other keys in ranges of their own. Values from 2 on are drawn by pushed writes, readers and
+/// one foreign writer. Replies are read by the coordinator at any later time or never.
 final class CommitModel implements Model {
-  /** Mistakes that the search must find. */
+  /// Mistakes that the search must find.
   enum Bug {
     NONE,
-    /** Recovery finds a write missing and leaves nothing that keeps it away. */
+    /// Recovery finds a write missing and leaves nothing that keeps it away.
     NO_BARRIER,
-    /** The barrier counts as the transaction's own read: equality passes (F2). */
+    /// The barrier counts as the transaction's own read: equality passes (F2).
     OWNED_BARRIER,
-    /** A resent write and the record do not look for an own version (F4). */
+    /// A resent write and the record do not look for an own version (F4).
     NO_OWN_VERSION_SEARCH,
-    /** The coordinator aborts a staged record when a reply is late (F3). */
+    /// The coordinator aborts a staged record when a reply is late (F3).
     ABORT_AFTER_STAGING,
-    /** COMMITTED goes before its intents are resolved (F8a). */
+    /// COMMITTED goes before its intents are resolved (F8a).
     RECORD_REMOVED_EARLY,
-    /** ABORTED goes while messages of the transaction are on their way (F8b). */
+    /// ABORTED goes while messages of the transaction are on their way (F8b).
     ABORTED_REMOVED,
-    /** The commit does not wait for the largest timestamp of its intents (F5). */
+    /// The commit does not wait for the largest timestamp of its intents (F5).
     COMMIT_BELOW_AN_INTENT,
-    /** A writer resolves an announced intent, and leaves only a version that can be collected. */
+    /// A writer resolves an announced intent, and leaves only a version that can be collected.
     NO_RECEIPT,
-    /** The commit is announced as soon as the record is STAGING. */
+    /// The commit is announced as soon as the record is STAGING.
     ANNOUNCED_EARLY
   }
 
@@ -89,7 +87,7 @@ final class CommitModel implements Model {
   private final int lastDraw;
   private final Bug bug;
 
-  /** {@code others}: keys beside the anchor; {@code draws}: values the oracle may issue. */
+  /// `others`: keys beside the anchor; `draws`: values the oracle may issue.
   CommitModel(int others, int draws, Bug bug) {
     this.keys = others + 1;
     this.lastDraw = C + draws;
@@ -119,7 +117,7 @@ final class CommitModel implements Model {
     return drawn;
   }
 
-  /** Somebody relies on an outcome from now on. */
+  /// Somebody relies on an outcome from now on.
   private static Cells decide(Cells state, int outcome) {
     if (state.get(OUTCOME) != 0 && state.get(OUTCOME) != outcome) {
       state.set(CONTRADICTION, 1);
@@ -286,7 +284,7 @@ final class CommitModel implements Model {
     }
   }
 
-  /** The coordinator reads this reply or an earlier one. */
+  /// The coordinator reads this reply or an earlier one.
   private static void reply(Cells next, int k, int reply, int at, String what, Steps steps) {
     boolean first = next.get(key(k, REPLY)) == 0;
     if (!first) {
@@ -308,7 +306,7 @@ final class CommitModel implements Model {
     }
   }
 
-  /** The coordinator learns what the record says, when it still wants to know. */
+  /// The coordinator learns what the record says, when it still wants to know.
   private static void answered(Cells state, int record, Steps steps) {
     int phase = state.get(COORDINATOR);
     if (phase == WAITING || phase == DECIDED) {
@@ -465,7 +463,7 @@ final class CommitModel implements Model {
     }
   }
 
-  /** Writers resolve the intents of an announced commit, and the versions become garbage. */
+  /// Writers resolve the intents of an announced commit, and the versions become garbage.
   private void announced(Cells state, Steps steps) {
     int at = state.get(COORDINATOR) == TOLD ? state.get(OUTCOME) : 0;
     if (bug == Bug.ANNOUNCED_EARLY && state.get(key(0, REPLY)) == PLACED) {

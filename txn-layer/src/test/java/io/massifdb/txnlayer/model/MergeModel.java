@@ -2,22 +2,20 @@ package io.massifdb.txnlayer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A merge with its freeze (R11): the left range takes over a key of the right one. The right lease
- * moves between two replicas that are alike; freeze requests come late or again; the merge
- * transaction commits or aborts; one writer has its timestamp from early on.
- */
+/// A merge with its freeze (R11): the left range takes over a key of the right one. The right lease
+/// moves between two replicas that are alike; freeze requests come late or again; the merge
+/// transaction commits or aborts; one writer has its timestamp from early on.
 final class MergeModel implements Model {
-  /** Mistakes that the search must find. */
+  /// Mistakes that the search must find.
   enum Bug {
     NONE,
-    /** The left leaseholder serves the right span under its old low-water mark (F22). */
+    /// The left leaseholder serves the right span under its old low-water mark (F22).
     NO_MARK_ON_THE_LEFT,
-    /** The mark is drawn before the right range is frozen. */
+    /// The mark is drawn before the right range is frozen.
     MARK_BEFORE_FREEZE,
-    /** The freeze is known to the leaseholder alone, not to its range. */
+    /// The freeze is known to the leaseholder alone, not to its range.
     FREEZE_NOT_REPLICATED,
-    /** A frozen range thaws because it hears nothing. */
+    /// A frozen range thaws because it hears nothing.
     THAWS_ON_SILENCE
   }
 

@@ -15,11 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * The rules hold in every reachable state of their models, and every mistake is found. With {@code
- * -Dmassif.models=large} the bounds are larger (minutes); with {@code -Dmassif.models=write} the
- * table of {@code docs/transactions/models.md} is written anew.
- */
+/// The rules hold in every reachable state of their models, and every mistake is found. With
+/// `-Dmassif.models=large` the bounds are larger (minutes); with `-Dmassif.models=write` the table
+/// of `docs/transactions/models.md` is written anew.
 class ModelsTest {
   private static final String MODE = System.getProperty("massif.models", "");
   private static final boolean LARGE = MODE.equals("large");
@@ -57,7 +55,7 @@ class ModelsTest {
     return result;
   }
 
-  /** Each mistake is searched for once. */
+  /// Each mistake is searched for once.
   private static final Map<Enum<?>, Search.Result> FOUND = new ConcurrentHashMap<>();
 
   private static <B extends Enum<B>> Search.Result refuted(B bug, Function<B, Model> model) {
@@ -100,7 +98,7 @@ class ModelsTest {
     refutes(bug, ModelsTest::strictness);
   }
 
-  /** The rules hold, and the document says in how many states. */
+  /// The rules hold, and the document says in how many states.
   @Test
   void theRulesHoldInEveryState() throws IOException {
     StringBuilder table = new StringBuilder();

@@ -2,25 +2,24 @@ package io.massifdb.txnlayer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The oracle over a change of its leader, and the low-water mark that a new leaseholder of a range
- * draws from it (R2, R6, R7). Two voters that are alike may lead; two callers that are alike draw,
- * again and again, and read at the range; a caller of a third kind is the range's next leaseholder.
- * An old leader does not notice that its lease has ended; requests and replies take any time.
- */
+/// The oracle over a change of its leader, and the low-water mark that a new leaseholder of a range
+/// draws from it (R2, R6, R7). Two voters that are alike may lead; two callers that are alike draw,
+/// again and again, and read at the range; a caller of a third kind is the range's next
+/// leaseholder. An old leader does not notice that its lease has ended; requests and replies take
+/// any time.
 final class OracleModel implements Model {
-  /** Mistakes that the search must find. */
+  /// Mistakes that the search must find.
   enum Bug {
     NONE,
-    /** The window is used before it is durable. */
+    /// The window is used before it is durable.
     WINDOW_BEFORE_DURABLE,
-    /** The lease is not looked at again between draw and answer. */
+    /// The lease is not looked at again between draw and answer.
     LEASE_NOT_CHECKED,
-    /** A caller joins a request that is on its way (F13). */
+    /// A caller joins a request that is on its way (F13).
     JOINS_A_BATCH_IN_FLIGHT,
-    /** The low-water mark is drawn while the old lease still holds. */
+    /// The low-water mark is drawn while the old lease still holds.
     MARK_DRAWN_EARLY,
-    /** All callers of a batch get the same value (F14). */
+    /// All callers of a batch get the same value (F14).
     ONE_VALUE_FOR_ALL
   }
 
@@ -59,7 +58,7 @@ final class OracleModel implements Model {
   private final int lastValue;
   private final Bug bug;
 
-  /** {@code values}: how many the oracle may issue; below 7. */
+  /// `values`: how many the oracle may issue; below 7.
   OracleModel(int values, Bug bug) {
     this.lastValue = values;
     this.bug = bug;

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Breadth-first search over canonical states, so that the first violation comes with a shortest
- * trace. Ends at a violation, when all states were seen, or at the bound.
- */
+/// Breadth-first search over canonical states, so that the first violation comes with a shortest
+/// trace. Ends at a violation, when all states were seen, or at the bound.
 final class Search {
   private final Model model;
   private final long statesMax;
@@ -24,12 +22,10 @@ final class Search {
     this.statesMax = statesMax;
   }
 
-  /**
-   * How a search ended.
-   *
-   * @param complete every reachable state was seen
-   * @param trace the shortest way to the violation; empty when there is none
-   */
+  /// How a search ended.
+  ///
+  /// @param complete every reachable state was seen
+  /// @param trace the shortest way to the violation; empty when there is none
   record Result(
       long states,
       long transitions,
@@ -80,7 +76,7 @@ final class Search {
     }
   }
 
-  /** Names of steps are not kept: each is found again between a state and its parent. */
+  /// Names of steps are not kept: each is found again between a state and its parent.
   private List<String> trace(Cells last) {
     List<String> names = new ArrayList<>();
     Cells state = last;

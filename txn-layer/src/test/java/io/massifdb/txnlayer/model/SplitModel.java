@@ -2,20 +2,18 @@ package io.massifdb.txnlayer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * A split whose command is applied late by the leaseholder that made it (R7, R8, R11): one key that
- * goes from the left range to the right, three replicas of which two are alike, one writer whose
- * timestamp is drawn early, readers that draw theirs when they come.
- */
+/// A split whose command is applied late by the leaseholder that made it (R7, R8, R11): one key
+/// that goes from the left range to the right, three replicas of which two are alike, one writer
+/// whose timestamp is drawn early, readers that draw theirs when they come.
 final class SplitModel implements Model {
-  /** Mistakes that the search must find. */
+  /// Mistakes that the search must find.
   enum Bug {
     NONE,
-    /** The leaseholder serves reads while its split is not applied (F21). */
+    /// The leaseholder serves reads while its split is not applied (F21).
     NO_LATCH,
-    /** The right side starts with an empty timestamp cache. */
+    /// The right side starts with an empty timestamp cache.
     NO_MARK_ON_THE_RIGHT,
-    /** A new leader of the left range serves before it applied its predecessor's entries (F19). */
+    /// A new leader of the left range serves before it applied its predecessor's entries (F19).
     SERVES_BEFORE_APPLYING
   }
 
@@ -129,10 +127,8 @@ final class SplitModel implements Model {
     }
   }
 
-  /**
-   * Does the left leaseholder take the key for its own, and may it serve it? Its own split keeps
-   * the latch until it is applied; a new leader applies what it found before it serves.
-   */
+  /// Does the left leaseholder take the key for its own, and may it serve it? Its own split keeps
+  /// the latch until it is applied; a new leader applies what it found before it serves.
   private boolean servesLeft(Cells state) {
     int left = state.get(LEFT_LEADER);
     if (left == 0 || state.is(APPLIED + left - 1)) {

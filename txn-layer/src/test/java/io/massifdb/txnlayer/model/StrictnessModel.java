@@ -2,30 +2,28 @@ package io.massifdb.txnlayer.model;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * The argument for strict serializability (R1, R3 to R6): three transactions over two keys. The
- * first reads one and writes the other, the second the other way round, the third is like the first
- * or only reads. All interleavings of begins, reads, intents, pushes, refreshes, commits, and a
- * change of each key's lease. At every commit the order of commit timestamps must explain what
- * everybody read, and agree with real time.
- */
+/// The argument for strict serializability (R1, R3 to R6): three transactions over two keys. The
+/// first reads one and writes the other, the second the other way round, the third is like the
+/// first or only reads. All interleavings of begins, reads, intents, pushes, refreshes, commits,
+/// and a change of each key's lease. At every commit the order of commit timestamps must explain
+/// what everybody read, and agree with real time.
 final class StrictnessModel implements Model {
-  /** Mistakes that the search must find. */
+  /// Mistakes that the search must find.
   enum Bug {
     NONE,
-    /** A pushed write goes to "the last read plus one", which the oracle has not issued. */
+    /// A pushed write goes to "the last read plus one", which the oracle has not issued.
     PLUS_ONE,
-    /** A refresh finds the span valid and does not say so to the cache. */
+    /// A refresh finds the span valid and does not say so to the cache.
     REFRESH_LEAVES_CACHE,
-    /** A refresh looks at intents above S only (F26). */
+    /// A refresh looks at intents above S only (F26).
     REFRESH_IGNORES_OLD_INTENTS,
-    /** The begin timestamp was drawn before the client asked. */
+    /// The begin timestamp was drawn before the client asked.
     PREFETCHED_BEGIN,
-    /** Two transactions may get the same timestamp, and equality means "mine" (F14). */
+    /// Two transactions may get the same timestamp, and equality means "mine" (F14).
     SHARED_TIMESTAMP,
-    /** A new leaseholder starts with an empty cache. */
+    /// A new leaseholder starts with an empty cache.
     NO_LOW_WATER_MARK,
-    /** A pushed transaction commits without looking at its reads again. */
+    /// A pushed transaction commits without looking at its reads again.
     NO_REFRESH
   }
 
@@ -80,12 +78,12 @@ final class StrictnessModel implements Model {
     return TRANSACTION + transaction * TRANSACTION_CELLS + cell;
   }
 
-  /** Even ones read key 0 and write key 1, odd ones the other way round. */
+  /// Even ones read key 0 and write key 1, odd ones the other way round.
   private static int reads(int transaction) {
     return transaction & 1;
   }
 
-  /** -1: nothing. */
+  /// -1: nothing.
   private int writes(int transaction) {
     return transaction == 2 && !thirdWrites ? -1 : 1 - reads(transaction);
   }
@@ -150,7 +148,7 @@ final class StrictnessModel implements Model {
     }
   }
 
-  /** An unfinished foreign intent at or below a timestamp: who meets it waits. */
+  /// An unfinished foreign intent at or below a timestamp: who meets it waits.
   private boolean hasIntent(Cells state, int t, int k, int from, int to) {
     return intentOf(state, t, k, from, to) >= 0;
   }
@@ -167,7 +165,7 @@ final class StrictnessModel implements Model {
     return -1;
   }
 
-  /** The newest foreign version at or below a timestamp; 0: none. */
+  /// The newest foreign version at or below a timestamp; 0: none.
   private int newest(Cells state, int t, int k, int at) {
     int newest = 0;
     for (int u = 0; u < transactions; u++) {
@@ -231,7 +229,7 @@ final class StrictnessModel implements Model {
     }
   }
 
-  /** From now on readers wait for it. */
+  /// From now on readers wait for it.
   private void finish(Cells state, int t, Steps steps) {
     Cells next = state.copy().set(of(t, PHASE), FINISHING);
     if (state.get(of(t, AT)) > state.get(of(t, FLOOR))) {

@@ -79,7 +79,7 @@ class OracleTest {
     });
   }
 
-  /** Two requests may be under way; whoever comes meanwhile shares the next. */
+  /// Two requests may be under way; whoever comes meanwhile shares the next.
   @Test
   void aCrowdSharesRequestsAlsoWhileTheOracleMoves() {
     world.run(() -> {
@@ -139,7 +139,7 @@ class OracleTest {
     });
   }
 
-  /** Its window reaches beyond the end of the lease, and the next oracle issues values above it. */
+  /// Its window reaches beyond the end of the lease, and the next oracle issues values above it.
   @Test
   void whoHasLostTheLeaseDrawsNothing() {
     world.run(() -> {

@@ -15,7 +15,7 @@ class OracleTimeTest {
     assertThat(time.millis(6_000, SECOND, 5_000)).isEqualTo(6_000);
   }
 
-  /** Seed 302230 of the simulation: a table stayed closed behind the fence of a dead node. */
+  /// Seed 302230 of the simulation: a table stayed closed behind the fence of a dead node.
   @Test
   void goesOnHalfAsFastUntilTheWallClockHasCaughtUp() {
     assertThat(time.millis(10_000, 0, 70_000)).isEqualTo(70_000);

@@ -36,9 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Three nodes whose lease of the system range moves; clocks that disagree; messages that are lost.
- */
+/// Three nodes whose lease of the system range moves; clocks that disagree; messages that are lost.
 final class OracleWorld {
   static final int NODES = 3;
 
@@ -47,7 +45,7 @@ final class OracleWorld {
   final SimulatedNetwork network;
   final List<OracleNode> nodes = new ArrayList<>();
 
-  /** What Raft keeps: the window, and who holds the lease in which term. */
+  /// What Raft keeps: the window, and who holds the lease in which term.
   private byte @Nullable [] window;
 
   int leader = 0;
@@ -103,7 +101,7 @@ final class OracleWorld {
       return leader == index ? OptionalLong.of(term) : OptionalLong.empty();
     }
 
-    /** Consensus that takes time, may be lost, and fails when the lease moved meanwhile. */
+    /// Consensus that takes time, may be lost, and fails when the lease moved meanwhile.
     @Override
     public List<Answer> send(
         @Nullable TransactionHeader transaction, List<Request> requests, Duration budget) {
@@ -157,7 +155,7 @@ final class OracleWorld {
     assertThat(ended).isTrue();
   }
 
-  /** Every value drawn after another was received is greater; none is issued twice. */
+  /// Every value drawn after another was received is greater; none is issued twice.
   void failovers() {
     network.setUsual(
         new SimulatedNetwork.Link(Duration.ofNanos(50_000), Duration.ofMillis(3), 0.02, 0));

@@ -18,7 +18,8 @@ class TimestampOracleTest {
       oracle.grant(term, durable, end);
       durable = end;
       Timestamp drawn =
-          ((TimestampOracle.Allocation.Issued) oracle.allocate(term, 1, oracle.presentMillis(wall, 0)))
+          ((TimestampOracle.Allocation.Issued)
+                  oracle.allocate(term, 1, oracle.presentMillis(wall, 0)))
               .first();
       assertThat(drawn).isGreaterThan(last);
       last = drawn;

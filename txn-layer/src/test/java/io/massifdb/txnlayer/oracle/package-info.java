@@ -1,4 +1,4 @@
-/** Tests of the oracle. */
+/// Tests of the oracle.
 @NullMarked
 package io.massifdb.txnlayer.oracle;
 

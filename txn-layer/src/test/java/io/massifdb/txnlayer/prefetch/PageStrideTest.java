@@ -7,7 +7,7 @@ import io.massifdb.kvapi.KeySpan;
 import org.junit.jupiter.api.Test;
 
 class PageStrideTest {
-  /** Otherwise the scan crawls through the rest of the key space in tiny steps. */
+  /// Otherwise the scan crawls through the rest of the key space in tiny steps.
   @Test
   void emptyPagesGrowAfterFullPagesWithoutRows() {
     PagePrefetcher ahead = new PagePrefetcher(null, null);

@@ -216,10 +216,8 @@ class RangeSenderTest {
             new KeySpan(Key.of(4), Key.of(4, 1)), new KeySpan(Key.of(4, 1), Key.of(5)));
   }
 
-  /**
-   * The left side of a split is known, the directory lists the whole still: keys of both sides must
-   * not be sent together for ever.
-   */
+  /// The left side of a split is known, the directory lists the whole still: keys of both sides
+  /// must not be sent together for ever.
   @Test
   void aDirectoryThatLagsBehindASplitIsNoTrap() {
     RangeDescriptor left = range(1, Key.MIN, Key.of(4, 5), 2);

@@ -1,4 +1,4 @@
-/** Tests of the routing. */
+/// Tests of the routing.
 @NullMarked
 package io.massifdb.txnlayer.routing;
 

@@ -43,7 +43,7 @@ public final class ClusterRestoration {
     return Zones.withClusterDefault(catalog, Zones.clusterDefault(selection.source()));
   }
 
-  /** The backup of an insecure cluster must not lock the operator out of a secure one. */
+  /// The backup of an insecure cluster must not lock the operator out of a secure one.
   private static RoleDescriptor withPassword(RoleDescriptor superuser, CatalogSnapshot target) {
     return superuser.scramVerifier() != null
         ? superuser

@@ -142,7 +142,7 @@ public final class EntryRewriter {
     return rewriters;
   }
 
-  /** Warns of the columns whose values keep the ids that objects had in the backup. */
+  /// Warns of the columns whose values keep the ids that objects had in the backup.
   public static List<String> remarks(Selection selection) {
     List<String> remarks = new ArrayList<>();
     for (TableDescriptor table : selection.storedTables()) {
@@ -173,7 +173,7 @@ public final class EntryRewriter {
     return KeySpan.prefix(oldPrefix);
   }
 
-  /** Whether the index is a table's primary one. */
+  /// Whether the index is a table's primary one.
   public boolean holdsRows() {
     return holdsRows;
   }

@@ -33,7 +33,7 @@ public record IdMap(List<Long> renumbered, long first, SortedMap<Long, Long> exi
     return table == old ? old : id(table) | (old ^ table);
   }
 
-  /** The prefix under which the rows of a table, or a database's large objects, are ingested. */
+  /// The prefix under which the rows of a table, or a database's large objects, are ingested.
   public long storageId(long old) {
     int place = Collections.binarySearch(renumbered, old);
     if (place < 0) {

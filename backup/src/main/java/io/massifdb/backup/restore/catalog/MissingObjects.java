@@ -30,7 +30,7 @@ final class MissingObjects {
   private final SortedMap<Long, Relation> chosen;
   private final List<String> remarks;
 
-  /** Views that were left out because of a temporary object. */
+  /// Views that were left out because of a temporary object.
   private final Set<Long> gone = new TreeSet<>();
 
   MissingObjects(

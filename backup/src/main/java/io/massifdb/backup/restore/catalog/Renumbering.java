@@ -27,7 +27,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Changes every id that a descriptor holds: its fields, its types and its stored definitions. */
+/// Changes every id that a descriptor holds: its fields, its types and its stored definitions.
 final class Renumbering {
   private final LongUnaryOperator ids;
   private final LongFunction<@Nullable SqlType> existingTypes;

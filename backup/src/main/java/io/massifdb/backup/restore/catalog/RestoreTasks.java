@@ -59,7 +59,9 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
   private static Key splitPoint(EntryRewriter index, Key start, Key reached, IdMap ids) {
     long owner = KeyCodec.tableId(index.span().start().bytes());
     boolean beginsTable = reached.compareTo(new Key(KeyCodec.tablePrefix(owner))) < 0;
-    return beginsTable ? new Key(KeyCodec.tablePrefix(ids.storageId(owner))) : index.splitPoint(start);
+    return beginsTable
+        ? new Key(KeyCodec.tablePrefix(ids.storageId(owner)))
+        : index.splitPoint(start);
   }
 
   public List<DataFile> files() {

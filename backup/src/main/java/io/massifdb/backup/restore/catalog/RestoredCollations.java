@@ -15,7 +15,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The collations that restored tables bring into a database. */
+/// The collations that restored tables bring into a database.
 final class RestoredCollations {
   private RestoredCollations() {}
 

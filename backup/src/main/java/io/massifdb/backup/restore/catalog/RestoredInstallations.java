@@ -53,7 +53,7 @@ final class RestoredInstallations {
     return database.withInstallations(new Installations(extensions, objects));
   }
 
-  /** The rows of a column of type {@code regconfig} may name any configuration. */
+  /// The rows of a column of type `regconfig` may name any configuration.
   private static boolean mayName(Relation relation, SearchObject object) {
     return relation instanceof TableDescriptor table
         && Each.any(table.visibleColumns(), it -> holds(it.type(), object.kind().reference()));

@@ -155,7 +155,7 @@ public record Selection(
     TypeParts.of(type).forEach(part -> addOids(part, into));
   }
 
-  /** The tables and materialized views. */
+  /// The tables and materialized views.
   public List<TableDescriptor> storedTables() {
     List<TableDescriptor> tables = new ArrayList<>();
     for (Relation relation : chosen.relations()) {
@@ -166,7 +166,7 @@ public record Selection(
     return tables;
   }
 
-  /** The databases whose large objects are restored. */
+  /// The databases whose large objects are restored.
   public List<DatabaseDescriptor> wholeDatabases() {
     return request.isOfTables() ? List.of() : List.copyOf(chosen.databases());
   }
@@ -179,7 +179,7 @@ public record Selection(
     return owners;
   }
 
-  /** Every descriptor that was chosen: databases, schemas, relations, then roles. */
+  /// Every descriptor that was chosen: databases, schemas, relations, then roles.
   List<Descriptor> descriptors() {
     return Each.map(chosen.changesSince(CatalogSnapshot.empty()), DescriptorChange::descriptor);
   }

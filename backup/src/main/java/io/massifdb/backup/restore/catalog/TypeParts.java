@@ -7,13 +7,12 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.List;
 
-/** The types that a type is made of. */
+/// The types that a type is made of.
 final class TypeParts {
   private TypeParts() {}
 
-  /**
-   * The base of a domain, the element of an array, the fields of a row, or what a range type needs.
-   */
+  /// The base of a domain, the element of an array, the fields of a row, or what a range type
+  /// needs.
   static List<SqlType> of(SqlType type) {
     if (type.domain() != null) {
       return List.of(type.base());
@@ -28,7 +27,7 @@ final class TypeParts {
     return row == null ? List.of() : row.types();
   }
 
-  /** Whether its values are, or contain, the ids of objects that users create. */
+  /// Whether its values are, or contain, the ids of objects that users create.
   static boolean holdsIds(SqlType type) {
     return isId(type) || Each.any(of(type), TypeParts::holdsIds);
   }

@@ -1,9 +1,7 @@
-/**
- * What RESTORE does to a catalog and to rows, without I/O. {@link
- * io.massifdb.backup.restore.catalog.Selection} chooses objects of a backup's catalog, {@link
- * io.massifdb.backup.restore.catalog.IdAssignment} gives them ids in this cluster, and {@link
- * io.massifdb.backup.restore.catalog.Restoration} adds them to its catalog.
- */
+/// What RESTORE does to a catalog and to rows, without I/O.
+/// [io.massifdb.backup.restore.catalog.Selection] chooses objects of a backup's catalog,
+/// [io.massifdb.backup.restore.catalog.IdAssignment] gives them ids in this cluster, and
+/// [io.massifdb.backup.restore.catalog.Restoration] adds them to its catalog.
 @NullMarked
 package io.massifdb.backup.restore.catalog;
 

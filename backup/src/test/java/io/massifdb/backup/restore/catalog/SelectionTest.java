@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What a catalog holds only for a moment: unfinished indexes, and users of temporary tables. */
+/// What a catalog holds only for a moment: unfinished indexes, and users of temporary tables.
 class SelectionTest {
   private static final long DATABASE = 20_000;
   private static final long SCHEMA = 20_001;

@@ -118,7 +118,8 @@ public final class FragmentFlow extends Flow {
               task.spans(), inputs(flows, fragment), new OperatorFactory(context), context);
       if (task.wiring().partitions() == 0) {
         produce(rows, batch -> send(batch, (_, encoded) -> outbox.add(encoded)));
-        outbox.finish(profile == null ? List.of() : fragment.stageStats(profile), lockWaitNanos.get());
+        outbox.finish(
+            profile == null ? List.of() : fragment.stageStats(profile), lockWaitNanos.get());
       } else {
         shuffle(flows, fragment, rows, context);
       }

@@ -1,7 +1,5 @@
-/**
- * Correlated sub-queries that run for each outer row. A group of rows is tried first to learn what
- * they read, so that the reads reach the ranges together.
- */
+/// Correlated sub-queries that run for each outer row. A group of rows is tried first to learn what
+/// they read, so that the reads reach the ranges together.
 @NullMarked
 package io.massifdb.execution.operator.apply;
 

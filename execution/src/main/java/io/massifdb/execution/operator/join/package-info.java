@@ -1,4 +1,4 @@
-/** Hash, merge, lookup and nested loop joins. */
+/// Hash, merge, lookup and nested loop joins.
 @NullMarked
 package io.massifdb.execution.operator.join;
 

@@ -1,4 +1,4 @@
-/** Reads and locks the rows of tables and indexes. */
+/// Reads and locks the rows of tables and indexes.
 @NullMarked
 package io.massifdb.execution.operator.scan;
 

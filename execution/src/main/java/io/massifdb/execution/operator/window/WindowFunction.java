@@ -125,7 +125,6 @@ final class WindowFunction {
     return null;
   }
 
-
   private void aggregate(Function function, @Nullable Object[] values) {
     if (!(function.implementation() instanceof Function.Aggregate implementation)) {
       throw new AssertionError("no aggregate: " + function);

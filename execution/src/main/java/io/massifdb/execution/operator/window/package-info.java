@@ -1,4 +1,4 @@
-/** Window functions and their frames. */
+/// Window functions and their frames.
 @NullMarked
 package io.massifdb.execution.operator.window;
 

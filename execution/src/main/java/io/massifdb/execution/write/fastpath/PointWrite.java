@@ -234,7 +234,6 @@ public record PointWrite(
     }
   }
 
-
   public record Bound(Key key, byte[] program) {}
 
   /// Returns null if the parameters do not identify exactly one row, or an expression cannot run at

@@ -232,7 +232,8 @@ public final class ExclusionCheck {
 
   /// Reports each row together with the primary key of every row that conflicted with it when the
   /// statement began.
-  void findEarlierConflicts(List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], Key> found) {
+  void findEarlierConflicts(
+      List<@Nullable Object[]> rows, BiConsumer<@Nullable Object[], Key> found) {
     for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
       forEachCandidate(
           rows.subList(from, Math.min(rows.size(), from + Batch.CAPACITY)),

@@ -70,7 +70,8 @@ final class RowJournal {
   }
 
   /// Null unless the table's changes are recorded.
-  static @Nullable RowJournal of(TableLayout table, DataAccess data, List<ExclusionCheck> exclusions) {
+  static @Nullable RowJournal of(
+      TableLayout table, DataAccess data, List<ExclusionCheck> exclusions) {
     JournalEntry heading = data.journal().heading(table.tableId());
     return heading == null ? null : new RowJournal(table, heading, data, exclusions);
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Two rows have one key in a unique index that is being built, and only one has its entry yet. */
+/// Two rows have one key in a unique index that is being built, and only one has its entry yet.
 class UnfinishedUniqueIndexTest {
   private static final Object[] INDEXED = {1L, "same"};
   private static final Object[] UNINDEXED = {2L, "same"};

@@ -1,4 +1,4 @@
-/** Operators, functions and subscripts of arrays. */
+/// Operators, functions and subscripts of arrays.
 @NullMarked
 package io.massifdb.expression.function.array;
 

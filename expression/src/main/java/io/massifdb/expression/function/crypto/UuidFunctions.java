@@ -29,7 +29,8 @@ public final class UuidFunctions {
       registry.strict("uuid_ns_" + parts[0] + "() uuid", (_, _) -> id);
     }
     for (String name : List.of("uuid_generate_v1", "uuid_generate_v1mc")) {
-      CryptoFunctions.registerRandom(registry, name + "() uuid", (_, site) -> timed(site.context()));
+      CryptoFunctions.registerRandom(
+          registry, name + "() uuid", (_, site) -> timed(site.context()));
     }
     registry.strict(
         "uuid_generate_v3(uuid,text) uuid", (a, _) -> hashed(3, DigestUtils.md5(named(a))));

@@ -1,4 +1,4 @@
-/** Operators and functions on dates, times and intervals. */
+/// Operators and functions on dates, times and intervals.
 @NullMarked
 package io.massifdb.expression.function.datetime;
 

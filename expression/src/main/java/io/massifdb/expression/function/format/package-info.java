@@ -1,4 +1,4 @@
-/** The templates of to_char, to_date, to_timestamp and to_number. */
+/// The templates of to_char, to_date, to_timestamp and to_number.
 @NullMarked
 package io.massifdb.expression.function.format;
 

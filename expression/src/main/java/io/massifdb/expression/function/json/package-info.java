@@ -1,4 +1,4 @@
-/** Operators and functions on json and jsonb, and SQL/JSON paths. */
+/// Operators and functions on json and jsonb, and SQL/JSON paths.
 @NullMarked
 package io.massifdb.expression.function.json;
 

@@ -1,4 +1,4 @@
-/** Arithmetic operators and mathematical functions. */
+/// Arithmetic operators and mathematical functions.
 @NullMarked
 package io.massifdb.expression.function.math;
 

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The functions that a query calls by name. A user's volatile function may write, and only the
- * catalog tells which those are, so the driver asks before it runs a query a second time.
- */
+/// The functions that a query calls by name. A user's volatile function may write, and only the
+/// catalog tells which those are, so the driver asks before it runs a query a second time.
 public final class CalledFunctions {
   /// Words that can precede a parenthesis but need no catalog lookup.
   private static final Set<String> SYNTAX_AND_AGGREGATES =

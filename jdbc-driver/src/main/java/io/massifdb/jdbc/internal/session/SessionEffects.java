@@ -5,14 +5,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/**
- * What a text of any number of statements may do to the server's session. It tells only where to
- * look: {@link SessionVariables} asks the server for the values.
- *
- * @param changesSettings a setting or the role may differ after the transaction
- * @param names the settings that the text names, in lower case
- * @param untracked it leaves something that a new session cannot be given
- */
+/// What a text of any number of statements may do to the server's session. It tells only where to
+/// look: [SessionVariables] asks the server for the values.
+///
+/// @param changesSettings a setting or the role may differ after the transaction
+/// @param names the settings that the text names, in lower case
+/// @param untracked it leaves something that a new session cannot be given
 public record SessionEffects(boolean changesSettings, Set<String> names, boolean untracked) {
   static final SessionEffects NONE = new SessionEffects(false, Set.of(), false);
 
@@ -86,7 +84,7 @@ public record SessionEffects(boolean changesSettings, Set<String> names, boolean
     };
   }
 
-  /** {@code start} is the index of the first argument. */
+  /// `start` is the index of the first argument.
   private static SessionEffects ofSetConfig(List<String> tokens, int start) {
     int end = start;
     for (int depth = 0; end < tokens.size() && (depth > 0 || !tokens.get(end).equals(")")); end++) {

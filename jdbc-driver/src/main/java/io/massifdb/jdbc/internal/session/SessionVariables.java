@@ -15,19 +15,18 @@ import java.util.Set;
 import java.util.StringJoiner;
 import org.postgresql.core.BaseConnection;
 
-/**
- * The settings and the role that a new session needs to be like the old one. After a transaction
- * that may have changed any, the values are read from the server, which alone knows what rollbacks,
- * savepoints and failed statements have left. Confined to the thread that uses the connection.
- */
+/// The settings and the role that a new session needs to be like the old one. After a transaction
+/// that may have changed any, the values are read from the server, which alone knows what
+/// rollbacks, savepoints and failed statements have left. Confined to the thread that uses the
+/// connection.
 public final class SessionVariables {
-  /** In the order in which they are set: the first resets the second. */
+  /// In the order in which they are set: the first resets the second.
   private static final List<String> IDENTITY = List.of("session_authorization", "role");
 
   private final Set<String> names = new LinkedHashSet<>(IDENTITY);
   private Map<String, String> values = new LinkedHashMap<>();
 
-  /** A statement was sent since the values were read that may have changed them. */
+  /// A statement was sent since the values were read that may have changed them.
   private boolean stale;
 
   /// Whether such a change may have been committed.
@@ -40,7 +39,7 @@ public final class SessionVariables {
     }
   }
 
-  /** A setter of the connection has changed the setting, and will do so in a new session. */
+  /// A setter of the connection has changed the setting, and will do so in a new session.
   public void setByDriver(String name) {
     names.add(name);
     values.remove(name);
@@ -50,12 +49,12 @@ public final class SessionVariables {
     unknown |= stale;
   }
 
-  /** False when a new session might differ from the old one. */
+  /// False when a new session might differ from the old one.
   public boolean areKnown() {
     return !unknown;
   }
 
-  /** Reads the values if they are stale. No transaction may be open. */
+  /// Reads the values if they are stale. No transaction may be open.
   public void refresh(BaseConnection connection) {
     if (!stale) {
       return;
@@ -70,7 +69,7 @@ public final class SessionVariables {
     }
   }
 
-  /** Makes a new session in autocommit mode like the old one, or throws. */
+  /// Makes a new session in autocommit mode like the old one, or throws.
   public void restore(BaseConnection connection) throws SQLException {
     if (!values.isEmpty()) {
       Map<String, String> fresh = read(connection);
@@ -120,7 +119,7 @@ public final class SessionVariables {
     }
   }
 
-  /** Begins no transaction, also when autocommit is off. */
+  /// Begins no transaction, also when autocommit is off.
   private Map<String, String> read(BaseConnection connection) throws SQLException {
     StringJoiner query = new StringJoiner(", ", "SELECT ", "");
     for (String name : names) {

@@ -5,10 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import org.postgresql.core.Parser;
 
-/**
- * Splits a text into statements and those into tokens, with PgJDBC's rules for quotes and comments.
- * Tokens are in lower case. A quoted name loses its quotes; a literal keeps the opening one.
- */
+/// Splits a text into statements and those into tokens, with PgJDBC's rules for quotes and
+/// comments. Tokens are in lower case. A quoted name loses its quotes; a literal keeps the opening
+/// one.
 final class SqlTokens {
   private SqlTokens() {}
 
@@ -35,7 +34,7 @@ final class SqlTokens {
     return statements;
   }
 
-  /** The index of the last character of the token or comment that begins at {@code start}. */
+  /// The index of the last character of the token or comment that begins at `start`.
   private static int last(char[] text, int start) {
     return switch (text[start]) {
       case '\'' -> Parser.parseSingleQuotes(text, start, true);

@@ -3,21 +3,18 @@ package io.massifdb.jdbc.internal.session;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * What the text of a statement tells about repeating it on another host. The guess is one-sided: a
- * text that looks doubtful counts as not repeatable and as leaving state behind.
- *
- * @param sql the text; empty for a batch
- * @param readOnly running it twice changes nothing, unless one of its {@link CalledFunctions}
- *     writes
- * @param mayCommit its outcome is unknown when the connection dies while it runs, even when it is
- *     the first of a transaction
- * @param rollsBack it ends the transaction without a trace
- * @param leavesSessionState it creates something that lives in the server's session and that cannot
- *     be made again elsewhere (temporary table, LISTEN, advisory lock, cursor WITH HOLD, ...)
- * @param effects the settings that it may change
- * @param oneRequest the server answers it once, so it cannot have run in part between two answers
- */
+/// What the text of a statement tells about repeating it on another host. The guess is one-sided: a
+/// text that looks doubtful counts as not repeatable and as leaving state behind.
+///
+/// @param sql the text; empty for a batch
+/// @param readOnly running it twice changes nothing, unless one of its [CalledFunctions] writes
+/// @param mayCommit its outcome is unknown when the connection dies while it runs, even when it is
+///   the first of a transaction
+/// @param rollsBack it ends the transaction without a trace
+/// @param leavesSessionState it creates something that lives in the server's session and that
+///   cannot be made again elsewhere (temporary table, LISTEN, advisory lock, cursor WITH HOLD, ...)
+/// @param effects the settings that it may change
+/// @param oneRequest the server answers it once, so it cannot have run in part between two answers
 public record StatementTraits(
     String sql,
     boolean readOnly,
@@ -69,7 +66,7 @@ public record StatementTraits(
     return new StatementTraits(sql, reads, commits, rollsBack, state, effects, !several);
   }
 
-  /** The traits of a batch that gets another statement. A batch is never repeated as a read. */
+  /// The traits of a batch that gets another statement. A batch is never repeated as a read.
   public StatementTraits batchedWith(StatementTraits next) {
     return new StatementTraits(
         "",
@@ -81,7 +78,7 @@ public record StatementTraits(
         false);
   }
 
-  /** The traits of a query that turned out to call a function that may write. */
+  /// The traits of a query that turned out to call a function that may write.
   public StatementTraits writing() {
     return new StatementTraits(
         sql, false, mayCommit, rollsBack, leavesSessionState, effects, oneRequest);
@@ -109,7 +106,7 @@ public record StatementTraits(
     return text.substring(0, end).toLowerCase(Locale.ROOT);
   }
 
-  /** A semicolon followed by more, wherever it stands: inside a literal it costs a retry only. */
+  /// A semicolon followed by more, wherever it stands: inside a literal it costs a retry only.
   private static boolean hasSeveralStatements(String text) {
     int semicolon = text.indexOf(';');
     return semicolon >= 0 && !text.substring(semicolon + 1).isBlank();

@@ -22,9 +22,7 @@ public final class HostSelector {
   private final int together;
   private final long downNanos;
 
-  /**
-   * @param together connections that begin at the same host; 0: all begin at the first
-   */
+  /// @param together connections that begin at the same host; 0: all begin at the first
   public HostSelector(List<HostAddress> hosts, int together, int downSeconds) {
     this.hosts = hosts;
     this.together = together;

@@ -5,18 +5,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What this process knows of one node. Guarded by its {@link Topology}. */
+/// What this process knows of one node. Guarded by its [Topology].
 public final class KnownNode {
   /// Nodes learn of a change at different times, so their reports must agree for this long.
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A login that follows a probe within this time needs no probe of its own. */
+  /// A login that follows a probe within this time needs no probe of its own.
   private static final long TRUST_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private static final long PAUSE_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
   private static final long PAUSE_MAX_NANOS = TimeUnit.SECONDS.toNanos(60);
 
-  /** Whether the advertised address leads to this node. */
+  /// Whether the advertised address leads to this node.
   enum Reach {
     UNKNOWN,
     REACHED,
@@ -26,7 +26,7 @@ public final class KnownNode {
   public final NodeName name;
   final HostAddress address;
 
-  /** Its place in the row of nodes. Random, so that processes prefer different nodes. */
+  /// Its place in the row of nodes. Random, so that processes prefer different nodes.
   long rank = ThreadLocalRandom.current().nextLong();
 
   String zone;

@@ -47,7 +47,7 @@ public final class NodeProbe {
         || List.of("pemKeyAlgorithm", "localSocketAddress", "service").contains(property);
   }
 
-  /** Returns when the expected node has answered and is ready for logins. */
+  /// Returns when the expected node has answered and is ready for logins.
   void run() throws SQLException {
     RUNNING.set(this);
     SQLException answer = null;
@@ -91,7 +91,7 @@ public final class NodeProbe {
     return properties;
   }
 
-  /** Runs {@code task}, which calls {@link #run}, in a thread that ends with it. */
+  /// Runs `task`, which calls [#run], in a thread that ends with it.
   void start(Runnable task) {
     Thread started = new Thread(task, "massif-probe-" + address);
     started.setDaemon(true);
@@ -99,7 +99,7 @@ public final class NodeProbe {
     started.start();
   }
 
-  /** The socket for the probe of this thread. */
+  /// The socket for the probe of this thread.
   public static Socket newSocket() throws IOException {
     NodeProbe probe = RUNNING.get();
     if (probe == null) {
@@ -117,7 +117,7 @@ public final class NodeProbe {
     }
   }
 
-  /** Closing its socket is the only way to wake a thread that waits for a silent address. */
+  /// Closing its socket is the only way to wake a thread that waits for a silent address.
   void cancel() {
     cancelled = true;
     for (Socket socket : sockets) {
@@ -133,7 +133,7 @@ public final class NodeProbe {
     return cancelled;
   }
 
-  /** Waits for the thread of {@link #start}, until {@code deadlineNanos} at most. */
+  /// Waits for the thread of [#start], until `deadlineNanos` at most.
   void await(long deadlineNanos) {
     Thread running = thread;
     long millis = (deadlineNanos - System.nanoTime()) / 1_000_000;

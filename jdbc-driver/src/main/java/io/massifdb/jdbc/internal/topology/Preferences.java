@@ -12,15 +12,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a URL says about where its connections go. Connections with equal preferences share one
- * {@link Topology}.
- *
- * @param zones the best first
- * @param together see {@link Shares}; 0 for no balancing
- * @param way the properties of TLS and sockets, under which an address is reachable or not
- * @param homeOf the database whose home node comes first; null for none
- */
+/// What a URL says about where its connections go. Connections with equal preferences share one
+/// [Topology].
+///
+/// @param zones the best first
+/// @param together see [Shares]; 0 for no balancing
+/// @param way the properties of TLS and sockets, under which an address is reachable or not
+/// @param homeOf the database whose home node comes first; null for none
 public record Preferences(
     List<HostAddress> hosts,
     List<String> zones,

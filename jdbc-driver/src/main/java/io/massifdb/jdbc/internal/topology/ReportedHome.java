@@ -2,10 +2,7 @@ package io.massifdb.jdbc.internal.topology;
 
 import java.util.concurrent.TimeUnit;
 
-/**
- * The home node of a database, as servers send it in the parameter {@code massif.home}. Thread
- * safe.
- */
+/// The home node of a database, as servers send it in the parameter `massif.home`. Thread safe.
 final class ReportedHome {
   /// Nodes learn of a change at different times, so their reports must agree for this long.
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -7,18 +7,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * One node of the list that a server sends as the parameter {@code massif.nodes}.
- *
- * @param up it serves and is not about to leave
- * @param zone empty for none
- */
+/// One node of the list that a server sends as the parameter `massif.nodes`.
+///
+/// @param up it serves and is not about to leave
+/// @param zone empty for none
 record ReportedNode(int id, HostAddress address, boolean up, String zone) {
-  /** The host is restricted to names and IP addresses, since it becomes part of a URL. */
+  /// The host is restricted to names and IP addresses, since it becomes part of a URL.
   private static final Pattern ENTRY =
       Pattern.compile("(\\d{1,9}),((?:[\\w.-]+|\\[[\\w:.%]+\\]):\\d{1,5}),([^,]*),([^,]*)(?:,.*)?");
 
-  /** Leaves out nodes without a usable address, and fields that later releases may add. */
+  /// Leaves out nodes without a usable address, and fields that later releases may add.
   static List<ReportedNode> parse(String text) {
     List<ReportedNode> nodes = new ArrayList<>();
     for (String entry : text.split(";")) {

@@ -4,7 +4,7 @@ package io.massifdb.jdbc.internal.topology;
 final class Shares {
   private Shares() {}
 
-  /** The position of the first node that has less than its share of {@code total}; -1 for none. */
+  /// The position of the first node that has less than its share of `total`; -1 for none.
   static int firstBelow(int[] counts, int total, int together) {
     for (int i = 0; i < counts.length; i++) {
       if (counts[i] < of(i, counts.length, total, together)) {

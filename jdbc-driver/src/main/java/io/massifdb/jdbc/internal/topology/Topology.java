@@ -16,21 +16,19 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The nodes behind the hosts of a URL, and which of them its connections are at.
- *
- * <p>Servers send their list of nodes behind answers that a connection gets anyway, so there is no
- * control connection and no timer. An advertised address counts only after a {@link NodeProbe} has
- * found the right node there; until enough have been found, the URL's hosts come first. What is
- * known outlives the last connection, because a pool may lose all of them at once. Thread safe.
- */
+/// The nodes behind the hosts of a URL, and which of them its connections are at.
+///
+/// Servers send their list of nodes behind answers that a connection gets anyway, so there is no
+/// control connection and no timer. An advertised address counts only after a [NodeProbe] has found
+/// the right node there; until enough have been found, the URL's hosts come first. What is known
+/// outlives the last connection, because a pool may lose all of them at once. Thread safe.
 public final class Topology {
   private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
   private static final Map<Preferences, Topology> ALL = new ConcurrentHashMap<>();
   private static final long FORGET_NANOS = TimeUnit.SECONDS.toNanos(30);
   private static final long AWAIT_PROBE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-  /** One logical connection, and the node at which it is or is about to be. */
+  /// One logical connection, and the node at which it is or is about to be.
   public static final class Seat {
     private @Nullable NodeName node;
     private boolean taken;
@@ -59,7 +57,7 @@ public final class Topology {
 
   // What connections learn
 
-  /** A login has ended at {@code node}; null for a server that does not say who it is. */
+  /// A login has ended at `node`; null for a server that does not say who it is.
   public synchronized void arrived(
       Seat seat, @Nullable NodeName node, String report, Properties way) {
     seat(seat, node);
@@ -82,14 +80,14 @@ public final class Topology {
     probe(way);
   }
 
-  /** Called after every statement, so the usual case takes no lock. */
+  /// Called after every statement, so the usual case takes no lock.
   public void heard(NodeName from, String report, Properties way) {
     if (!report.equals(lastReport)) {
       learn(from, report, way);
     }
   }
 
-  /** Called after every statement. */
+  /// Called after every statement.
   public void heardOfHome(@Nullable String node) {
     if (preferences.homeOf() != null) {
       home.heard(node == null ? "" : node, System.nanoTime());
@@ -122,7 +120,7 @@ public final class Topology {
     probe(way);
   }
 
-  /** The node that advertises an address; the latest, when one has replaced another. */
+  /// The node that advertises an address; the latest, when one has replaced another.
   public synchronized @Nullable KnownNode at(HostAddress address) {
     return nodes.values().stream()
         .filter(node -> node.address.equals(address))
@@ -205,7 +203,7 @@ public final class Topology {
     return running;
   }
 
-  /** Lets a first connection that has landed in a worse zone see whether a better one answers. */
+  /// Lets a first connection that has landed in a worse zone see whether a better one answers.
   public void awaitBetterZone(Seat seat) {
     List<NodeProbe> running = new ArrayList<>();
     synchronized (this) {
@@ -225,7 +223,7 @@ public final class Topology {
     probes.forEach(probe -> probe.await(deadline));
   }
 
-  /** True once, when no node is in a zone that the URL names. */
+  /// True once, when no node is in a zone that the URL names.
   public synchronized boolean shouldWarnOfZone() {
     boolean warn =
         !warnedOfZone
@@ -237,10 +235,8 @@ public final class Topology {
 
   // Where connections go
 
-  /**
-   * The addresses to try for a new session. The seat is counted at the first at once, so that
-   * connections that are opened together do not all choose the same node.
-   */
+  /// The addresses to try for a new session. The seat is counted at the first at once, so that
+  /// connections that are opened together do not all choose the same node.
   public synchronized List<HostAddress> order(Seat seat, List<HostAddress> urlHosts) {
     long now = System.nanoTime();
     boolean outdated = seats == 0 && now - emptyNanos > FORGET_NANOS;
@@ -259,16 +255,14 @@ public final class Topology {
     return order.stream().distinct().toList();
   }
 
-  /** Whether the seat's node is shutting down, being decommissioned or cut off from the others. */
+  /// Whether the seat's node is shutting down, being decommissioned or cut off from the others.
   public synchronized boolean isLeaving(Seat seat) {
     KnownNode own = nodeOf(seat);
     return own != null && !own.up;
   }
 
-  /**
-   * The node that an idle connection should move to, where its seat is counted from now on; null
-   * when it should stay, or when no discovered address will do.
-   */
+  /// The node that an idle connection should move to, where its seat is counted from now on; null
+  /// when it should stay, or when no discovered address will do.
   public synchronized @Nullable HostAddress betterPlace(
       Seat seat, boolean balance, Properties way) {
     probe(way);
@@ -306,7 +300,7 @@ public final class Topology {
         : null;
   }
 
-  /** The nodes among which connections are shared out; none while the URL's hosts come first. */
+  /// The nodes among which connections are shared out; none while the URL's hosts come first.
   private List<KnownNode> preferred(long now) {
     List<KnownNode> usable = usable(now);
     int best = usable.stream().mapToInt(this::zoneRank).min().orElse(Integer.MAX_VALUE);
@@ -365,7 +359,7 @@ public final class Topology {
     return node != null && node.cluster().equals(cluster) ? nodes.get(node.id()) : null;
   }
 
-  /** Counts the seat at a node; null for none or an unknown one. */
+  /// Counts the seat at a node; null for none or an unknown one.
   public synchronized void seat(Seat seat, @Nullable NodeName node) {
     if (!seat.taken) {
       seat.taken = true;

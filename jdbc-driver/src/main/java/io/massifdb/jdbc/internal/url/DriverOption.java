@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Properties;
 
-/** Our own connection properties; all others belong to PgJDBC. */
+/// Our own connection properties; all others belong to PgJDBC.
 public enum DriverOption {
   FAILOVER(
       "massif.failover",
@@ -124,7 +124,7 @@ public enum DriverOption {
         "property " + key + " must be a whole number, not " + value, SqlStates.INVALID_URL);
   }
 
-  /** Refuses a property of our prefix that does not exist, naming the one that was likely meant. */
+  /// Refuses a property of our prefix that does not exist, naming the one that was likely meant.
   static void check(Properties properties) throws SQLException {
     for (String name : properties.stringPropertyNames()) {
       if (name.toLowerCase(Locale.ROOT).startsWith(PREFIX) && !keys().contains(name)) {
@@ -135,7 +135,7 @@ public enum DriverOption {
     }
   }
 
-  /** Refuses a listener's port that is out of range, or that is given for a remote database. */
+  /// Refuses a listener's port that is out of range, or that is given for a remote database.
   static void checkListeners(Properties properties, boolean embedded) throws SQLException {
     for (DriverOption option : LISTENERS) {
       if (!properties.containsKey(option.key)) {

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.postgresql.PGProperty;
 
-/** Checks the properties of an embedded connection, and finds those that have no effect. */
+/// Checks the properties of an embedded connection, and finds those that have no effect.
 public final class EmbeddedProperties {
   private static final Set<String> REPLACED =
       Set.of(PGProperty.SOCKET_FACTORY.getName(), PGProperty.SOCKET_FACTORY_ARG.getName());
@@ -35,7 +35,7 @@ public final class EmbeddedProperties {
 
   private EmbeddedProperties() {}
 
-  /** Replaces short forms such as {@code nodes} by the full names, and checks the values. */
+  /// Replaces short forms such as `nodes` by the full names, and checks the values.
   static void normalize(Properties properties, boolean embedded) throws SQLException {
     for (DriverOption option : WITH_SHORT_FORM) {
       String shortForm = option.key.substring(DriverOption.PREFIX.length());
@@ -58,7 +58,7 @@ public final class EmbeddedProperties {
     }
   }
 
-  /** The node that a connection to an open cluster of this size tries first; 0 for any. */
+  /// The node that a connection to an open cluster of this size tries first; 0 for any.
   public static int firstNode(Properties properties, int nodes) throws SQLException {
     if (properties.containsKey(DriverOption.NODES.key)
         && DriverOption.NODES.number(properties) != nodes) {
@@ -76,7 +76,7 @@ public final class EmbeddedProperties {
     return node;
   }
 
-  /** A warning would be overlooked, and the application would run at a level it did not ask for. */
+  /// A warning would be overlooked, and the application would run at a level it did not ask for.
   public static void requireSameIsolation(Properties given, Properties atStart)
       throws SQLException {
     String asked = given.getProperty(DriverOption.DEFAULT_ISOLATION.key);
@@ -93,11 +93,9 @@ public final class EmbeddedProperties {
     return new SQLException(message, SqlStates.INVALID_URL);
   }
 
-  /**
-   * One message for each such property. Values are left out, since one may be a mistyped password.
-   *
-   * @param atStart the properties of the connection that started the server
-   */
+  /// One message for each such property. Values are left out, since one may be a mistyped password.
+  ///
+  /// @param atStart the properties of the connection that started the server
   public static List<String> warnings(Properties given, Properties atStart) {
     List<String> warnings = new ArrayList<>();
     for (String name : new TreeSet<>(given.stringPropertyNames())) {

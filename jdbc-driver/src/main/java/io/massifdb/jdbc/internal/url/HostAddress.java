@@ -3,11 +3,11 @@ package io.massifdb.jdbc.internal.url;
 import io.massifdb.jdbc.internal.SqlStates;
 import java.sql.SQLException;
 
-/** One host and port where a server listens. Immutable. */
+/// One host and port where a server listens. Immutable.
 public record HostAddress(String host, int port) {
   public static final int DEFAULT_PORT = 7432;
 
-  /** Reads {@code host}, {@code host:port}, {@code [v6]} or {@code [v6]:port}. */
+  /// Reads `host`, `host:port`, `[v6]` or `[v6]:port`.
   public static HostAddress parse(String text) throws SQLException {
     int colon = text.indexOf(':', text.startsWith("[") ? text.indexOf(']') + 1 : 0);
     String host = colon < 0 ? text : text.substring(0, colon);

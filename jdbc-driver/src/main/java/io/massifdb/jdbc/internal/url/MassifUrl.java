@@ -12,15 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A parsed URL: {@code jdbc:massif://h1:p1,h2,h3/database?name=value&...} or {@code
- * jdbc:massif:embedded:mem:NAME?...}, {@code jdbc:massif:embedded:file:DIR?...}.
- *
- * <p>Properties of the URL win over those given beside it, as in PgJDBC. Immutable but for {@code
- * properties}, which nobody changes after parsing.
- *
- * @param hosts in the order written; empty for an embedded server
- */
+/// A parsed URL: `jdbc:massif://h1:p1,h2,h3/database?name=value&...` or
+/// `jdbc:massif:embedded:mem:NAME?...`, `jdbc:massif:embedded:file:DIR?...`.
+///
+/// Properties of the URL win over those given beside it, as in PgJDBC. Immutable but for
+/// `properties`, which nobody changes after parsing.
+///
+/// @param hosts in the order written; empty for an embedded server
 public record MassifUrl(
     String text,
     List<HostAddress> hosts,

@@ -36,7 +36,7 @@ import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** A certificate authority. The keys that it makes are ECDSA on P-256, and are the JDK's. */
+/// A certificate authority. The keys that it makes are ECDSA on P-256, and are the JDK's.
 record Authority(X509Certificate certificate, PrivateKey key) {
   /// Tolerates clocks that are behind by this much.
   private static final Duration BACKDATING = Duration.ofHours(1);
@@ -74,7 +74,7 @@ record Authority(X509Certificate certificate, PrivateKey key) {
     return new Issued(sign(draft, key), pair.getPrivate());
   }
 
-  /** Valid for a client only, so that its name cannot make it a node. */
+  /// Valid for a client only, so that its name cannot make it a node.
   Issued client(String user, Instant until) throws GeneralSecurityException, IOException {
     KeyPair pair = newKey();
     return new Issued(

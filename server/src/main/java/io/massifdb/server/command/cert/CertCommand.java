@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code massif cert create-ca|create-node|create-client|list}. */
+/// `massif cert create-ca|create-node|create-client|list`.
 @Command(
     name = "cert",
     description = "Make and list the certificates of a cluster.",
@@ -140,7 +140,7 @@ public final class CertCommand {
     return new Authority(certificate, PemFiles.keyOf(file, key));
   }
 
-  /** No certificate outlives its authority. */
+  /// No certificate outlives its authority.
   private Instant until(Authority authority, IssueOptions options) {
     Instant wanted = options.until(LIFETIME);
     Instant last = authority.certificate().getNotAfter().toInstant();
@@ -186,7 +186,7 @@ public final class CertCommand {
     return new ParameterException(Objects.requireNonNull(spec).subcommands().get(command), message);
   }
 
-  /** The directory of the authority, which all {@code cert} commands take. */
+  /// The directory of the authority, which all `cert` commands take.
   static final class CertsOption {
     @Option(
         names = "--certs",

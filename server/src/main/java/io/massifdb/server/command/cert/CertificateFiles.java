@@ -16,7 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Objects;
 
-/** Writes certificates and keys as PEM. A file appears whole, and a key is never open to others. */
+/// Writes certificates and keys as PEM. A file appears whole, and a key is never open to others.
 final class CertificateFiles {
   private final boolean overwrite;
 

@@ -12,14 +12,14 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prints the certificates of a directory, with what a node would find wrong with each. */
+/// Prints the certificates of a directory, with what a node would find wrong with each.
 final class CertificateList {
   private static final String ROW = "%-20s %-21s %-32s %s%n";
   private static final String SUFFIX = ".crt";
 
   private CertificateList() {}
 
-  /** False if one of them cannot be used. */
+  /// False if one of them cannot be used.
   static boolean print(Path directory, PrintWriter out) {
     List<String> files = files(directory);
     if (files.isEmpty()) {

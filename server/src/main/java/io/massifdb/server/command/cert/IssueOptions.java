@@ -7,7 +7,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that make a certificate. */
+/// The options of all commands that make a certificate.
 final class IssueOptions {
   @Option(
       names = "--ca-key",

@@ -1,7 +1,5 @@
-/**
- * {@code massif cert}. Only {@link io.massifdb.server.command.cert.Authority} uses Bouncy Castle,
- * an optional dependency that the distribution has and an embedding application does not get.
- */
+/// `massif cert`. Only [io.massifdb.server.command.cert.Authority] uses Bouncy Castle, an optional
+/// dependency that the distribution has and an embedding application does not get.
 @NullMarked
 package io.massifdb.server.command.cert;
 

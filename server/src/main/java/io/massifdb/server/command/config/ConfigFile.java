@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads lines of {@code key = value}, as in {@code postgresql.conf}. {@link java.util.Properties}
- * would lose line numbers, repeated keys and backslashes.
- */
+/// Reads lines of `key = value`, as in `postgresql.conf`. [java.util.Properties] would lose line
+/// numbers, repeated keys and backslashes.
 final class ConfigFile {
   private static final int BYTES_MAX = 1 << 20;
   private static final Pattern LINE =
@@ -35,11 +33,9 @@ final class ConfigFile {
 
   private ConfigFile() {}
 
-  /**
-   * The settings by the names of their options, without dashes in front.
-   *
-   * @throws IllegalArgumentException with file, line and cause
-   */
+  /// The settings by the names of their options, without dashes in front.
+  ///
+  /// @throws IllegalArgumentException with file, line and cause
   static Map<String, Setting> read(Path file) {
     Map<String, Setting> settings = new LinkedHashMap<>();
     List<String> lines = text(file).lines().toList();
@@ -108,7 +104,7 @@ final class ConfigFile {
     }
   }
 
-  /** UTF-16 shows in its byte order mark, or in the zero byte of its first ASCII character. */
+  /// UTF-16 shows in its byte order mark, or in the zero byte of its first ASCII character.
   private static Charset encoding(byte[] bytes) {
     if (bytes.length < 2) {
       return UTF_8;

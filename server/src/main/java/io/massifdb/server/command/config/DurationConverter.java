@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code 4h}, {@code 1h30m}, {@code 1.5s}, {@code 5min}, and ISO 8601 as {@code PT4H}. */
+/// Reads `4h`, `1h30m`, `1.5s`, `5min`, and ISO 8601 as `PT4H`.
 public final class DurationConverter implements ITypeConverter<Duration> {
   @Override
   public Duration convert(String text) {

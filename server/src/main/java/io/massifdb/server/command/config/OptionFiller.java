@@ -32,9 +32,7 @@ public final class OptionFiller {
     return option.longestName().substring("--".length());
   }
 
-  /**
-   * @throws IllegalArgumentException with the origin of a value that does not fit its option
-   */
+  /// @throws IllegalArgumentException with the origin of a value that does not fit its option
   public void fill(CommandSpec command, Settings settings) {
     for (OptionSpec option : settable(command)) {
       if (!command.commandLine().getParseResult().hasMatchedOption(option)) {
@@ -54,7 +52,7 @@ public final class OptionFiller {
     origins.put(option.longestName(), setting.origin());
   }
 
-  /** Adds to a message where the options that it names were set, if not on the command line. */
+  /// Adds to a message where the options that it names were set, if not on the command line.
   public String withOrigins(String message) {
     String notes =
         origins.entrySet().stream()
@@ -91,7 +89,7 @@ public final class OptionFiller {
     }
   }
 
-  /** {@code a, b} or {@code ["a", "b"]}. */
+  /// `a, b` or `["a", "b"]`.
   private static List<String> list(String text) {
     // An IPv6 address has brackets too.
     boolean bracketed =

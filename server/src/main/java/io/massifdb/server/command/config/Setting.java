@@ -4,12 +4,10 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The value of an option that was not on the command line.
- *
- * @param origin the variable, or the file and line, for messages
- * @param directory that of the file, which a relative path starts from; null for a variable
- */
+/// The value of an option that was not on the command line.
+///
+/// @param origin the variable, or the file and line, for messages
+/// @param directory that of the file, which a relative path starts from; null for a variable
 public record Setting(String value, String origin, @Nullable Path directory) {
   Path path() {
     try {

@@ -22,17 +22,15 @@ public final class Settings {
     this.file = file;
   }
 
-  /**
-   * @param config the option {@code --config}; null for {@code MASSIF_CONFIG}, or no file
-   * @throws IllegalArgumentException if the file cannot be read
-   */
+  /// @param config the option `--config`; null for `MASSIF_CONFIG`, or no file
+  /// @throws IllegalArgumentException if the file cannot be read
   public static Settings load(@Nullable Path config, Map<String, String> environment) {
     Path named =
         config != null ? config : variable("config", environment).map(Setting::path).orElse(null);
     return new Settings(environment, named == null ? Map.of() : ConfigFile.read(named));
   }
 
-  /** {@code key} is the name of an option without its dashes in front. */
+  /// `key` is the name of an option without its dashes in front.
   public Optional<Setting> get(String key) {
     return variable(key, environment).or(() -> Optional.ofNullable(file.get(key)));
   }
@@ -55,7 +53,7 @@ public final class Settings {
     return PREFIX + key.toUpperCase(Locale.ROOT).replace('-', '_');
   }
 
-  /** Throws for the first key of the file that is not among these. */
+  /// Throws for the first key of the file that is not among these.
   public void requireOnly(Collection<String> keys) {
     file.forEach((key, setting) -> {
       if (!keys.contains(key)) {
@@ -71,10 +69,8 @@ public final class Settings {
     });
   }
 
-  /**
-   * A warning for each variable that is nearly one of these keys. Other unknown ones are left
-   * alone: the launcher and the shell have theirs, and Kubernetes makes some for each service.
-   */
+  /// A warning for each variable that is nearly one of these keys. Other unknown ones are left
+  /// alone: the launcher and the shell have theirs, and Kubernetes makes some for each service.
   public List<String> misspelledVariables(Collection<String> keys) {
     List<String> known = keys.stream().map(Settings::variableOf).toList();
     return environment.keySet().stream()

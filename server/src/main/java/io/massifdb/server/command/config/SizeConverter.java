@@ -4,7 +4,7 @@ import io.massifdb.kvapi.settings.SettingText;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads bytes, or a size as {@code 64MiB}. As for {@code --memory}, units are powers of 1024. */
+/// Reads bytes, or a size as `64MiB`. As for `--memory`, units are powers of 1024.
 public final class SizeConverter implements ITypeConverter<Long> {
   @Override
   public Long convert(String text) {

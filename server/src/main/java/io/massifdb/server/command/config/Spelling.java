@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the name that was probably meant. */
+/// Finds the name that was probably meant.
 public final class Spelling {
   private Spelling() {}
 
-  /** A near miss, or else a name that contains the word or is part of it. */
+  /// A near miss, or else a name that contains the word or is part of it.
   public static Optional<String> suggestion(String word, Collection<String> names) {
     return nearMiss(word, names, word.length())
         .or(() ->
@@ -17,14 +17,14 @@ public final class Spelling {
                 .min(Comparator.comparingInt(name -> distance(word, name))));
   }
 
-  /** The closest name within one edit, or two if the word has more than five {@code letters}. */
+  /// The closest name within one edit, or two if the word has more than five `letters`.
   static Optional<String> nearMiss(String word, Collection<String> names, int letters) {
     return names.stream()
         .min(Comparator.comparingInt(name -> distance(word, name)))
         .filter(name -> distance(word, name) <= (letters > 5 ? 2 : 1));
   }
 
-  /** Insertions, deletions, replacements and swaps of neighbours. */
+  /// Insertions, deletions, replacements and swaps of neighbours.
   private static int distance(String a, String b) {
     int[][] edits = new int[a.length() + 1][b.length() + 1];
     for (int i = 0; i <= a.length(); i++) {

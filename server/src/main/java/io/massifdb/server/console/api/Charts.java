@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The series of the charts, each as long as {@code time}. Null is a gap. */
+/// The series of the charts, each as long as `time`. Null is a gap.
 public record Charts(
     List<Long> time,
     List<@Nullable Double> statements,

@@ -2,7 +2,7 @@ package io.massifdb.server.console.api;
 
 import org.jspecify.annotations.Nullable;
 
-/** Numbers for JSON, in which what is unknown is null. */
+/// Numbers for JSON, in which what is unknown is null.
 final class Numbers {
   private Numbers() {}
 

@@ -20,11 +20,9 @@ import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Health at a glance.
- *
- * @param status {@code ok}, or the severity of the worst problem
- */
+/// Health at a glance.
+///
+/// @param status `ok`, or the severity of the worst problem
 public record Overview(
     long time,
     String cluster,
@@ -40,10 +38,10 @@ public record Overview(
 
   public record Problem(String severity, String kind, @Nullable Integer node, String text) {}
 
-  /** Counts of ranges, and the size of one replica of each. */
+  /// Counts of ranges, and the size of one replica of each.
   public record Ranges(int total, int unavailable, int underReplicated, long bytes) {}
 
-  /** A node. The figures from {@code started} on are null for a dead or older one. */
+  /// A node. The figures from `started` on are null for a dead or older one.
   public record Member(
       int id,
       String state,
@@ -88,7 +86,7 @@ public record Overview(
     return ranges.stream().mapToLong(MappedRange::countedBytes).sum();
   }
 
-  /** The worst first. */
+  /// The worst first.
   private static List<Problem> problems(Node node, Observation sight, Ranges ranges) {
     List<Problem> problems = new ArrayList<>();
     int self = node.id().value();
@@ -116,7 +114,8 @@ public record Overview(
     return problems;
   }
 
-  private static void problems(NodeId member, String state, Observation sight, List<Problem> problems) {
+  private static void problems(
+      NodeId member, String state, Observation sight, List<Problem> problems) {
     int id = member.value();
     if (state.equals(NodeStates.UNREACHABLE)) {
       problems.add(new Problem(WARNING, "node_down", id, "Node " + id + " does not answer"));

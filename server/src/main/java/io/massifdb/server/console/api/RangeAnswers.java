@@ -21,10 +21,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The map of ranges and its events for one user, who sees keys only of tables that they may read.
- * Names are today's, also in a map of the past.
- */
+/// The map of ranges and its events for one user, who sees keys only of tables that they may read.
+/// Names are today's, also in a map of the past.
 public final class RangeAnswers {
   private static final int TABLES_MAX = 20;
 
@@ -32,7 +30,7 @@ public final class RangeAnswers {
   private final long newest;
   private final KeyNames names;
 
-  /** A range can hold thousands of tables, and have hundreds of events. */
+  /// A range can hold thousands of tables, and have hundreds of events.
   private final Map<KeySpan, String> eventNames = new HashMap<>();
 
   /// The map at `time`. History is available from `oldest` to `newest`.
@@ -41,14 +39,12 @@ public final class RangeAnswers {
 
   public record Member(int id, String state) {}
 
-  /**
-   * A range on the map.
-   *
-   * @param table the one that gets most requests, else the first; {@code index} likewise
-   * @param tables some of those in it, first those that were searched for
-   * @param start null where the range begins before that index; {@code end} likewise
-   * @param hotKey the key that most requests are for, if there is one
-   */
+  /// A range on the map.
+  ///
+  /// @param table the one that gets most requests, else the first; `index` likewise
+  /// @param tables some of those in it, first those that were searched for
+  /// @param start null where the range begins before that index; `end` likewise
+  /// @param hotKey the key that most requests are for, if there is one
   public record Range(
       long id,
       String name,
@@ -67,16 +63,14 @@ public final class RangeAnswers {
       @Nullable Double writesPerSecond,
       String state) {}
 
-  /** What happened, oldest first. */
+  /// What happened, oldest first.
   public record Events(long oldest, long newest, List<Event> events) {}
 
-  /** A mark on the time slider. */
+  /// A mark on the time slider.
   public record Event(
       long time, String kind, @Nullable Long range, @Nullable Integer node, String text) {}
 
-  /**
-   * @param newest the time of the latest sample
-   */
+  /// @param newest the time of the latest sample
   public RangeAnswers(RangeHistory history, long newest, Rights rights) {
     this.history = history;
     this.newest = newest;

@@ -4,10 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The answers that come from SQL views. Every query has the name {@code massif_console} in it, by
- * which the list of statements leaves it out.
- */
+/// The answers that come from SQL views. Every query has the name `massif_console` in it, by which
+/// the list of statements leaves it out.
 public final class SqlAnswers {
   private static final String STATEMENTS =
       """
@@ -72,7 +70,7 @@ public final class SqlAnswers {
 
   private final ViewerSession session;
 
-  /** Tables and how they are used; {@link TableSizes} adds their sizes. */
+  /// Tables and how they are used; [TableSizes] adds their sizes.
   public record Tables(List<Map<String, @Nullable Object>> tables, List<String> notices) {
     public static Tables together(List<Tables> parts) {
       return new Tables(

@@ -33,7 +33,7 @@ final class SqlRows implements MessageWriter.Sink {
     return List.copyOf(notices);
   }
 
-  /** The rows that have come since the last call. */
+  /// The rows that have come since the last call.
   List<Map<String, @Nullable Object>> take() {
     ByteBuffer in = ByteBuffer.wrap(received.toByteArray());
     received.reset();

@@ -17,13 +17,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Adds sizes, rows and ranges to the tables of one request. Each index costs a call to its ranges,
- * so with thousands of tables only those that may be largest are measured. As in SQL, this needs no
- * privilege on a table.
- */
+/// Adds sizes, rows and ranges to the tables of one request. Each index costs a call to its ranges,
+/// so with thousands of tables only those that may be largest are measured. As in SQL, this needs
+/// no privilege on a table.
 public final class TableSizes {
-  /** No further table is begun after this. */
+  /// No further table is begun after this.
   private static final Duration BEGIN_WITHIN = Duration.ofSeconds(1);
 
   private static final Duration INDEX_BUDGET = Duration.ofSeconds(3);
@@ -36,7 +34,7 @@ public final class TableSizes {
     int ranges;
     boolean unavailable;
 
-    /** Its equal share of the ranges that it lies in. */
+    /// Its equal share of the ranges that it lies in.
     long share;
 
     Place(TableDescriptor table) {
@@ -60,7 +58,7 @@ public final class TableSizes {
     }
   }
 
-  /** Returns the tables that the search finds; a notice says how many are not measured. */
+  /// Returns the tables that the search finds; a notice says how many are not measured.
   public Tables measured(Tables all, NameSearch search) {
     List<Map<String, @Nullable Object>> rows =
         all.tables().stream()

@@ -9,14 +9,14 @@ import java.util.List;
 
 /// A console user, and how they authenticated.
 public record Viewer(String user, Authentication authentication) {
-  /** Anybody, where the cluster asks for no passwords. */
+  /// Anybody, where the cluster asks for no passwords.
   public static final Viewer TRUSTED = new Viewer("massif", new Authentication.Trust());
 
   public Rights rights(CatalogSnapshot catalog) {
     return Rights.of(catalog, user, authentication instanceof Authentication.Trust);
   }
 
-  /** The databases that the viewer may connect to, {@code massif} and then the oldest first. */
+  /// The databases that the viewer may connect to, `massif` and then the oldest first.
   public List<String> databases(CatalogSnapshot catalog) {
     Rights rights = rights(catalog);
     return catalog.databases().stream()
@@ -28,7 +28,7 @@ public record Viewer(String user, Authentication authentication) {
         .toList();
   }
 
-  /** Leaves out the verifier. */
+  /// Leaves out the verifier.
   @Override
   public String toString() {
     return user;

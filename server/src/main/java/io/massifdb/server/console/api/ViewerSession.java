@@ -11,10 +11,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An SQL session of the viewer for one request, so that SQL's privileges are the console's. It
- * takes no place under the connection limits: the console is needed most when those are used up.
- */
+/// An SQL session of the viewer for one request, so that SQL's privileges are the console's. It
+/// takes no place under the connection limits: the console is needed most when those are used up.
 public final class ViewerSession implements AutoCloseable {
   /// Discarded metrics. Counted in the node's own, an open console would look like load.
   private static final Metrics UNSEEN = new Metrics();
@@ -24,9 +22,7 @@ public final class ViewerSession implements AutoCloseable {
   private final Session session;
   private final SessionAudit audit;
 
-  /**
-   * @throws SqlException if the viewer may not connect to the database
-   */
+  /// @throws SqlException if the viewer may not connect to the database
   public ViewerSession(Node node, Viewer viewer, String database, AuditLog log, String client) {
     // These win over the defaults of the role and the database.
     Map<String, String> parameters =

@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Six hours of the nodes' counters. Older samples are thinned out, which leaves rates right because
- * counters are cumulative. Thread-safe.
- */
+/// Six hours of the nodes' counters. Older samples are thinned out, which leaves rates right
+/// because counters are cumulative. Thread-safe.
 public final class ChartHistory {
   public static final Duration KEPT = Duration.ofHours(6);
   private static final long RECENT_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -24,7 +22,7 @@ public final class ChartHistory {
   private final Deque<Sample> older = new ArrayDeque<>();
   private final Deque<Sample> recent = new ArrayDeque<>();
 
-  /** The counts of ranges are the highest since the sample before. */
+  /// The counts of ranges are the highest since the sample before.
   record Sample(long time, Map<NodeId, NodeFigures> nodes, int unavailable, int underReplicated) {
     Sample replacing(Sample earlier) {
       return new Sample(
@@ -35,7 +33,7 @@ public final class ChartHistory {
     }
   }
 
-  /** The time between two samples. Rates are per second; what is unknown is NaN. */
+  /// The time between two samples. Rates are per second; what is unknown is NaN.
   public record Point(
       long time,
       double statements,
@@ -58,7 +56,7 @@ public final class ChartHistory {
     }
   }
 
-  /** Keeps the very first sample and the last of each step. */
+  /// Keeps the very first sample and the last of each step.
   private static void addThinned(Deque<Sample> samples, Sample next, long stepMillis) {
     boolean sameStep =
         samples.size() > 1 && samples.getLast().time() / stepMillis == next.time() / stepMillis;
@@ -69,11 +67,9 @@ public final class ChartHistory {
     return older.size() + recent.size();
   }
 
-  /**
-   * The points of the latest {@code period}, oldest first.
-   *
-   * @param node null for the sum of all nodes, and the disk of the fullest
-   */
+  /// The points of the latest `period`, oldest first.
+  ///
+  /// @param node null for the sum of all nodes, and the disk of the fullest
   public List<Point> points(Duration period, @Nullable NodeId node) {
     List<Sample> samples = samples(period.toMillis());
     List<Point> points = new ArrayList<>();
@@ -83,7 +79,7 @@ public final class ChartHistory {
     return points;
   }
 
-  /** A node's statements per second between the last two samples; NaN if unknown. */
+  /// A node's statements per second between the last two samples; NaN if unknown.
   public synchronized double statementsPerSecond(NodeId node) {
     if (recent.size() < 2) {
       return Double.NaN;

@@ -25,7 +25,7 @@ public final class ClusterWatch implements AutoCloseable {
   private static final long WATCHED_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long UNWATCHED_NANOS = Duration.ofSeconds(10).toNanos();
 
-  /** Longer than a sample takes when nodes do not answer. */
+  /// Longer than a sample takes when nodes do not answer.
   private static final long FRESH_NANOS = Duration.ofMillis(2_500).toNanos();
 
   private final Supplier<Node> viewpoint;
@@ -37,13 +37,11 @@ public final class ClusterWatch implements AutoCloseable {
   private volatile long askedNanos = System.nanoTime() - UNWATCHED_NANOS;
   private volatile boolean closed;
 
-  /** The cluster at one time. A dead or older node has no figures. */
+  /// The cluster at one time. A dead or older node has no figures.
   public record Observation(
       List<NodeDescriptor> members, RangeMap map, Map<NodeId, NodeFigures> figures) {}
 
-  /**
-   * @param viewpoint the node that asks the others
-   */
+  /// @param viewpoint the node that asks the others
   public ClusterWatch(Supplier<Node> viewpoint) {
     this.viewpoint = viewpoint;
   }
@@ -60,7 +58,7 @@ public final class ClusterWatch implements AutoCloseable {
     return ranges;
   }
 
-  /** The latest sample; the first caller after a pause waits for a new one. */
+  /// The latest sample; the first caller after a pause waits for a new one.
   public synchronized Optional<Observation> look() {
     long asked = System.nanoTime();
     askedNanos = asked;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Compares each map with the one before. For one thread at a time. */
+/// Compares each map with the one before. For one thread at a time.
 final class EventFinder {
   /// Kept while a range has no leaseholder.
   private final Map<Long, NodeId> lastHolders = new HashMap<>();

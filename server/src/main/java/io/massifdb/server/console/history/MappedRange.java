@@ -8,12 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A range on the map.
- *
- * @param bytes null if unknown
- * @param load null if unknown
- */
+/// A range on the map.
+///
+/// @param bytes null if unknown
+/// @param load null if unknown
 public record MappedRange(
     long id,
     KeySpan span,
@@ -22,12 +20,12 @@ public record MappedRange(
     @Nullable NodeId leaseholder,
     @Nullable Long bytes,
     @Nullable RangeLoad load) {
-  /** Below these, a change of size or load hardly shows. */
+  /// Below these, a change of size or load hardly shows.
   private static final double FEW_BYTES = 64 << 10;
 
   private static final double FEW_REQUESTS = 2;
 
-  /** Shares what has not changed with {@code before}, since the history keeps both. */
+  /// Shares what has not changed with `before`, since the history keeps both.
   static MappedRange of(RangeReport report, @Nullable MappedRange before) {
     KeySpan span = new KeySpan(report.start(), report.end());
     return new MappedRange(
@@ -65,7 +63,7 @@ public record MappedRange(
         && Objects.equals(leaseholder, other.leaseholder);
   }
 
-  /** How much size or load differ: from 0, not at all, towards 1. */
+  /// How much size or load differ: from 0, not at all, towards 1.
   double drift(MappedRange other) {
     return Math.max(
         drift((double) countedBytes(), (double) other.countedBytes(), FEW_BYTES),

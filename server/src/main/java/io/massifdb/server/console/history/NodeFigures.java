@@ -3,7 +3,7 @@ package io.massifdb.server.console.history;
 import io.massifdb.cluster.metrics.Buckets;
 import io.massifdb.cluster.metrics.MetricValues;
 
-/** The metrics of one node that the console shows. What the node lacks is NaN. */
+/// The metrics of one node that the console shows. What the node lacks is NaN.
 public record NodeFigures(
     double statements,
     double errors,

@@ -12,13 +12,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The map of ranges over time: the oldest map in full, then what changed. Every change of placement
- * is kept. Changes of size and load are rationed, the greatest first, so that they do not crowd out
- * the rest in a large cluster. Thread-safe.
- */
+/// The map of ranges over time: the oldest map in full, then what changed. Every change of
+/// placement is kept. Changes of size and load are rationed, the greatest first, so that they do
+/// not crowd out the rest in a large cluster. Thread-safe.
 public final class RangeHistory {
-  /** Changed ranges and frames together. */
+  /// Changed ranges and frames together.
   static final int ENTRIES_MAX = 80_000;
 
   private static final int EVENTS_MAX = 1_000;
@@ -31,7 +29,7 @@ public final class RangeHistory {
   /// The oldest map with all frames applied.
   private final Map<Long, MappedRange> recorded = new HashMap<>();
 
-  /** The first one is part of the oldest map, and lists no changes. */
+  /// The first one is part of the oldest map, and lists no changes.
   private final Deque<Frame> frames = new ArrayDeque<>();
 
   private final Deque<RangeEvent> events = new ArrayDeque<>();
@@ -129,7 +127,7 @@ public final class RangeHistory {
     return frames.getFirst().time();
   }
 
-  /** The map as it was then, or the nearest one that is kept; needs one sample. */
+  /// The map as it was then, or the nearest one that is kept; needs one sample.
   public synchronized RangeMap at(long time) {
     if (newest != null && time >= newest.time()) {
       return newest;
@@ -150,7 +148,7 @@ public final class RangeHistory {
         RangeMap.inKeyOrder(ranges.values()));
   }
 
-  /** Oldest first. */
+  /// Oldest first.
   public synchronized List<RangeEvent> eventsAfter(long time) {
     return events.stream().filter(event -> event.time() > time).toList();
   }

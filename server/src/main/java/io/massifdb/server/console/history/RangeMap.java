@@ -18,17 +18,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Where the ranges were at one time.
- *
- * @param nodes the state of each member
- * @param ranges in the order of their keys
- */
+/// Where the ranges were at one time.
+///
+/// @param nodes the state of each member
+/// @param ranges in the order of their keys
 public record RangeMap(
     long time, SortedMap<NodeId, String> nodes, RangeHealth health, List<MappedRange> ranges) {
   public static final String STALLED = "stalled";
 
-  /** A range that no answering node has is taken over from {@code before}. */
+  /// A range that no answering node has is taken over from `before`.
   static RangeMap of(
       long time, StatusReport report, SpanPlacements placements, @Nullable RangeMap before) {
     SortedMap<NodeId, String> nodes = new TreeMap<>();
@@ -79,7 +77,7 @@ public record RangeMap(
     return (int) ranges.stream().filter(range -> state(range) == state).count();
   }
 
-  /** Whether some keys lie in ranges that this node has never heard of. */
+  /// Whether some keys lie in ranges that this node has never heard of.
   public boolean hasGaps() {
     Key covered = Key.MIN;
     for (MappedRange range : ranges) {

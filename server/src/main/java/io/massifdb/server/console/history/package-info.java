@@ -1,8 +1,6 @@
-/**
- * What the console remembers, in bounded memory and without a quorum: {@code ClusterWatch} samples
- * the members, {@code ChartHistory} keeps their counters, and {@code RangeHistory} the map of
- * ranges with its events.
- */
+/// What the console remembers, in bounded memory and without a quorum: `ClusterWatch` samples the
+/// members, `ChartHistory` keeps their counters, and `RangeHistory` the map of ranges with its
+/// events.
 @NullMarked
 package io.massifdb.server.console.history;
 

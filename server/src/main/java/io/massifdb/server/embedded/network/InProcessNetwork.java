@@ -11,10 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Carries messages between the nodes of one process, in the order in which they were sent. It drops
- * those that cross a partition, and holds back those from and to a paused node. Thread-safe.
- */
+/// Carries messages between the nodes of one process, in the order in which they were sent. It
+/// drops those that cross a partition, and holds back those from and to a paused node. Thread-safe.
 public final class InProcessNetwork {
   /// Beyond this many held messages, one-way messages are dropped, as by a full socket.
   private static final int HELD_MAX = 4096;
@@ -24,12 +22,10 @@ public final class InProcessNetwork {
   private List<Message> held = new ArrayList<>();
   private Set<NodeId> side = Set.of();
 
-  /**
-   * @param arrival runs on the thread of {@code to}
-   */
+  /// @param arrival runs on the thread of `to`
   record Message(InProcessTransport from, InProcessTransport to, Runnable arrival) {}
 
-  /** The transport for one run of a node; closing it takes the node off the network. */
+  /// The transport for one run of a node; closing it takes the node off the network.
   public synchronized Transport attach(NodeId node, Clock clock) {
     InProcessTransport transport = new InProcessTransport(this, node, clock);
     attached.put(node, transport);
@@ -78,12 +74,12 @@ public final class InProcessNetwork {
     waiting.forEach(message -> carry(message, false));
   }
 
-  /** The nodes that are cut off from all others; empty without a partition. */
+  /// The nodes that are cut off from all others; empty without a partition.
   public synchronized Set<NodeId> side() {
     return side;
   }
 
-  /** An empty set ends the partition. */
+  /// An empty set ends the partition.
   public void partition(Set<NodeId> nodes) {
     Set<NodeId> before;
     List<InProcessTransport> all;

@@ -16,10 +16,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One node's end of an {@link InProcessNetwork}. Handlers and answers run on its one thread, as
- * they do on an event loop in production. Thread-safe.
- */
+/// One node's end of an [InProcessNetwork]. Handlers and answers run on its one thread, as they do
+/// on an event loop in production. Thread-safe.
 final class InProcessTransport implements Transport {
   private static final Logger LOG = LoggerFactory.getLogger(InProcessTransport.class);
 
@@ -107,7 +105,7 @@ final class InProcessTransport implements Transport {
     }
   }
 
-  /** Called only while this transport is attached. */
+  /// Called only while this transport is attached.
   void receive(Runnable arrival) {
     inbox.execute(arrival);
   }
@@ -126,7 +124,7 @@ final class InProcessTransport implements Transport {
     }
   }
 
-  /** Fails the calls that wait for these peers. */
+  /// Fails the calls that wait for these peers.
   void connectionLost(Predicate<NodeId> peers) {
     for (Call call : pending) {
       if (peers.test(call.peer.self)) {
@@ -143,7 +141,7 @@ final class InProcessTransport implements Transport {
     connectionLost(_ -> true);
   }
 
-  /** A call of this node; the peer answers through it. */
+  /// A call of this node; the peer answers through it.
   private final class Call implements Reply {
     final InProcessTransport peer;
     final CompletableFuture<byte[]> answer = new CompletableFuture<>();

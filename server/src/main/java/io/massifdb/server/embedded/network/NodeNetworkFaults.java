@@ -9,12 +9,10 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Stands between a node and its real transport, and on demand drops or holds back all messages from
- * and to other nodes. Thread-safe.
- */
+/// Stands between a node and its real transport, and on demand drops or holds back all messages
+/// from and to other nodes. Thread-safe.
 public final class NodeNetworkFaults {
-  /** Further messages are dropped, as by a full socket. */
+  /// Further messages are dropped, as by a full socket.
   private static final int HELD_MAX = 4096;
 
   private final Queue<Runnable> held = new ArrayDeque<>();
@@ -64,7 +62,7 @@ public final class NodeNetworkFaults {
     return state != State.CONNECTED;
   }
 
-  /** The transport that the node is to use in place of {@code real}. */
+  /// The transport that the node is to use in place of `real`.
   public Transport around(Transport real) {
     return new Wrapped(real);
   }

@@ -1,4 +1,4 @@
-/** The network between the nodes of one process: queues in memory, with faults on request. */
+/// The network between the nodes of one process: queues in memory, with faults on request.
 @NullMarked
 package io.massifdb.server.embedded.network;
 

@@ -10,10 +10,8 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An engine for one run of a node. Closing leaves the engine open for the next run, and keeps the
- * threads that are left of this one from changing it. Thread-safe.
- */
+/// An engine for one run of a node. Closing leaves the engine open for the next run, and keeps the
+/// threads that are left of this one from changing it. Thread-safe.
 public final class BorrowedEngine implements Engine {
   private final Engine engine;
   private final ReadWriteLock life = new ReentrantReadWriteLock();

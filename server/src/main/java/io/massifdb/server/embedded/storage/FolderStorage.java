@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A data directory as {@code massif start} has it. */
+/// A data directory as `massif start` has it.
 public final class FolderStorage implements NodeStorage {
   private static final Logger LOG = LoggerFactory.getLogger(FolderStorage.class);
 
@@ -26,7 +26,7 @@ public final class FolderStorage implements NodeStorage {
   private final Disk disk;
   private final Engine engine;
 
-  /** Opens or creates the directory; RocksDB's lock keeps a second user out. */
+  /// Opens or creates the directory; RocksDB's lock keeps a second user out.
   public FolderStorage(Path data, RocksSettings settings) throws IOException {
     this.data = data;
     PrivateDirectory.prepare(data);

@@ -6,13 +6,13 @@ import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.io.IOException;
 
-/** The files and the engine of one embedded node. They stay open while the node is killed. */
+/// The files and the engine of one embedded node. They stay open while the node is killed.
 public interface NodeStorage extends AutoCloseable {
   Disk disk();
 
   Engine engine();
 
-  /** For one run of the node, which closes it. */
+  /// For one run of the node, which closes it.
   AuditLog openAuditLog(Clock clock) throws IOException;
 
   @Override

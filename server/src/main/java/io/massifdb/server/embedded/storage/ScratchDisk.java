@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A disk whose names exist in this process only, so syncing has nothing to do. Thread-safe. */
+/// A disk whose names exist in this process only, so syncing has nothing to do. Thread-safe.
 final class ScratchDisk implements Disk, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ScratchDisk.class);
 

@@ -8,20 +8,18 @@ import java.nio.file.Files;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The content of a file of {@link ScratchDisk}: on the heap while it is small, then in a temporary
- * file that is unlinked at once, so that not even a killed process leaves it behind. Not a
- * FileChannel, which an interrupt of one reader would close for all. Thread-safe.
- */
+/// The content of a file of [ScratchDisk]: on the heap while it is small, then in a temporary file
+/// that is unlinked at once, so that not even a killed process leaves it behind. Not a FileChannel,
+/// which an interrupt of one reader would close for all. Thread-safe.
 final class ScratchFile {
   private static final int HEAP_BYTES_MAX = 1 << 20;
 
-  /** The beginning of the content; zeroes follow up to {@link #size}. */
+  /// The beginning of the content; zeroes follow up to [#size].
   private byte[] heap = new byte[0];
 
   private @Nullable RandomAccessFile file;
 
-  /** Set where an open file cannot be unlinked, as on Windows. */
+  /// Set where an open file cannot be unlinked, as on Windows.
   private @Nullable File linked;
 
   private long size;
@@ -76,7 +74,7 @@ final class ScratchFile {
     return opened;
   }
 
-  /** Shorter at the end of the file. */
+  /// Shorter at the end of the file.
   synchronized byte[] read(long position, int length) throws IOException {
     requirePresent();
     byte[] bytes = new byte[Math.clamp(size - position, 0, length)];

@@ -7,7 +7,7 @@ import io.massifdb.rangestore.engine.RocksSettings;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.util.function.Supplier;
 
-/** The storage of a {@code mem:} database: nothing of it outlasts {@link #close}. */
+/// The storage of a `mem:` database: nothing of it outlasts [#close].
 public final class ScratchStorage implements NodeStorage {
   private final ScratchDisk disk = new ScratchDisk();
   private final SpillingEngine engine;

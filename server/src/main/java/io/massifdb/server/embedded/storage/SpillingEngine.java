@@ -17,15 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * An engine that begins on the heap, and moves to RocksDB in a temporary directory when it outgrows
- * its limit. So a small database needs no native library and no file, and a large one does not
- * exhaust the heap. Readers that began on the heap keep their immutable image. Thread-safe.
- */
+/// An engine that begins on the heap, and moves to RocksDB in a temporary directory when it
+/// outgrows its limit. So a small database needs no native library and no file, and a large one
+/// does not exhaust the heap. Readers that began on the heap keep their immutable image.
+/// Thread-safe.
 final class SpillingEngine implements Engine {
   private static final Logger LOG = LoggerFactory.getLogger(SpillingEngine.class);
 
-  /** A node of the tree and the headers of two arrays. */
+  /// A node of the tree and the headers of two arrays.
   private static final int ENTRY_OVERHEAD_BYTES = 80;
 
   private static final int COPY_BATCH_BYTES = 1 << 20;
@@ -33,7 +32,7 @@ final class SpillingEngine implements Engine {
   private final long limitBytes;
   private final Supplier<RocksSettings> settings;
 
-  /** A {@link MemoryImage}, later the {@link RocksEngine}. */
+  /// A [MemoryImage], later the [RocksEngine].
   private volatile EngineReader present = MemoryImage.EMPTY;
 
   private @Nullable TemporaryDirectory directory;
@@ -139,7 +138,7 @@ final class SpillingEngine implements Engine {
     write(WriteBatch.decode(file));
   }
 
-  /** Nothing here survives the process, and a killed node finds the engine as it left it. */
+  /// Nothing here survives the process, and a killed node finds the engine as it left it.
   @Override
   public void flush() {}
 

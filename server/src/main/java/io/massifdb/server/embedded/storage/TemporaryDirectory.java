@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A directory that is deleted when it is closed or when the JVM exits. */
+/// A directory that is deleted when it is closed or when the JVM exits.
 final class TemporaryDirectory implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TemporaryDirectory.class);
 
-  /** At the exit, an open engine may still add and remove files. */
+  /// At the exit, an open engine may still add and remove files.
   private static final int ATTEMPTS = 10;
 
   private final Path path;

@@ -1,4 +1,4 @@
-/** Where an embedded node keeps its data: in a folder, or nowhere that outlasts the process. */
+/// Where an embedded node keeps its data: in a folder, or nowhere that outlasts the process.
 @NullMarked
 package io.massifdb.server.embedded.storage;
 

@@ -15,10 +15,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/**
- * Runs each call of a destination on a platform thread of its own. A hung mount or server then
- * holds no carrier and no admission slot, and the caller can still be cancelled.
- */
+/// Runs each call of a destination on a platform thread of its own. A hung mount or server then
+/// holds no carrier and no admission slot, and the caller can still be cancelled.
 final class DetachedDestination implements Destination {
   private static final long CANCEL_CHECK_MILLIS = 100;
   private static final ExecutorService THREADS =
@@ -27,9 +25,7 @@ final class DetachedDestination implements Destination {
   private final Destination inner;
   private final Duration limit;
 
-  /**
-   * @param limit the caller gives up on a call after this time
-   */
+  /// @param limit the caller gives up on a call after this time
   DetachedDestination(Destination inner, Duration limit) {
     this.inner = inner;
     this.limit = limit;

@@ -143,7 +143,7 @@ final class DirectoryDestination implements Destination {
         });
   }
 
-  /** Also removes what interrupted writes have left, and the directories that are then empty. */
+  /// Also removes what interrupted writes have left, and the directories that are then empty.
   @Override
   public void deleteFolder(String folder) {
     attempt("delete", folder, () -> clear(FileNames.checkSubfolder(folder)));
@@ -220,7 +220,7 @@ final class DirectoryDestination implements Destination {
     }
   }
 
-  /** The JDK gives most of the system's error numbers only as text. */
+  /// The JDK gives most of the system's error numbers only as text.
   private static Kind kindOf(IOException failure) {
     String text = String.valueOf(failure.getMessage());
     if (failure instanceof AccessDeniedException || text.endsWith("Read-only file system")) {

@@ -22,7 +22,7 @@ public record DirectoryRules(boolean allowed, @Nullable Path within, List<Path> 
     own = List.copyOf(own);
   }
 
-  /** From the value of {@code --backup-dir}; null if it is not given. */
+  /// From the value of `--backup-dir`; null if it is not given.
   public static DirectoryRules parse(@Nullable String option) {
     if (option == null) {
       return ANYWHERE;
@@ -41,7 +41,7 @@ public record DirectoryRules(boolean allowed, @Nullable Path within, List<Path> 
     return new DirectoryRules(allowed, within, directories);
   }
 
-  /** Returns where the directory, which need not exist, really is. */
+  /// Returns where the directory, which need not exist, really is.
   Path check(Path directory) throws IOException {
     if (!allowed) {
       throw forbidden(directory, "the node runs with --backup-dir off");

@@ -18,21 +18,21 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-/** Writes files that appear whole or not at all, survive a crash, and only their owner can read. */
+/// Writes files that appear whole or not at all, survive a crash, and only their owner can read.
 final class DurableFiles {
-  /** The JDK copies each transfer into native memory of its size. */
+  /// The JDK copies each transfer into native memory of its size.
   static final int TRANSFER_BYTES = 256 << 10;
 
   private static final Pattern PARTIAL = Pattern.compile("\\.[0-9a-f-]{36}\\.mbk-part");
 
   private DurableFiles() {}
 
-  /** Whether a write that was cut off has left this file. */
+  /// Whether a write that was cut off has left this file.
   static boolean isPartial(String fileName) {
     return PARTIAL.matcher(fileName).matches();
   }
 
-  /** Returns false if the file exists and is not to be replaced. */
+  /// Returns false if the file exists and is not to be replaced.
   static boolean write(Path directory, String fileName, byte[] content, boolean replace)
       throws IOException {
     createDirectories(directory);
@@ -72,7 +72,7 @@ final class DurableFiles {
     }
   }
 
-  /** A hard link fails if its name is taken, also on NFS. A rename would replace the file. */
+  /// A hard link fails if its name is taken, also on NFS. A rename would replace the file.
   private static boolean publishIfAbsent(Path partial, Path file) throws IOException {
     try {
       Files.createLink(file, partial);

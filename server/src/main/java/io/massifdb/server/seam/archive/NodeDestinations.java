@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Opens the destinations of a node of production or of embedded mode, by the scheme of the URI. */
+/// Opens the destinations of a node of production or of embedded mode, by the scheme of the URI.
 public final class NodeDestinations implements Destinations {
   private static final Pattern SCHEME = Pattern.compile("([A-Za-z][A-Za-z0-9-]{0,19})://");
   private static final int URI_LENGTH_MAX = 16_384;
@@ -39,16 +39,14 @@ public final class NodeDestinations implements Destinations {
     this(rules, System.getenv(), SILENCE);
   }
 
-  /**
-   * @param silence a request to a server fails when it sends nothing for so long
-   */
+  /// @param silence a request to a server fails when it sends nothing for so long
   NodeDestinations(DirectoryRules rules, Map<String, String> environment, Duration silence) {
     this.rules = rules;
     this.environment = environment;
     this.silence = silence;
   }
 
-  /** For tests: all nodes of this process find this storage under a scheme of its own. */
+  /// For tests: all nodes of this process find this storage under a scheme of its own.
   public static Mount mount(String scheme, Destinations storage) {
     if (MOUNTED.putIfAbsent(scheme, storage) != null) {
       throw new IllegalStateException(scheme + " is mounted already");
@@ -84,7 +82,7 @@ public final class NodeDestinations implements Destinations {
             .formatted(name));
   }
 
-  /** The SDK is an optional dependency, which embedded mode does not bring. */
+  /// The SDK is an optional dependency, which embedded mode does not bring.
   private Destination s3(S3Location location) {
     for (String type : List.of("services/s3/S3Client", "http/urlconnection/ProxyConfiguration")) {
       if (getClass().getResource("/software/amazon/awssdk/" + type + ".class") == null) {

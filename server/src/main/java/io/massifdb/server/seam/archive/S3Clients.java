@@ -17,16 +17,14 @@ import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/**
- * Makes clients of the AWS SDK that talk to one endpoint and to nothing else. Whatever is not set
- * here, the SDK would look up in {@code ~/.aws} or at the cloud's metadata address: credentials,
- * the region, and the mode of its defaults. A client holds no thread or socket of its own, so it
- * needs no closing.
- */
+/// Makes clients of the AWS SDK that talk to one endpoint and to nothing else. Whatever is not set
+/// here, the SDK would look up in `~/.aws` or at the cloud's metadata address: credentials, the
+/// region, and the mode of its defaults. A client holds no thread or socket of its own, so it needs
+/// no closing.
 final class S3Clients {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-  /** A socket's timeout does not cover writes. */
+  /// A socket's timeout does not cover writes.
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(3);
 
   static final int ATTEMPTS = 3;
@@ -34,9 +32,7 @@ final class S3Clients {
 
   private S3Clients() {}
 
-  /**
-   * @param silence an attempt fails when the server sends nothing for so long
-   */
+  /// @param silence an attempt fails when the server sends nothing for so long
   static S3Client create(S3Location location, Duration silence) {
     return S3Client.builder()
         .httpClient(

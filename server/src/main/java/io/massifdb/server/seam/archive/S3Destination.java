@@ -33,7 +33,7 @@ import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
-/** A collection below a prefix of a bucket. A file is an object, and is sent in one request. */
+/// A collection below a prefix of a bucket. A file is an object, and is sent in one request.
 final class S3Destination implements Destination {
   private static final int PRECONDITION_FAILED = 412;
   private static final int NOT_IMPLEMENTED = 501;
@@ -41,9 +41,7 @@ final class S3Destination implements Destination {
   private final S3Location location;
   private final Duration silence;
 
-  /**
-   * Made by the first call, since loading the SDK takes time. Two racing calls may each make one.
-   */
+  /// Made by the first call, since loading the SDK takes time. Two racing calls may each make one.
   private volatile @Nullable S3Client client;
 
   /// The result of a read; `content` is null if it is too large.
@@ -132,7 +130,7 @@ final class S3Destination implements Destination {
     });
   }
 
-  /** A connection that breaks within the body must not look like a file that was cut short. */
+  /// A connection that breaks within the body must not look like a file that was cut short.
   private static Body read(GetObjectResponse head, AbortableInputStream input, int bytesMax) {
     Long stated = head.contentLength();
     try {

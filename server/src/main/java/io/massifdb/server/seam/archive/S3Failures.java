@@ -8,10 +8,8 @@ import java.util.Objects;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 
-/**
- * Puts the SDK's exceptions into words. Of a server's answer it keeps only the status and the code,
- * because the rest may quote the request and its credentials.
- */
+/// Puts the SDK's exceptions into words. Of a server's answer it keeps only the status and the
+/// code, because the rest may quote the request and its credentials.
 final class S3Failures {
   private static final int CAUSES_MAX = 10;
   private static final int REASON_LENGTH_MAX = 200;

@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * All that it takes to reach a collection in S3, from its URI. Nothing is left for the client
- * library to find out, so it has no reason to ask a profile or a metadata service.
- *
- * @param shown the URI without its secrets
- * @param prefix of all keys: empty, or with a slash at its end
- * @param pathStyle the bucket is named in the path, and not in the host
- */
+/// All that it takes to reach a collection in S3, from its URI. Nothing is left for the client
+/// library to find out, so it has no reason to ask a profile or a metadata service.
+///
+/// @param shown the URI without its secrets
+/// @param prefix of all keys: empty, or with a slash at its end
+/// @param pathStyle the bucket is named in the path, and not in the host
 record S3Location(
     String shown,
     String bucket,
@@ -40,13 +38,11 @@ record S3Location(
   private static final List<String> PARAMETERS =
       List.of(KEY_ID, SECRET, TOKEN, ENDPOINT, REGION, PATH_STYLE, AUTH);
 
-  /** Leaves room for a file's name within S3's 1024 bytes. */
+  /// Leaves room for a file's name within S3's 1024 bytes.
   private static final int PREFIX_BYTES_MAX = 600;
 
-  /**
-   * @param rest the URI behind {@code s3://}
-   * @param environment the node's, which counts only with {@code AUTH=implicit}
-   */
+  /// @param rest the URI behind `s3://`
+  /// @param environment the node's, which counts only with `AUTH=implicit`
   static S3Location parse(String uri, String rest, Map<String, String> environment) {
     String[] placeAndQuery = rest.split("\\?", 2);
     String[] bucketAndPath = placeAndQuery[0].split("/", 2);

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// Runs an event loop and the steps of its guests alternately, on one platform thread at a time.
 /// Any of them that waits, the loop included, frees that thread for the others. Thread-safe.
 final class Carrier {
-  /** After this much work of guests, the loop writes their answers and reads again. */
+  /// After this much work of guests, the loop writes their answers and reads again.
   private static final long TURN_NANOS = TimeUnit.MICROSECONDS.toNanos(250);
 
-  /** A step that has waited this long is better off on another processor. */
+  /// A step that has waited this long is better off on another processor.
   private static final long BACKLOG_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private static final long NO_STEP = 0;
@@ -34,12 +34,12 @@ final class Carrier {
   private volatile @Nullable Thread parked;
   private volatile boolean ended;
 
-  /** Confined to the watchdog. */
+  /// Confined to the watchdog.
   private long stepsAtLastCheck;
 
   private boolean waitingAtLastCheck;
 
-  /** A platform thread that knows which carrier it drives. */
+  /// A platform thread that knows which carrier it drives.
   static final class Driver extends Thread {
     private @Nullable Carrier carrier;
 
@@ -49,17 +49,15 @@ final class Carrier {
     }
   }
 
-  /**
-   * @param threads runs each task at once, on a {@link Driver}
-   * @param wakeLoop ends the loop's wait for its sockets
-   */
+  /// @param threads runs each task at once, on a [Driver]
+  /// @param wakeLoop ends the loop's wait for its sockets
   Carrier(Executor threads, Watchdog watchdog, Runnable wakeLoop) {
     this.threads = threads;
     this.watchdog = watchdog;
     this.wakeLoop = wakeLoop;
   }
 
-  /** The carrier that runs the caller, if any. */
+  /// The carrier that runs the caller, if any.
   static @Nullable Carrier current() {
     return JdkThreads.currentCarrier() instanceof Driver driver ? driver.carrier : null;
   }
@@ -68,7 +66,7 @@ final class Carrier {
     threads.execute(this::drive);
   }
 
-  /** The executor of the loop's own virtual thread. */
+  /// The executor of the loop's own virtual thread.
   void submitLoop(Runnable continuation) {
     loopStep.set(continuation);
     LockSupport.unpark(parked);
@@ -116,7 +114,7 @@ final class Carrier {
     }
   }
 
-  /** False when another thread has taken over meanwhile. */
+  /// False when another thread has taken over meanwhile.
   private boolean runGuests() {
     long turnBegan = System.nanoTime();
     long now = turnBegan;
@@ -138,7 +136,7 @@ final class Carrier {
     return true;
   }
 
-  /** The loop waits for something other than its sockets, such as a lock. */
+  /// The loop waits for something other than its sockets, such as a lock.
   private void awaitWork() {
     parked = Thread.currentThread();
     if (loopStep.get() == null && ready.isEmpty()) {

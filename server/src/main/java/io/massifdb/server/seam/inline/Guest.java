@@ -3,14 +3,12 @@ package io.massifdb.server.seam.inline;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Decides where each step of one virtual thread runs; a step lasts until the thread waits. Steps
- * run on the carrier of an event loop, unless the latest ones were long.
- */
+/// Decides where each step of one virtual thread runs; a step lasts until the thread waits. Steps
+/// run on the carrier of an event loop, unless the latest ones were long.
 final class Guest implements Executor {
   private static final long LONG_STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-  /** One long step proves nothing: the operating system may have taken the processor away. */
+  /// One long step proves nothing: the operating system may have taken the processor away.
   private static final int DEBT_PER_LONG_STEP = 4;
 
   private static final int DEBT_MAX = 32;
@@ -18,7 +16,7 @@ final class Guest implements Executor {
   private final Carrier carrier;
   private final Executor elsewhere;
 
-  /** Not volatile, and racy: a stale value only sends a step to the other place. */
+  /// Not volatile, and racy: a stale value only sends a step to the other place.
   private int debt;
 
   Guest(Carrier carrier, Executor elsewhere) {
@@ -50,7 +48,7 @@ final class Guest implements Executor {
       var _ = runFrom(System.nanoTime());
     }
 
-    /** Returns the time at which it ended. */
+    /// Returns the time at which it ended.
     long runFrom(long startNanos) {
       continuation.run();
       long endNanos = System.nanoTime();

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** An event loop on a virtual thread, which lets its guests run before it waits for sockets. */
+/// An event loop on a virtual thread, which lets its guests run before it waits for sockets.
 final class InlineLoop extends ManualIoEventLoop {
   private static final Logger LOG = LoggerFactory.getLogger(InlineLoop.class);
 
-  /** Bounds the time between two looks at the sockets when other threads keep adding writes. */
+  /// Bounds the time between two looks at the sockets when other threads keep adding writes.
   private static final long TASKS_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
   private static final long UNTIL_WOKEN = 0;

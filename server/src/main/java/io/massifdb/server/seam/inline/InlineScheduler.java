@@ -16,15 +16,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/**
- * The event loops of a node, and the scheduler that runs short work on their threads. Its threads
- * end after the loops were closed. Thread-safe.
- */
+/// The event loops of a node, and the scheduler that runs short work on their threads. Its threads
+/// end after the loops were closed. Thread-safe.
 public final class InlineScheduler extends VirtualThreadScheduler {
-  /** {@code -Dmassif.inline=false} makes a node hand all work to other threads. */
+  /// `-Dmassif.inline=false` makes a node hand all work to other threads.
   private static final String SWITCH = "massif.inline";
 
-  /** The other half is for long statements, the log and the storage engine. */
+  /// The other half is for long statements, the log and the storage engine.
   private static final int PROCESSORS_PER_LOOP = 2;
 
   private final Executor threads = Executors.newCachedThreadPool(Carrier.Driver::new);
@@ -48,7 +46,7 @@ public final class InlineScheduler extends VirtualThreadScheduler {
     this.loops = new EventLoops(group, EpollServerSocketChannel::new, EpollSocketChannel::new);
   }
 
-  /** Why this JVM cannot or shall not run work inline; empty if it can. */
+  /// Why this JVM cannot or shall not run work inline; empty if it can.
   public static Optional<String> obstacle() {
     if ("false".equals(System.getProperty(SWITCH))) {
       return Optional.of(SWITCH + " is false");
@@ -62,7 +60,7 @@ public final class InlineScheduler extends VirtualThreadScheduler {
         : Optional.of("epoll is not available: " + Epoll.unavailabilityCause());
   }
 
-  /** Needs a JVM without an {@link #obstacle}. */
+  /// Needs a JVM without an [#obstacle].
   public static InlineScheduler start() {
     int processors = Runtime.getRuntime().availableProcessors();
     return new InlineScheduler(Math.ceilDiv(processors, PROCESSORS_PER_LOOP));
@@ -72,7 +70,7 @@ public final class InlineScheduler extends VirtualThreadScheduler {
     return loops;
   }
 
-  /** Names the pool, since a virtual thread would inherit the executor of the one that makes it. */
+  /// Names the pool, since a virtual thread would inherit the executor of the one that makes it.
   @Override
   public Task spawn(String name, Runnable body) {
     return start(JdkThreads.virtualOn(JdkThreads.defaultPool()), name, body);
@@ -85,7 +83,7 @@ public final class InlineScheduler extends VirtualThreadScheduler {
     return start(JdkThreads.virtualOn(guest), name, body);
   }
 
-  /** Its long steps get a platform thread, so that it never queues behind statements. */
+  /// Its long steps get a platform thread, so that it never queues behind statements.
   @Override
   public Task spawnShortLoop(String name, Runnable body) {
     return start(JdkThreads.virtualOn(new Guest(next(), threads)), name, body);

@@ -8,10 +8,8 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The only class that uses internals of the JDK: it has no public way yet to choose the executor of
- * a virtual thread. Needs {@code --add-opens java.base/java.lang}.
- */
+/// The only class that uses internals of the JDK: it has no public way yet to choose the executor
+/// of a virtual thread. Needs `--add-opens java.base/java.lang`.
 final class JdkThreads {
   private static final @Nullable Internals INTERNALS = find();
 
@@ -37,12 +35,12 @@ final class JdkThreads {
     }
   }
 
-  /** The other methods need this. */
+  /// The other methods need this.
   static boolean isAvailable() {
     return INTERNALS != null;
   }
 
-  /** Each time the thread can go on, it hands its next step to {@code executor}. */
+  /// Each time the thread can go on, it hands its next step to `executor`.
   static Thread.Builder virtualOn(Executor executor) {
     try {
       return (Thread.Builder) internals().builder.invokeExact(executor);
@@ -53,7 +51,7 @@ final class JdkThreads {
     }
   }
 
-  /** The platform thread that runs the caller. */
+  /// The platform thread that runs the caller.
   static Thread currentCarrier() {
     try {
       return (Thread) internals().carrier.invokeExact();
@@ -64,7 +62,7 @@ final class JdkThreads {
     }
   }
 
-  /** The pool that runs ordinary virtual threads. */
+  /// The pool that runs ordinary virtual threads.
   static Executor defaultPool() {
     return internals().pool;
   }

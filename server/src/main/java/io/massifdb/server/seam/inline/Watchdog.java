@@ -6,12 +6,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 
-/** Checks the carriers of a node while they have guests, and sleeps otherwise. Thread-safe. */
+/// Checks the carriers of a node while they have guests, and sleeps otherwise. Thread-safe.
 final class Watchdog {
-  /**
-   * A guest can hold up its loop for at most twice as long. It is several of the kernel's time
-   * slices, or every short step that a busy machine preempts would pass for a long one.
-   */
+  /// A guest can hold up its loop for at most twice as long. It is several of the kernel's time
+  /// slices, or every short step that a busy machine preempts would pass for a long one.
   private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final List<Carrier> carriers = new CopyOnWriteArrayList<>();
@@ -27,7 +25,7 @@ final class Watchdog {
     thread.start();
   }
 
-  /** A carrier has work, or has ended. */
+  /// A carrier has work, or has ended.
   void alert() {
     if (resting.get() && resting.compareAndSet(true, false)) {
       LockSupport.unpark(thread);

@@ -32,7 +32,7 @@ class RangeHistoryTest {
     return number == 0 ? Key.MIN : number == END ? Key.MAX : Key.of(5, number >> 8, number & 255);
   }
 
-  /** Holder 0 is none. */
+  /// Holder 0 is none.
   private static RangeReport range(
       long id, int start, int end, int holder, float load, int... replicas) {
     return new RangeReport(

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every twin of {@link Destination} does. */
+/// What every twin of [Destination] does.
 abstract class DestinationContract {
-  /** An empty collection, the same for the same name. */
+  /// An empty collection, the same for the same name.
   abstract Destination open(String collection);
 
   @Test

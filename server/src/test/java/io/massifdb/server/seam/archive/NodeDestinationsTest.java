@@ -27,7 +27,7 @@ class NodeDestinationsTest {
     gate.complete(null);
   }
 
-  /** As in embedded mode. */
+  /// As in embedded mode.
   @Test
   void withoutTheSdkOnlyS3IsRefused() throws Exception {
     URL[] modules =

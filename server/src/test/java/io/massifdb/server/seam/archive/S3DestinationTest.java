@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a real server. */
+/// Against a real server.
 @Tag("slow")
 class S3DestinationTest extends DestinationContract {
   private static SeaweedServer server;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Answers that a real server cannot be made to give, from a scripted one on loopback. */
+/// Answers that a real server cannot be made to give, from a scripted one on loopback.
 class S3FaultsTest {
   private static final String LISTING =
       "<ListBucketResult><IsTruncated>false</IsTruncated>"

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Only parses: it opens no connection. */
+/// Only parses: it opens no connection.
 class S3LocationTest {
   private static final String KEYS = "AWS_ACCESS_KEY_ID=id&AWS_SECRET_ACCESS_KEY=HUSH";
 

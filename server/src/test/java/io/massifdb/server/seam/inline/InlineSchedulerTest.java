@@ -38,7 +38,7 @@ class InlineSchedulerTest {
     }
   }
 
-  /** Not every time: the watchdog cannot tell a stopped processor from a long step. */
+  /// Not every time: the watchdog cannot tell a stopped processor from a long step.
   @Test
   void shortWorkRunsOnTheThreadThatReadItsRequest() {
     int same = 0;

@@ -38,7 +38,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Ingestion into tables and indexes that the session's transaction has created (ADR 0043). */
+/// Ingestion into tables and indexes that the session's transaction has created (ADR 0043).
 public final class BulkLoads implements PrivateSpans {
   private final SessionContext session;
   private final TransactionCoordinator transactions;
@@ -128,7 +128,7 @@ public final class BulkLoads implements PrivateSpans {
     return false;
   }
 
-  /** Builds an index that the running statement has created. False if the table is too small. */
+  /// Builds an index that the running statement has created. False if the table is too small.
   public boolean buildIndex(
       TableDescriptor table,
       TableLayout layout,
@@ -146,10 +146,8 @@ public final class BulkLoads implements PrivateSpans {
     }
   }
 
-  /**
-   * Fills the primary index that the running statement has given a table. Returns the number of
-   * rows.
-   */
+  /// Fills the primary index that the running statement has given a table. Returns the number of
+  /// rows.
   public long moveRows(
       TableDescriptor old,
       TableDescriptor table,

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One run of a query or of DML inside a routine. */
+/// One run of a query or of DML inside a routine.
 final class NestedQuery {
 
   private static final int FIRST_LOOP_ROWS = 10;
@@ -62,10 +62,8 @@ final class NestedQuery {
     }
   }
 
-  /**
-   * Runs to the end before the first row is handed over, so that it can be repeated after a
-   * conflict.
-   */
+  /// Runs to the end before the first row is handed over, so that it can be repeated after a
+  /// conflict.
   Outcome complete(RowSink sink) {
     Collected run =
         executor.retries().run(() -> runToEnd(sink), () -> !invocation.readOnly, () -> {});
@@ -96,7 +94,7 @@ final class NestedQuery {
     }
   }
 
-  /** A FOR loop computes as many rows ahead of its body as PostgreSQL's does in a function. */
+  /// A FOR loop computes as many rows ahead of its body as PostgreSQL's does in a function.
   private @Nullable Batch prefetch(Supplier<@Nullable Batch> source) {
     BatchBuilder rows = new BatchBuilder(plan.types());
     while (rows.size() < (delivered == 0 ? FIRST_LOOP_ROWS : LOOP_ROWS)) {

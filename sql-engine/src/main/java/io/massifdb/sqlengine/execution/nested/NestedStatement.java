@@ -104,7 +104,7 @@ public final class NestedStatement {
     return forFirstRows;
   }
 
-  /** The parameters and variables that its newest plan reads, ascending. */
+  /// The parameters and variables that its newest plan reads, ascending.
   public List<Integer> usedParameters() {
     if (forFirstRows != null && !equals(forFirstRows)) {
       return forFirstRows.usedParameters();
@@ -119,7 +119,7 @@ public final class NestedStatement {
     return kept(bindings, plans).plan();
   }
 
-  /** The plan for the present values of the variables. */
+  /// The plan for the present values of the variables.
   PlannedStatement forRun(Bindings bindings, SessionPlans plans) {
     return plans.forRun(kept(bindings, plans), parsed, bindings.names(), bindings.values());
   }
@@ -148,7 +148,9 @@ public final class NestedStatement {
       variant.uses.add(new Use(i, bindings.types().get(i)));
     }
     Variables names =
-        bindings.names().equals(Variables.NONE) ? Variables.NONE : new RecordingVariables(bindings, variant);
+        bindings.names().equals(Variables.NONE)
+            ? Variables.NONE
+            : new RecordingVariables(bindings, variant);
     KeptPlan kept = plans.keep(parsed, new ArrayList<>(bindings.types()), names);
     variant.kept = kept;
     if (variants.size() == VARIANTS_MAX) {

@@ -27,11 +27,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs statements inside the session's running statement. They share its transaction, its timeout
- * and its cancellation; {@link Invocation} says what they see. Privileges are checked for the
- * current role at each run. Confined to the session's thread.
- */
+/// Runs statements inside the session's running statement. They share its transaction, its timeout
+/// and its cancellation; [Invocation] says what they see. Privileges are checked for the current
+/// role at each run. Confined to the session's thread.
 public final class NestedStatements {
   private static final int DEPTH_MAX = 2_000;
 
@@ -44,10 +42,10 @@ public final class NestedStatements {
   private boolean nextMayCommit;
 
   public enum Mode {
-    /** STABLE or IMMUTABLE. */
+    /// STABLE or IMMUTABLE.
     READ_ONLY,
     ATOMIC,
-    /** It may end transactions, if it is called through {@link #nonAtomic} or {@link #directly}. */
+    /// It may end transactions, if it is called through [#nonAtomic] or [#directly].
     NON_ATOMIC
   }
 
@@ -58,7 +56,7 @@ public final class NestedStatements {
 
     void run(ParsedStatement parsed, Arguments arguments);
 
-    /** Ends the transaction and opens the next. */
+    /// Ends the transaction and opens the next.
     void endTransaction(boolean commit, boolean chain);
   }
 
@@ -135,7 +133,7 @@ public final class NestedStatements {
     return current != null && current.mayCommit;
   }
 
-  /** COMMIT or ROLLBACK in a procedure. */
+  /// COMMIT or ROLLBACK in a procedure.
   public void endTransaction(boolean commit, boolean chain) {
     SqlState invalid = new SqlState("2D000");
     if (!mayCommit()) {
@@ -189,7 +187,7 @@ public final class NestedStatements {
         : query.complete(sink);
   }
 
-  /** Opens a query for a cursor, whose owner keeps its view and closes it. */
+  /// Opens a query for a cursor, whose owner keeps its view and closes it.
   public ResultCursor open(PlannedStatement plan, Bindings bindings) {
     transaction.nesting().noteNestedEffect();
     return query(plan, bindings).open();

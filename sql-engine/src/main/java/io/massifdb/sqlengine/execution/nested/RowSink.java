@@ -4,7 +4,7 @@ import io.massifdb.pgwire.ResultSink.Column;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Takes the rows of a nested statement. */
+/// Takes the rows of a nested statement.
 @FunctionalInterface
 public interface RowSink {
   RowSink NONE = (_, _) -> true;

@@ -34,7 +34,7 @@ public record PreparedStatement(
     this(sql, parsed, given, parameterTypes, columns, sql);
   }
 
-  /** A statement that runs at once, or gives no rows. */
+  /// A statement that runs at once, or gives no rows.
   public PreparedStatement(
       String sql,
       @Nullable ParsedStatement parsed,

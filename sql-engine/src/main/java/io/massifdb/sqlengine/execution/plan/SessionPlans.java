@@ -101,13 +101,13 @@ public final class SessionPlans {
     return cached(key, catalog, () -> plan(parsed, catalog, key, RunValues.NONE));
   }
 
-  /** The generic plan for one run, which locks no partition that its values prune. */
+  /// The generic plan for one run, which locks no partition that its values prune.
   public PlannedStatement generic(
       ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
     return locked(() -> pruned(generic(parsed, key(parsed.sql(), given)), values));
   }
 
-  /** The plan for one run with these values, which locks no partition that they prune. */
+  /// The plan for one run with these values, which locks no partition that they prune.
   public PlannedStatement forRun(
       ParsedStatement parsed, List<@Nullable SqlType> given, List<@Nullable Object> values) {
     return locked(() -> pruned(forValues(parsed, given, values), values));
@@ -131,11 +131,9 @@ public final class SessionPlans {
         : generic;
   }
 
-  /**
-   * Chooses among the plans of a statement as {@code plan_cache_mode} says.
-   *
-   * @param planner plans the statement for values
-   */
+  /// Chooses among the plans of a statement as `plan_cache_mode` says.
+  ///
+  /// @param planner plans the statement for values
   private PlannedStatement variant(
       PlannedStatement generic,
       PlanCache.Key key,
@@ -208,7 +206,7 @@ public final class SessionPlans {
     });
   }
 
-  /** Plans until the catalog is the same before and after taking the locks. */
+  /// Plans until the catalog is the same before and after taking the locks.
   public PlannedStatement locked(Supplier<PlannedStatement> planner) {
     while (true) {
       PlannedStatement plan;
@@ -263,7 +261,7 @@ public final class SessionPlans {
     return !transaction.schema().hasOwnSchemaChanges() && variables.equals(Variables.NONE);
   }
 
-  /** Plans a prepared statement, whose result columns must be those of its preparation. */
+  /// Plans a prepared statement, whose result columns must be those of its preparation.
   public PlannedStatement of(PreparedStatement statement, ParsedStatement parsed) {
     PlannedStatement plan = locked(() -> generic(parsed, key(parsed.sql(), statement.given())));
     statement.requireSameResult(plan.columns());
@@ -362,12 +360,12 @@ public final class SessionPlans {
                         it)));
   }
 
-  /** SECURITY DEFINER changes the role, and with it the policies, without changing a setting. */
+  /// SECURITY DEFINER changes the role, and with it the policies, without changing a setting.
   public boolean isOfCurrentRole(KeptPlan kept) {
     return kept.role.equals(session.user().current());
   }
 
-  /** Whether catalog, search path, role, settings and statistics still give that plan. */
+  /// Whether catalog, search path, role, settings and statistics still give that plan.
   public boolean isCurrent(KeptPlan kept) {
     if (!isOfCurrentRole(kept) || !kept.plan().statistics().areCurrent()) {
       return false;
@@ -398,7 +396,7 @@ public final class SessionPlans {
     return planCache.ofShape(key(shape), transaction.catalog());
   }
 
-  /** Chooses the plan for one run and takes its locks. Null if the plan is outdated then. */
+  /// Chooses the plan for one run and takes its locks. Null if the plan is outdated then.
   public @Nullable PlannedStatement admitted(
       Fingerprint shape, PlannedStatement known, List<@Nullable Object> values) {
     PlannedStatement chosen = known;

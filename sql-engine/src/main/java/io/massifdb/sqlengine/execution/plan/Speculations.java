@@ -44,7 +44,7 @@ public final class Speculations {
         mayRestart);
   }
 
-  /** Leaves most of a timeout to the read itself. */
+  /// Leaves most of a timeout to the read itself.
   private long waitWithin(String timeout) {
     long millis = Long.parseLong(session.settings().get(timeout));
     return millis == 0 ? WAIT_MILLIS_MAX : Math.min(millis / 4, WAIT_MILLIS_MAX);

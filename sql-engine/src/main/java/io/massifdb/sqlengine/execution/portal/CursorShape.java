@@ -7,11 +7,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The columns of a cursor's plan: those that FETCH shows, then the keys of {@link CursorKeys}.
- *
- * @param keyTables for each column of a key, the id of its table
- */
+/// The columns of a cursor's plan: those that FETCH shows, then the keys of [CursorKeys].
+///
+/// @param keyTables for each column of a key, the id of its table
 public record CursorShape(List<Column> shown, List<Integer> keyTables, List<Integer> lockedTables) {
   public static CursorShape of(List<Column> all) {
     List<Column> shown =

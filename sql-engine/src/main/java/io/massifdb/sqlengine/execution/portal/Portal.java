@@ -133,12 +133,10 @@ public final class Portal {
     close();
   }
 
-  /**
-   * Hands rows to the encoder.
-   *
-   * @param maxRows 0 means all
-   * @return false when the rows ended, true when there may be more
-   */
+  /// Hands rows to the encoder.
+  ///
+  /// @param maxRows 0 means all
+  /// @return false when the rows ended, true when there may be more
   public boolean fetch(ResultCursor from, long maxRows, ResultEncoder encoder) {
     long wanted = maxRows == 0 ? Long.MAX_VALUE : maxRows;
     while (wanted > 0) {
@@ -182,7 +180,7 @@ public final class Portal {
     }
   }
 
-  /** Notes the size of the parameters as the client sent them. */
+  /// Notes the size of the parameters as the client sent them.
   public Portal boundFrom(List<byte @Nullable []> sent) {
     for (byte[] value : sent) {
       parameterBytes += value == null ? 0 : value.length;

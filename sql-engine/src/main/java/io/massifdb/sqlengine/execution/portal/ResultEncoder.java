@@ -17,14 +17,14 @@ import io.massifdb.pgwire.ResultSink.Column;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rows of a batch as DataRow messages, each column in text or binary form. */
+/// Rows of a batch as DataRow messages, each column in text or binary form.
 public final class ResultEncoder {
   private final ResultSink results;
   private final EvaluationContext evaluation;
   private final SqlType[] types;
   private final boolean[] binary;
 
-  /** {@code formats}: none for all text, one for all columns, or one for each. */
+  /// `formats`: none for all text, one for all columns, or one for each.
   public ResultEncoder(
       ResultSink results, EvaluationContext evaluation, List<SqlType> types, short[] formats) {
     this.results = results;
@@ -56,7 +56,7 @@ public final class ResultEncoder {
     return format;
   }
 
-  /** The columns with the formats that the client asked for. */
+  /// The columns with the formats that the client asked for.
   public static List<Column> withFormats(List<Column> columns, short[] formats) {
     List<Column> described = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
@@ -72,7 +72,7 @@ public final class ResultEncoder {
     return described;
   }
 
-  /** Writes rows {@code from} (inclusive) to {@code to} of the batch. */
+  /// Writes rows `from` (inclusive) to `to` of the batch.
   public void rows(Batch batch, int from, int to) {
     for (int i = from; i < to; i++) {
       int row = batch.row(i);

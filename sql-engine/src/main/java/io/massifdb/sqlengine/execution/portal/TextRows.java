@@ -5,7 +5,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import java.util.List;
 
-/** Writes the result of a command whose columns are all text. */
+/// Writes the result of a command whose columns are all text.
 public final class TextRows {
   private final ResultSink results;
 
@@ -17,9 +17,7 @@ public final class TextRows {
     return new Column(name, 0, 0, SqlType.TEXT, (short) 0);
   }
 
-  /**
-   * @param describeRows false if the client gets the columns from a Describe message instead
-   */
+  /// @param describeRows false if the client gets the columns from a Describe message instead
   public void describe(List<Column> columns, boolean describeRows) {
     if (describeRows && !columns.isEmpty()) {
       results.rowDescription(columns);

@@ -95,7 +95,7 @@ public final class Attempts {
     void run(boolean again);
   }
 
-  /** The listener is told of each conflict after which the statement runs again. */
+  /// The listener is told of each conflict after which the statement runs again.
   public void onRetry(Consumer<RuntimeException> listener) {
     retries = listener;
   }

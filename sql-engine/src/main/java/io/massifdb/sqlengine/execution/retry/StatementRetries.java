@@ -53,7 +53,7 @@ public final class StatementRetries {
     }
   }
 
-  /** As {@link #run}, for a cursor that is read to its end. The caller closes it. */
+  /// As [#run], for a cursor that is read to its end. The caller closes it.
   public ResultCursor drained(
       Supplier<ResultCursor> opener, Consumer<Batch> sink, BooleanSupplier canUndo, Runnable undo) {
     return run(

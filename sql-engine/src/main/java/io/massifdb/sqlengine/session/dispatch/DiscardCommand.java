@@ -11,7 +11,7 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.Map;
 
-/** DISCARD: returns a session, or a part of it, to its state at the start. */
+/// DISCARD: returns a session, or a part of it, to its state at the start.
 public final class DiscardCommand {
   private final SessionContext session;
   private final SessionTransaction transaction;

@@ -17,7 +17,7 @@ import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.List;
 
-/** Runs an EXPLAIN statement and writes the lines that {@link Explainer} makes. */
+/// Runs an EXPLAIN statement and writes the lines that [Explainer] makes.
 public final class ExplainCommand {
   private final StatementPlanner planner;
   private final Clock clock;
@@ -58,7 +58,7 @@ public final class ExplainCommand {
     write(explainer, explain, inner, arguments, describeRows);
   }
 
-  /** EXPLAIN EXECUTE. */
+  /// EXPLAIN EXECUTE.
   public void run(Utility.Explain explain, Portal portal, boolean describeRows) {
     ParsedStatement inner = portal.statement().parsed();
     if (inner == null || inner.asOf() != null) {
@@ -87,7 +87,7 @@ public final class ExplainCommand {
     lines.forEach(rows::row);
   }
 
-  /** Writes leave the gateway only at the commit, so EXPLAIN ANALYZE measures the commit too. */
+  /// Writes leave the gateway only at the commit, so EXPLAIN ANALYZE measures the commit too.
   private void commitIfAlone() {
     if (attempts.isAlone()) {
       commit.commit();

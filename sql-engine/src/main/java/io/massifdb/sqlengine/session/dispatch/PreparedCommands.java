@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** PREPARE, EXECUTE and DEALLOCATE. */
+/// PREPARE, EXECUTE and DEALLOCATE.
 public final class PreparedCommands {
   private final SessionContext session;
   private final CatalogStore catalog;
@@ -82,7 +82,7 @@ public final class PreparedCommands {
     }
   }
 
-  /** Looks up a type that the parser knows only by name. */
+  /// Looks up a type that the parser knows only by name.
   private SqlType resolve(SqlType type) {
     return CatalogTypes.resolve(
         type,
@@ -90,10 +90,8 @@ public final class PreparedCommands {
         session.user().rights());
   }
 
-  /**
-   * Runs a prepared query or DML statement and returns null. Returns any other statement, which the
-   * caller runs as a command.
-   */
+  /// Runs a prepared query or DML statement and returns null. Returns any other statement, which
+  /// the caller runs as a command.
   public @Nullable ParsedStatement execute(
       Utility.Execute execute, Arguments arguments, boolean describeRows) {
     PreparedStatement prepared = named(execute);
@@ -127,9 +125,7 @@ public final class PreparedCommands {
             transaction.catalog());
   }
 
-  /**
-   * @param name null for DEALLOCATE ALL
-   */
+  /// @param name null for DEALLOCATE ALL
   public void deallocate(@Nullable String name) {
     if (name == null) {
       statements.keySet().removeIf(it -> !it.isEmpty());
@@ -143,7 +139,7 @@ public final class PreparedCommands {
         SqlState.INVALID_SQL_STATEMENT_NAME, "prepared statement \"" + name + "\" does not exist");
   }
 
-  /** For EXPLAIN EXECUTE: the prepared statement with its values. */
+  /// For EXPLAIN EXECUTE: the prepared statement with its values.
   public Portal bind(Utility.Execute execute) {
     PreparedStatement prepared = named(execute);
     return new Portal(prepared, values(execute, prepared), new short[0]);

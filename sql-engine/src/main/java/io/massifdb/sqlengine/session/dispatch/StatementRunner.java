@@ -26,10 +26,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Runs one statement in the session's transaction. It hands queries and DML to {@link PortalRunner}
- * and all else to {@link CommandRunner}.
- */
+/// Runs one statement in the session's transaction. It hands queries and DML to [PortalRunner] and
+/// all else to [CommandRunner].
 public final class StatementRunner {
   private final ResultSink results;
   private final SessionTransaction transaction;
@@ -130,7 +128,7 @@ public final class StatementRunner {
     portalRunner.run(portal, parsed, maxRows);
   }
 
-  /** RowDescription or NoData of a prepared statement. */
+  /// RowDescription or NoData of a prepared statement.
   public void describe(PreparedStatement statement, short[] formats) {
     List<Column> columns = opener.withoutBeginning(() -> commands.columns(statement));
     ParsedStatement parsed = statement.parsed();

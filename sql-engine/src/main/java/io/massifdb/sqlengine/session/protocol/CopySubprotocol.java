@@ -17,7 +17,7 @@ import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The messages of a COPY FROM STDIN, from its statement to CopyDone or CopyFail. */
+/// The messages of a COPY FROM STDIN, from its statement to CopyDone or CopyFail.
 public final class CopySubprotocol {
   private final SessionCommit commit;
   private final ResultSink results;
@@ -52,9 +52,7 @@ public final class CopySubprotocol {
     this.activity = activity;
   }
 
-  /**
-   * @param ofPortal the copy is part of an extended query
-   */
+  /// @param ofPortal the copy is part of an extended query
   public void begin(ParsedStatement statement, Utility.Copy from, boolean ofPortal) {
     lifecycle.begin(statement.sql());
     copyTimeout = lifecycle.startTimeout();

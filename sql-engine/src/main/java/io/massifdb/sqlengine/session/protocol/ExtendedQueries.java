@@ -6,8 +6,8 @@ import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.pgwire.FrontendMessage;
-import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.MessageLookahead;
+import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The extended query protocol: Parse, Bind, Describe and Execute on statements and portals. */
+/// The extended query protocol: Parse, Bind, Describe and Execute on statements and portals.
 public final class ExtendedQueries {
   private static final long NOWHERE = -1;
 
@@ -233,11 +233,9 @@ public final class ExtendedQueries {
     inserts.settle();
   }
 
-  /**
-   * Ends the pipeline.
-   *
-   * @param commit ends the implicit transaction, if one is open
-   */
+  /// Ends the pipeline.
+  ///
+  /// @param commit ends the implicit transaction, if one is open
   public void sync(Runnable commit) {
     lookAhead.end();
     long mark = inserts.isEmpty() ? uncheckedFrom : NOWHERE;

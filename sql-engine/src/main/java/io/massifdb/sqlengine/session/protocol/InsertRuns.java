@@ -16,10 +16,8 @@ import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Computes the rows of consecutive runs of one INSERT, one run at a time with the same operators,
- * or many runs as one vector. Their writes and checks are only recorded.
- */
+/// Computes the rows of consecutive runs of one INSERT, one run at a time with the same operators,
+/// or many runs as one vector. Their writes and checks are only recorded.
 final class InsertRuns {
   private final PlanExecutor executor;
   private final PlannedStatement plan;
@@ -49,7 +47,7 @@ final class InsertRuns {
     return insert.table().tableId();
   }
 
-  /** Opens one run. The run before it must have succeeded and be closed. */
+  /// Opens one run. The run before it must have succeeded and be closed.
   ResultCursor open(EvaluationContext evaluation) {
     previous = executor.openPostponed(plan, evaluation, recorder, previous);
     return previous;

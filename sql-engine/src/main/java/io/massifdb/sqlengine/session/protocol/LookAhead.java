@@ -5,8 +5,8 @@ import io.massifdb.execution.write.fastpath.PipelinedPlans;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.pgwire.FrontendMessage;
-import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.MessageLookahead;
+import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Portal;
@@ -59,7 +59,7 @@ final class LookAhead {
     this.preparer = preparer;
   }
 
-  /** Whether the keys of the statement that is about to run have been read. */
+  /// Whether the keys of the statement that is about to run have been read.
   boolean coversNext() {
     if (reader == null) {
       return false;
@@ -76,7 +76,7 @@ final class LookAhead {
     return false;
   }
 
-  /** Reads the keys of the statement that is about to run, and of those that follow it. */
+  /// Reads the keys of the statement that is about to run, and of those that follow it.
   void begin(Portal portal, PlannedStatement plan, MessageLookahead upcoming) {
     List<KeyRead> reads = new ArrayList<>();
     if (!addReads(plan, portal.parameters(), reads)) {

@@ -50,12 +50,12 @@ final class PostponedInserts {
   private long bytes;
   private boolean beganTransaction;
 
-  /** A repeat has failed, so no commit will check the keys of the statements before it. */
+  /// A repeat has failed, so no commit will check the keys of the statements before it.
   private boolean hasFailed;
 
   private @Nullable InsertRuns last;
 
-  /** The runs of {@code last} that follow all of {@code inserts}, and are not computed yet. */
+  /// The runs of `last` that follow all of `inserts`, and are not computed yet.
   private final List<Repeat> repeats = new ArrayList<>();
 
   /// The index of the statement that an error belongs to; past the last one if it belongs to none.
@@ -178,24 +178,22 @@ final class PostponedInserts {
     repeats.clear();
   }
 
-  /** Settles between two statements. */
+  /// Settles between two statements.
   void settle() {
     if (!isEmpty()) {
       settled(() -> applyAlone(false));
     }
   }
 
-  /** Settles as the first step of the running statement. */
+  /// Settles as the first step of the running statement.
   void settleInStatement() {
     if (!isEmpty()) {
       settled(() -> apply(false));
     }
   }
 
-  /**
-   * Settles, and commits unless a block is open. When the statements are the whole transaction, the
-   * commit itself finds out whether their keys are free.
-   */
+  /// Settles, and commits unless a block is open. When the statements are the whole transaction,
+  /// the commit itself finds out whether their keys are free.
   void settleAndCommit(Runnable commit) {
     if (isEmpty() || !beganTransaction) {
       settle();
@@ -254,10 +252,8 @@ final class PostponedInserts {
     }
   }
 
-  /**
-   * Applies the computed statements from the current one on. Returns whether the vector was applied
-   * too.
-   */
+  /// Applies the computed statements from the current one on. Returns whether the vector was
+  /// applied too.
   private boolean applyRest(@Nullable PostponedWrites vector, boolean commitFollows) {
     boolean checksAtCommit = commitFollows && !hasFailed;
     Transaction open = transaction.open();
@@ -282,7 +278,7 @@ final class PostponedInserts {
     return applied;
   }
 
-  /** Returns false, with nothing written, if one of the rows violates a key. */
+  /// Returns false, with nothing written, if one of the rows violates a key.
   private boolean applyVector(
       PostponedWrites vector, Transaction open, TransactionAccess data, boolean checksAtCommit) {
     Savepoint before = open.savepoint();

@@ -23,9 +23,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The protocol's Query and FunctionCall messages. */
+/// The protocol's Query and FunctionCall messages.
 public final class SimpleQueries {
-  /** A shorter text is fingerprinted too quickly to be worth a timer. */
+  /// A shorter text is fingerprinted too quickly to be worth a timer.
   private static final int LONG_TEXT_CHARS = 1 << 16;
 
   private final MessageWriter writer;

@@ -5,10 +5,8 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.kvapi.seam.RandomSource;
 
-/**
- * {@code random()} of a session: the node's randomness until {@code setseed}, from then on the
- * numbers that PostgreSQL 15 gives (xoroshiro128** of Blackman and Vigna, seeded by SplitMix64).
- */
+/// `random()` of a session: the node's randomness until `setseed`, from then on the numbers that
+/// PostgreSQL 15 gives (xoroshiro128** of Blackman and Vigna, seeded by SplitMix64).
 final class SessionRandom {
   private static final long GOLDEN = 0x9E3779B97F4A7C15L;
   private final RandomSource unseeded;
@@ -20,9 +18,7 @@ final class SessionRandom {
     this.unseeded = unseeded;
   }
 
-  /**
-   * @param seed from -1 to 1
-   */
+  /// @param seed from -1 to 1
   void seed(double seed) {
     if (!(Math.abs(seed) <= 1)) {
       throw new SqlException(
@@ -35,7 +31,7 @@ final class SessionRandom {
     seeded = true;
   }
 
-  /** At least 0, less than 1. */
+  /// At least 0, less than 1.
   double next() {
     return ((seeded ? step() : unseeded.nextLong()) >>> 12) * 0x1.0p-52;
   }

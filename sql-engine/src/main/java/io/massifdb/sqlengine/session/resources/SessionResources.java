@@ -241,7 +241,7 @@ public final class SessionResources implements SessionView {
     writer.ignored(notice);
   }
 
-  /** Releases advisory locks and temporary slots and stops listening, at the session's end. */
+  /// Releases advisory locks and temporary slots and stops listening, at the session's end.
   public void close() {
     locks.unlockAll();
     transaction.locks().owner().close();

@@ -39,11 +39,9 @@ public interface ChangeStreams {
     void close();
   }
 
-  /**
-   * Whether the start-up parameters ask for logical replication.
-   *
-   * @throws SqlException 0A000 if they ask for physical replication
-   */
+  /// Whether the start-up parameters ask for logical replication.
+  ///
+  /// @throws SqlException 0A000 if they ask for physical replication
   static boolean areAskedFor(Map<String, String> parameters) {
     String value = parameters.getOrDefault("replication", "off");
     if (value.equals("database")) {

@@ -6,7 +6,7 @@ import io.massifdb.execution.bulk.IndexBuild;
 import io.massifdb.systemcatalog.state.Progress.IndexCommand;
 import io.massifdb.systemcatalog.state.Progress.IndexPhase;
 
-/** Shows an index build in {@code pg_stat_progress_create_index}. */
+/// Shows an index build in `pg_stat_progress_create_index`.
 public final class IndexProgress implements IndexBuild.Listener {
   private final StatementProgress progress;
   private long rows;
@@ -17,7 +17,7 @@ public final class IndexProgress implements IndexBuild.Listener {
     progress.phase(IndexPhase.SCANNING_TABLE, null);
   }
 
-  /** Rows of the table that were read. */
+  /// Rows of the table that were read.
   public long rows() {
     return rows;
   }

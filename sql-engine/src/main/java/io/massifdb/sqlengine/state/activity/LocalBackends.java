@@ -36,7 +36,7 @@ public final class LocalBackends {
     return forcedConflicts;
   }
 
-  /** An id that no open session has. */
+  /// An id that no open session has.
   public int newProcessId() {
     int id;
     do {

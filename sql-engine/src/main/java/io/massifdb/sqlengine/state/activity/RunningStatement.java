@@ -8,10 +8,8 @@ import io.massifdb.sqlfrontend.fingerprint.NormalizedText;
 import io.massifdb.txnlayer.DeadlockException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The statement that a session runs, or ran last. One object serves all its statements, so that
- * watching them allocates nothing. Confined to the session's thread.
- */
+/// The statement that a session runs, or ran last. One object serves all its statements, so that
+/// watching them allocates nothing. Confined to the session's thread.
 public final class RunningStatement {
   private int triggerDepth;
   private final WaitAccount waits;
@@ -69,7 +67,7 @@ public final class RunningStatement {
     }
   }
 
-  /** Ranges measure waits by their own clocks, which may run faster than this node's. */
+  /// Ranges measure waits by their own clocks, which may run faster than this node's.
   private void fitWaits() {
     long waited = lockNanos + consensusNanos + oracleNanos;
     if (waited > nanos) {
@@ -145,7 +143,7 @@ public final class RunningStatement {
 
   // ---- available at the end
 
-  /** The text; for EXECUTE, that of the prepared statement. */
+  /// The text; for EXECUTE, that of the prepared statement.
   public String executed() {
     return executed;
   }
@@ -155,7 +153,7 @@ public final class RunningStatement {
     return shape;
   }
 
-  /** The {@code queryid} of {@code pg_stat_statements}. Reads the whole text. */
+  /// The `queryid` of `pg_stat_statements`. Reads the whole text.
   public long queryId() {
     return NormalizedText.of(executed).id();
   }
@@ -181,7 +179,7 @@ public final class RunningStatement {
     return planningNanos;
   }
 
-  /** Null unless it is a query or DML. */
+  /// Null unless it is a query or DML.
   public @Nullable PhysicalPlan plan() {
     return plan;
   }
@@ -196,7 +194,7 @@ public final class RunningStatement {
     return retries;
   }
 
-  /** Attempts that a deadlock ended. */
+  /// Attempts that a deadlock ended.
   public int deadlocks() {
     return deadlocks;
   }

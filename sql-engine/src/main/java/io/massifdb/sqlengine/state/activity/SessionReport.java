@@ -31,11 +31,9 @@ public record SessionReport(
     static final Queued NONE = new Queued(LockReport.NONE, "", true);
   }
 
-  /**
-   * @param changedMicros when the state changed, since 1970
-   * @param transactions how many the session has begun
-   * @param queryId 0 before its first statement
-   */
+  /// @param changedMicros when the state changed, since 1970
+  /// @param transactions how many the session has begun
+  /// @param queryId 0 before its first statement
   public record Details(
       long changedMicros, long transactions, Activity.Encryption encryption, long queryId) {}
 

@@ -39,7 +39,7 @@ public final class ShownTransaction {
   private final WaitAccount waits = new WaitAccount();
   private final TransactionTracker tracker;
 
-  /** One for each advisory lock of the session. */
+  /// One for each advisory lock of the session.
   private final Set<TransactionTracker> advisory = ConcurrentHashMap.newKeySet();
 
   /// The statement that changed each catalog object, kept until the commit.
@@ -138,7 +138,7 @@ public final class ShownTransaction {
     ids.forEach(id -> recent.changes(id, party()));
   }
 
-  /** The running statement has changed an object of the catalog. */
+  /// The running statement has changed an object of the catalog.
   public void changes(long objectId) {
     changed.put(objectId, activity.query());
   }

@@ -14,9 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class StatementProgress {
   private final AtomicReference<@Nullable Progress> current = new AtomicReference<>();
 
-  /**
-   * @param tableId null for {@code COPY (query) TO}
-   */
+  /// @param tableId null for `COPY (query) TO`
   public void beginCopy(@Nullable Long tableId, boolean from) {
     current.set(new Copy(tableId, from, 0, 0));
   }
@@ -51,7 +49,7 @@ public final class StatementProgress {
         });
   }
 
-  /** Bytes that a COPY has read from the client or written to it. */
+  /// Bytes that a COPY has read from the client or written to it.
   public void addBytes(long bytes) {
     current.updateAndGet(now ->
         now instanceof Copy it
@@ -66,7 +64,7 @@ public final class StatementProgress {
     }
   }
 
-  /** Null when the statement reports nothing. */
+  /// Null when the statement reports nothing.
   public @Nullable Progress current() {
     return current.get();
   }

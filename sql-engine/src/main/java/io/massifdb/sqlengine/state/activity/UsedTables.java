@@ -104,7 +104,7 @@ final class UsedTables {
     ended = true;
   }
 
-  /** The last statement that used the table; null if none did. */
+  /// The last statement that used the table; null if none did.
   @Nullable String lastStatement(long table) {
     lock.lock();
     try {
@@ -124,7 +124,7 @@ final class UsedTables {
     }
   }
 
-  /** The first statement that took the lock; null if that is not known. */
+  /// The first statement that took the lock; null if that is not known.
   @Nullable String firstStatement(LockRequest request) {
     lock.lock();
     try {

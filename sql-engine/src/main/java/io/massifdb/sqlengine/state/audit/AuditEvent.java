@@ -6,13 +6,13 @@ import java.time.format.DateTimeFormatterBuilder;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One line of the audit log: a flat JSON object. Immutable. Callers keep secrets out of it. */
+/// One line of the audit log: a flat JSON object. Immutable. Callers keep secrets out of it.
 public final class AuditEvent {
   private static final int VALUE_CHARS_MAX = 4096;
   private static final DateTimeFormatter TIME =
       new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
 
-  /** The value of the field {@code event}, in lower case. */
+  /// The value of the field `event`, in lower case.
   public enum Kind {
     LOGIN,
     LOGIN_FAILED,
@@ -34,7 +34,7 @@ public final class AuditEvent {
     return new AuditEvent("").with("event", kind.name().toLowerCase(Locale.ROOT));
   }
 
-  /** Adds a field, unless its value is null. A long value is cut and ends in "...". */
+  /// Adds a field, unless its value is null. A long value is cut and ends in "...".
   public AuditEvent with(String name, @Nullable String value) {
     if (value == null) {
       return this;

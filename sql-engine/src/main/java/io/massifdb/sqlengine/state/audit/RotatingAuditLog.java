@@ -12,10 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Appends to {@code audit.log}. A full file becomes {@code audit.log.1}, older files move up, and
- * the oldest is dropped. A failing disk costs events but does not stop the node.
- */
+/// Appends to `audit.log`. A full file becomes `audit.log.1`, older files move up, and the oldest
+/// is dropped. A failing disk costs events but does not stop the node.
 public final class RotatingAuditLog implements AuditLog {
   private static final Logger LOG = LoggerFactory.getLogger(RotatingAuditLog.class);
   private static final String NAME = "audit.log";

@@ -9,22 +9,20 @@ import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Records a session's refusals and changes of definitions. A change is recorded before its commit,
- * so that none is committed unrecorded; a later event tells how its transaction ended. Confined to
- * the session's thread.
- */
+/// Records a session's refusals and changes of definitions. A change is recorded before its commit,
+/// so that none is committed unrecorded; a later event tells how its transaction ended. Confined to
+/// the session's thread.
 public final class SessionAudit {
   private AuditLog log = AuditLog.OFF;
   private UnaryOperator<AuditEvent> identify = UnaryOperator.identity();
 
-  /** The text that is being parsed or run, secrets included. */
+  /// The text that is being parsed or run, secrets included.
   private @Nullable String sql;
 
-  /** The running statement, if it is an audited one. */
+  /// The running statement, if it is an audited one.
   private @Nullable AuditEvent running;
 
-  /** How many recorded statements the open transaction would commit. */
+  /// How many recorded statements the open transaction would commit.
   private int uncommitted;
 
   /// @param identify adds the session's current identity to an event

@@ -39,7 +39,7 @@ public final class AccessCheck {
     }
   }
 
-  /** Refuses a plan that policies restrict, as {@code row_security = off} asks. */
+  /// Refuses a plan that policies restrict, as `row_security = off` asks.
   public static void requireAllRows(List<Access> accesses) {
     for (Access access : accesses) {
       if (access instanceof Access.OnPolicies it && it.apply()) {
@@ -51,7 +51,7 @@ public final class AccessCheck {
     }
   }
 
-  /** Refuses a plan that uses a temporary schema other than {@code ownSchema}. */
+  /// Refuses a plan that uses a temporary schema other than `ownSchema`.
   public static void requireOwnTemporary(
       List<Access> accesses, CatalogSnapshot catalog, String ownSchema, Rights user) {
     long checked = 0;
@@ -65,7 +65,7 @@ public final class AccessCheck {
     }
   }
 
-  /** Refuses a relation in a temporary schema other than {@code ownSchema}. */
+  /// Refuses a relation in a temporary schema other than `ownSchema`.
   public static void requireOwnTemporary(
       Relation relation, CatalogSnapshot catalog, String ownSchema, Rights user) {
     String schema = catalog.schema(relation.schemaId()).map(SchemaDescriptor::name).orElse("");

@@ -21,12 +21,10 @@ import org.jspecify.annotations.Nullable;
 public final class Authorizer {
   private Authorizer() {}
 
-  /**
-   * Refuses a statement that the current role may not run.
-   *
-   * @param context the role and the catalog under which the statement will run; asked for only if
-   *     the rule needs it
-   */
+  /// Refuses a statement that the current role may not run.
+  ///
+  /// @param context the role and the catalog under which the statement will run; asked for only if
+  ///   the rule needs it
   public static void check(AccessRule rule, Supplier<DdlContext> context) {
     if (!(rule instanceof AccessRule.Unchecked)) {
       DdlContext current = context.get();
@@ -63,7 +61,7 @@ public final class Authorizer {
     }
   }
 
-  /** Refuses a session in a database without CONNECT, or in one that is gone (null). */
+  /// Refuses a session in a database without CONNECT, or in one that is gone (null).
   public static void checkConnect(Rights user, String name, @Nullable DatabaseDescriptor database) {
     if (database == null || !user.may("connect", database)) {
       throw new SqlException(
@@ -97,21 +95,21 @@ public final class Authorizer {
     }
   }
 
-  /** Only its owner may read, write, remove or give away a large object. */
+  /// Only its owner may read, write, remove or give away a large object.
   public static void checkLargeObject(Rights user, long oid, String owner) {
     if (!user.owns(Owner.named(owner))) {
       throw refusal("permission denied for large object " + oid);
     }
   }
 
-  /** Refuses to give a large object to a role whose privileges the user lacks. */
+  /// Refuses to give a large object to a role whose privileges the user lacks.
   public static void checkNewOwner(Rights user, String owner) {
     if (!user.owns(Owner.named(owner))) {
       throw refusal("must be member of role \"" + owner + "\"");
     }
   }
 
-  /** Refuses to cancel the query of a session of {@code target}, or to terminate that session. */
+  /// Refuses to cancel the query of a session of `target`, or to terminate that session.
   public static void checkSignal(Rights user, String target, boolean terminate) {
     if (user.isUnrestricted()) {
       return;

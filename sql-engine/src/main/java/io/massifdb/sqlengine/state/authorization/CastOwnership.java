@@ -5,7 +5,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.tree.TypeChange;
 
-/** A cast belongs to the owners of its two types. Built-in types belong to superusers. */
+/// A cast belongs to the owners of its two types. Built-in types belong to superusers.
 record CastOwnership(DdlContext context) {
   void create(TypeChange.CreateCast create) {
     SqlType source = context.resolve(create.source());
@@ -15,7 +15,7 @@ record CastOwnership(DdlContext context) {
     TypeUsage.require(target, context);
   }
 
-  /** A cast that does not exist passes, so that the statement can report it or honor IF EXISTS. */
+  /// A cast that does not exist passes, so that the statement can report it or honor IF EXISTS.
   void drop(TypeChange.DropCast drop) {
     SqlType source = context.resolve(drop.source());
     SqlType target = context.resolve(drop.target());

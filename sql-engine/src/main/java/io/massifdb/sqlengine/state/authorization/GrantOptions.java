@@ -8,7 +8,7 @@ import io.massifdb.expression.collect.Each;
 import java.util.List;
 import java.util.Set;
 
-/** An owner may grant and revoke everything; any other role what it holds WITH GRANT OPTION. */
+/// An owner may grant and revoke everything; any other role what it holds WITH GRANT OPTION.
 record GrantOptions(Rights rights) implements GrantAuthority {
   @Override
   public Permit permit(Target target, Set<Wanted> wanted) {

@@ -255,7 +255,7 @@ public final class Requirements {
     }
   }
 
-  /** The new owner must be a role that could have created the object there. */
+  /// The new owner must be a role that could have created the object there.
   private void checkOwnerChange(Relation relation, SqlIdentifier name) {
     String owner = context.roleName(name);
     if (!owner.equals(relation.owner().name(context.catalog()))) {

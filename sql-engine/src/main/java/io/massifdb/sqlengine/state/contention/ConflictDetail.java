@@ -9,7 +9,7 @@ import io.massifdb.systemcatalog.state.Activity.Party;
 import io.massifdb.systemcatalog.state.LockTarget;
 import java.util.function.Supplier;
 
-/** The DETAIL of 40001 and 40P01: the table, the key and the other statement. */
+/// The DETAIL of 40001 and 40P01: the table, the key and the other statement.
 public final class ConflictDetail {
   private ConflictDetail() {}
 

@@ -49,7 +49,8 @@ final class ContentionCodec {
         in -> {
           Map<Integer, BlockerHint.Found> found = new TreeMap<>();
           for (int left = in.readInt(); left > 0; left--) {
-            found.put(in.readInt(), new BlockerHint.Found(readParty(in), in.readLong(), in.readLong()));
+            found.put(
+                in.readInt(), new BlockerHint.Found(readParty(in), in.readLong(), in.readLong()));
           }
           return found;
         });
@@ -105,7 +106,8 @@ final class ContentionCodec {
 
   private static BlockerHint readClue(DataInputStream in) throws IOException {
     return in.readBoolean()
-        ? new BlockerHint.Row(Wire.readTransaction(in), Wire.readKey(in), BlockerHint.Act.valueOf(in.readUTF()))
+        ? new BlockerHint.Row(
+            Wire.readTransaction(in), Wire.readKey(in), BlockerHint.Act.valueOf(in.readUTF()))
         : new BlockerHint.Ddl(Wire.readList(in, DataInputStream::readLong), in.readLong());
   }
 

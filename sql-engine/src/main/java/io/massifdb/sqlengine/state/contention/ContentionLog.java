@@ -101,7 +101,8 @@ public final class ContentionLog {
     } finally {
       lock.unlock();
     }
-    Map<BlockerHint, BlockerHint.Found> found = resolveHints(all.stream().map(it -> it.incident).toList());
+    Map<BlockerHint, BlockerHint.Found> found =
+        resolveHints(all.stream().map(it -> it.incident).toList());
     all.forEach(entry -> entry.incident = entry.incident.with(found));
   }
 
@@ -135,7 +136,8 @@ public final class ContentionLog {
     answers
         .byNode()
         .forEach((node, answer) -> byNode.put(node, ContentionCodec.decodeIncidents(answer)));
-    Map<BlockerHint, BlockerHint.Found> found = resolveHints(byNode.values().stream().flatMap(List::stream).toList());
+    Map<BlockerHint, BlockerHint.Found> found =
+        resolveHints(byNode.values().stream().flatMap(List::stream).toList());
     List<Activity.ContentionEvent> events = new ArrayList<>();
     byNode.forEach(
         (node, incidents) -> incidents.forEach(it -> events.add(event(node, it.with(found)))));

@@ -24,7 +24,8 @@ public final class StatementSearch {
     this.recent = recent;
     questions.answer(
         TOPIC,
-        question -> ContentionCodec.encodeFound(findLocally(ContentionCodec.decodeClues(question))));
+        question ->
+            ContentionCodec.encodeFound(findLocally(ContentionCodec.decodeClues(question))));
   }
 
   /// Resolves hints on this node. The result is keyed by index and omits unknown hints.

@@ -10,10 +10,8 @@ import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Which statement of a transaction locked or wrote which key. Its size is bounded: the first keys
- * are kept as hashes, the others as one span for each statement. Thread-safe.
- */
+/// Which statement of a transaction locked or wrote which key. Its size is bounded: the first keys
+/// are kept as hashes, the others as one span for each statement. Thread-safe.
 final class Footprint {
   private static final int KEYS_MAX = 256;
   private static final int SPANS_MAX = 32;
@@ -97,7 +95,7 @@ final class Footprint {
     last = statement;
   }
 
-  /** FNV-1a; {@link Key#hashCode} is the same for neighbouring numbers such as 31 and 256. */
+  /// FNV-1a; [Key#hashCode] is the same for neighbouring numbers such as 31 and 256.
   private static int hash(Key key) {
     int hash = 0x811C9DC5;
     for (byte next : key.bytes()) {

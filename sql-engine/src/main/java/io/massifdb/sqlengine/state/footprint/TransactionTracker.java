@@ -27,7 +27,7 @@ public final class TransactionTracker implements TransactionWatcher {
     this.statement = statement;
   }
 
-  /** Null before the transaction has begun, and after its end. */
+  /// Null before the transaction has begun, and after its end.
   public @Nullable TransactionId id() {
     return id;
   }

@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /// A node's entry point for reading past data. Thread-safe.
 public final class History {
-  /** Every DDL commit writes it. */
+  /// Every DDL commit writes it.
   public static final KeySpan CATALOG_VERSION = KeySpan.of(CatalogKeys.VERSION);
 
   private static final Duration PAGE_BUDGET = Duration.ofSeconds(10);

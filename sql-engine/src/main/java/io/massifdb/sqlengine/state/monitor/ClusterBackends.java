@@ -90,7 +90,7 @@ public final class ClusterBackends {
     return local;
   }
 
-  /** Asks all members; blocks for a second at most. */
+  /// Asks all members; blocks for a second at most.
   public List<SessionActivity> activities() {
     byte[] question = BackendCodec.encode(new BackendRequest.Activities());
     List<CompletableFuture<byte[]>> calls = new ArrayList<>();
@@ -147,7 +147,7 @@ public final class ClusterBackends {
     }
   }
 
-  /** Ends the running statement of a session; false when there is no such session. */
+  /// Ends the running statement of a session; false when there is no such session.
   public boolean cancel(int processId) {
     NodeId node = nodeOf(processId);
     return transport.self().equals(node)
@@ -201,7 +201,7 @@ public final class ClusterBackends {
     return null;
   }
 
-  /** Serves channel BACKENDS. */
+  /// Serves channel BACKENDS.
   public Transport.Handler handler() {
     return (_, payload, reply) -> {
       switch (BackendCodec.decodeRequest(payload)) {

@@ -19,7 +19,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Asks every node for its sessions and for the locks of its ranges. Thread-safe. */
+/// Asks every node for its sessions and for the locks of its ranges. Thread-safe.
 public final class LockCensus {
   private static final String TOPIC = "locks";
 
@@ -121,7 +121,7 @@ public final class LockCensus {
         in.readLong());
   }
 
-  /** A node before format version 6 reads the byte as whether the lock is shared. */
+  /// A node before format version 6 reads the byte as whether the lock is shared.
   private static int mode(LockStrength strength) {
     return switch (strength) {
       case NO_KEY_EXCLUSIVE, EXCLUSIVE -> 0;

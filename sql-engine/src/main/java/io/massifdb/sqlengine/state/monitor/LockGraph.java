@@ -64,9 +64,7 @@ final class LockGraph {
     this.statuses = sessions.stream().map(this::status).toList();
   }
 
-  /**
-   * The low half of {@code txid_current()}, or the next number if an older transaction has that.
-   */
+  /// The low half of `txid_current()`, or the next number if an older transaction has that.
   private long xid(TransactionId id) {
     return xids.computeIfAbsent(
         id,
@@ -257,10 +255,9 @@ final class LockGraph {
         : new Activity.LockStatus(target, mode, owner.pid(), virtualId(owner), waitMicros);
   }
 
-  /**
-   * @param search finds the statements that took the locks
-   */
-  List<Activity.LockWait> lockWaits(Function<List<BlockerHint>, Map<BlockerHint, BlockerHint.Found>> search) {
+  /// @param search finds the statements that took the locks
+  List<Activity.LockWait> lockWaits(
+      Function<List<BlockerHint>, Map<BlockerHint, BlockerHint.Found>> search) {
     List<BlockerHint> clues = new ArrayList<>();
     for (SessionReport session : sessions) {
       Blocked wait = blocked.get(session.pid());

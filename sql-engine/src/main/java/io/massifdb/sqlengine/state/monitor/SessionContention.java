@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 /// Records a session's waits and conflicts in the node's log, and adds the cause to conflict
 /// errors. Confined to the session's thread.
 public final class SessionContention {
-  /** Shorter waits for a lock are not logged. */
+  /// Shorter waits for a lock are not logged.
   private static final long LOGGED_NANOS = 10_000_000;
 
-  /** A shorter wait for a table may end before its cause is found. */
+  /// A shorter wait for a table may end before its cause is found.
   private static final long LOGGED_TABLE_NANOS = 50_000_000;
 
-  /** A write that has waited so long may have outlived the lease with which it was sent. */
+  /// A write that has waited so long may have outlived the lease with which it was sent.
   private static final long OUTLIVING_NANOS = 1_000_000_000;
 
   /// The assumed maximum skew between the nodes' wall clocks.
@@ -222,7 +222,9 @@ public final class SessionContention {
 
   private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
     BlockerHint clue =
-        suspects.isEmpty() ? null : new BlockerHint.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
+        suspects.isEmpty()
+            ? null
+            : new BlockerHint.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
     return new Incident(
         clock.wallMillis(),
         Incident.Kind.SERIALIZATION_FAILURE,

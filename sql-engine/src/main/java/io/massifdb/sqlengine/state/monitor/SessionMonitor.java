@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The activity of the cluster as one session sees it. A statement asks the nodes once, so that its
- * joins and its calls of {@code pg_blocking_pids} agree. Confined to the session's thread.
- */
+/// The activity of the cluster as one session sees it. A statement asks the nodes once, so that its
+/// joins and its calls of `pg_blocking_pids` agree. Confined to the session's thread.
 public final class SessionMonitor implements Activity {
   private final ClusterBackends backends;
   private final ResultSink results;

@@ -35,10 +35,10 @@ public final class NotificationHub {
   public interface Listener {
     long databaseId();
 
-    /** How full its queue is, from 0 to 1. */
+    /// How full its queue is, from 0 to 1.
     double usage();
 
-    /** Called in the order of the commits; must not block. */
+    /// Called in the order of the commits; must not block.
     void receive(List<Notification> notifications);
   }
 

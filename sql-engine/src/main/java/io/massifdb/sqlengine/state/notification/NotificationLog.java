@@ -47,7 +47,7 @@ final class NotificationLog {
     }
   }
 
-  /** The number of the last batch that committed before now. */
+  /// The number of the last batch that committed before now.
   long last() {
     Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
     try {

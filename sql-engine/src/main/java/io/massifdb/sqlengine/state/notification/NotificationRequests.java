@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The LISTEN, UNLISTEN and NOTIFY of a transaction, which take effect when it commits. */
+/// The LISTEN, UNLISTEN and NOTIFY of a transaction, which take effect when it commits.
 public final class NotificationRequests {
   private static final int PAYLOAD_BYTES_MAX = 7999;
   private static final int CHANNEL_BYTES_MAX = 63;
 
-  /** The commit stores all notifications as one value, which has the size limit of a row. */
+  /// The commit stores all notifications as one value, which has the size limit of a row.
   private static final long TOTAL_BYTES_MAX = TransactionLimits.DEFAULT.onePhaseBytesMax();
 
   private final List<Request> requests = new ArrayList<>();
 
-  /** Each text is sent once for a channel, as in PostgreSQL. */
+  /// Each text is sent once for a channel, as in PostgreSQL.
   private final Set<Request.Notify> distinct = new HashSet<>();
 
   private long totalBytes;

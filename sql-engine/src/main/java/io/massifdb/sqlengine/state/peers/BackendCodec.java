@@ -84,7 +84,7 @@ public final class BackendCodec {
         });
   }
 
-  /** {@code content} is null when the topic is unknown. */
+  /// `content` is null when the topic is unknown.
   static byte[] encodeAnswer(byte @Nullable [] content) {
     return bytes(out -> {
       out.writeInt(content == null ? UNKNOWN_TOPIC : ANSWERED);

@@ -80,7 +80,7 @@ public final class NodeQuestions {
     }
   }
 
-  /** Asks all members, this node too; blocks for a second at most. */
+  /// Asks all members, this node too; blocks for a second at most.
   public Answers ask(String topic, byte[] question) {
     return ask(topic, question, TIMEOUT);
   }
@@ -93,7 +93,7 @@ public final class NodeQuestions {
     return ask(List.of(node), topic, question, timeout, _ -> false);
   }
 
-  /** Asks the other members, and waits no longer once an answer is {@code enough}. */
+  /// Asks the other members, and waits no longer once an answer is `enough`.
   public Answers askOthers(
       String topic, byte[] question, Duration timeout, Predicate<byte[]> enough) {
     List<NodeId> others = allNodes();

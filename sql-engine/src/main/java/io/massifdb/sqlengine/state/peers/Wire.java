@@ -17,7 +17,7 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes the questions that nodes ask each other, and the answers. */
+/// Encodes the questions that nodes ask each other, and the answers.
 public final class Wire {
   private Wire() {}
 

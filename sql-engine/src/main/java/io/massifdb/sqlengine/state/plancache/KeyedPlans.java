@@ -5,7 +5,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.PhysicalPlan;
 
-/** Recognises the plans that neither values nor statistics could improve. */
+/// Recognises the plans that neither values nor statistics could improve.
 final class KeyedPlans {
   private KeyedPlans() {}
 

@@ -39,7 +39,7 @@ public record PlainReads(long form, List<Index> indexes) {
     private final List<IndexLayout> read = new ArrayList<>();
     private long form;
 
-    /** False for a plan that does not read all its rows through the gateway's transaction. */
+    /// False for a plan that does not read all its rows through the gateway's transaction.
     boolean visit(PhysicalPlan plan) {
       mix(plan.getClass().getName().hashCode());
       plan.columns().forEach(column -> mix(column.name().hashCode()));

@@ -186,7 +186,7 @@ public final class PlanCache {
     }
   }
 
-  /** A cancel, a shutdown or a lack of resources says nothing about the shape. */
+  /// A cancel, a shutdown or a lack of resources says nothing about the shape.
   private static boolean isTransient(SqlException error) {
     String code = error.state().code();
     return code.startsWith("57") || code.startsWith("53") || code.startsWith("25");
@@ -216,7 +216,7 @@ public final class PlanCache {
     shapes.asMap().computeIfPresent(key, (_, shape) -> shape);
   }
 
-  /** Frees the plans that hold on to replaced statistics. No statement would use them again. */
+  /// Frees the plans that hold on to replaced statistics. No statement would use them again.
   public void dropOutdated() {
     plans.asMap().values().removeIf(plan -> !plan.statistics().areCurrent());
     shapes

@@ -41,14 +41,14 @@ public final class PlanVariants {
   /// @param plan null for the generic plan; variants with equal plans share one object
   private record Variant(Guard guard, @Nullable PlannedStatement plan) {}
 
-  /** The variants with their questions numbered, so that a run answers each at most once. */
+  /// The variants with their questions numbered, so that a run answers each at most once.
   private static final class Choice {
     static final Choice EMPTY = new Choice(List.of());
 
     final List<Variant> variants;
     private final List<Question> questions;
 
-    /** For each variant the numbers of its questions, and its answers to them. */
+    /// For each variant the numbers of its questions, and its answers to them.
     private final int[][] asked;
 
     private final int[][] expected;
@@ -147,7 +147,7 @@ public final class PlanVariants {
     return variant.plan() == null ? generic : variant.plan();
   }
 
-  /** Reuses an equal plan, whose operators have already derived their parts. */
+  /// Reuses an equal plan, whose operators have already derived their parts.
   private Variant shared(
       PlannedStatement planned, PlannedStatement generic, CatalogSnapshot catalog) {
     Guard own = planned.variants().guard;
@@ -185,9 +185,7 @@ public final class PlanVariants {
     }
   }
 
-  /**
-   * @param now null removes the variants that have the plan
-   */
+  /// @param now null removes the variants that have the plan
   @SuppressWarnings("ReferenceEquality")
   private void replace(PlannedStatement before, @Nullable PlannedStatement now) {
     lock.lock();

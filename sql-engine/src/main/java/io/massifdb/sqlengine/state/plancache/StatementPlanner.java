@@ -94,7 +94,7 @@ public final class StatementPlanner {
         RunValues.NONE);
   }
 
-  /** A plan for these values. It may run only with values that pass its guard. */
+  /// A plan for these values. It may run only with values that pass its guard.
   public PlannedStatement plan(
       ParsedStatement parsed,
       CatalogSnapshot catalog,
@@ -197,13 +197,13 @@ public final class StatementPlanner {
             () -> planner.condition(binder.valueCondition(condition, type), catalog, statistics));
   }
 
-  /** The table's layout with the expressions of its indexes, from which entries can be computed. */
+  /// The table's layout with the expressions of its indexes, from which entries can be computed.
   public TableLayout indexedLayout(TableDescriptor table, CatalogSnapshot catalog) {
     return casts(catalog, table.databaseId())
         .during(() -> new Planner(PlannerSettings.DEFAULT).indexedLayout(table, catalog));
   }
 
-  /** A publication's stored row filter, over the table's public columns. */
+  /// A publication's stored row filter, over the table's public columns.
   public Expression rowFilter(String sql, TableDescriptor table, CatalogSnapshot catalog) {
     Planner planner = new Planner(PlannerSettings.DEFAULT);
     Binder binder =

@@ -5,12 +5,10 @@ import io.massifdb.planner.statistics.TableStatistics;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * The statistics that one planning has read. The plan is outdated once one of them is replaced.
- * Thread-safe after the planning.
- */
+/// The statistics that one planning has read. The plan is outdated once one of them is replaced.
+/// Thread-safe after the planning.
 public final class UsedStatistics implements Statistics {
-  /** For a plan that no statistics would change. */
+  /// For a plan that no statistics would change.
   static final UsedStatistics NONE = new UsedStatistics(Statistics.UNKNOWN);
 
   private final Statistics source;

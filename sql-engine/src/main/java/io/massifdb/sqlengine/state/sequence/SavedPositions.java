@@ -29,7 +29,7 @@ public final class SavedPositions {
     return SequenceEntry.position(sequence, entry(sequence));
   }
 
-  /** Whether {@code setval} or RESTART has moved the sequence since an earlier backup. */
+  /// Whether `setval` or RESTART has moved the sequence since an earlier backup.
   public boolean wasSetSince(SavedPositions earlier, SequenceDescriptor sequence) {
     return SequenceEntry.wasSetBetween(
         SequenceEntry.epoch(earlier.entry(sequence)), SequenceEntry.epoch(entry(sequence)));

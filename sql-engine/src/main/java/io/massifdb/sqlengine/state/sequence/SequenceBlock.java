@@ -2,7 +2,7 @@ package io.massifdb.sqlengine.state.sequence;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 
-/** Consecutive values of a sequence that one session has reserved. Confined to its thread. */
+/// Consecutive values of a sequence that one session has reserved. Confined to its thread.
 public final class SequenceBlock {
   private final SequenceDescriptor sequence;
   private final long epoch;
@@ -28,7 +28,7 @@ public final class SequenceBlock {
     return split(1).next;
   }
 
-  /** Removes up to {@code count} values from the front. */
+  /// Removes up to `count` values from the front.
   SequenceBlock split(long count) {
     if (remaining == 0) {
       throw new AssertionError("a block of " + sequence.name() + " is used up");

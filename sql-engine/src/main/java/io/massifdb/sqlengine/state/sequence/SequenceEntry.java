@@ -44,7 +44,7 @@ final class SequenceEntry {
         : new SequencePosition(last, true);
   }
 
-  /** Null while {@code is_called} is false. */
+  /// Null while `is_called` is false.
   static @Nullable Long lastValue(byte @Nullable [] entry) {
     return entry == null || entry.length > CALLED_BYTES ? null : CatalogKeys.longValue(entry);
   }

@@ -10,12 +10,10 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The sequence values that one session has reserved. A statement reserves growing blocks and
- * returns the rest when it ends; an INSERT that a batch repeats does so once for all repetitions.
- * Only a sequence with {@code CACHE} above 1 keeps values for later statements, as in PostgreSQL.
- * Confined to the session's thread.
- */
+/// The sequence values that one session has reserved. A statement reserves growing blocks and
+/// returns the rest when it ends; an INSERT that a batch repeats does so once for all repetitions.
+/// Only a sequence with `CACHE` above 1 keeps values for later statements, as in PostgreSQL.
+/// Confined to the session's thread.
 public final class SequenceReservations {
   private static final Logger LOG = LoggerFactory.getLogger(SequenceReservations.class);
   private static final long GROWTH_MAX = 1 << 16;

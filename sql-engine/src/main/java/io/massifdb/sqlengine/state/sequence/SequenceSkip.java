@@ -4,14 +4,14 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import org.jspecify.annotations.Nullable;
 
-/** Moves a sequence past the values that may have been given out by writes that were lost. */
+/// Moves a sequence past the values that may have been given out by writes that were lost.
 public final class SequenceSkip {
-  /** How many values are skipped, unless that is more than a sixteenth of those that are left. */
+  /// How many values are skipped, unless that is more than a sixteenth of those that are left.
   public static final long VALUES = 1_000_000;
 
   private SequenceSkip() {}
 
-  /** The next stored entry; {@code entry} is null for a sequence that has none. */
+  /// The next stored entry; `entry` is null for a sequence that has none.
   public static byte[] after(SequenceDescriptor sequence, byte @Nullable [] entry) {
     SequencePosition position = SequenceEntry.position(sequence, entry);
     long steps = Math.min(VALUES, position.room(sequence) / 16);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// values, so `setval` and the limits apply to all nodes at once. Sessions that wait for the same
 /// sequence share one write. Not transactional, as in PostgreSQL. Thread-safe.
 public final class SequenceStore {
-  /** Values that a caller may not need are limited to this fraction of those that are left. */
+  /// Values that a caller may not need are limited to this fraction of those that are left.
   private static final long SPECULATION_DIVISOR = 16;
 
   private static final long BLOCK_MAX = 1L << 40;
@@ -28,14 +28,14 @@ public final class SequenceStore {
   private final MetaEntries entries;
   private final Map<Long, Waiters> queues = new ConcurrentHashMap<>();
 
-  /** The sessions of this node that wait for one sequence. */
+  /// The sessions of this node that wait for one sequence.
   private static final class Waiters {
     /// Fair, so that sessions that were already served leave before the next write begins.
     private final ReentrantLock lock = new ReentrantLock(true);
 
     private final Queue<Demand> demands = new ConcurrentLinkedQueue<>();
 
-    /** The entry as last seen: a guess that saves a read. */
+    /// The entry as last seen: a guess that saves a read.
     private volatile byte @Nullable [] entry;
   }
 
@@ -61,10 +61,8 @@ public final class SequenceStore {
     this.entries = entries;
   }
 
-  /**
-   * Reserves at least one value: {@code needed} unless the limit comes first, and up to {@code
-   * wanted} while many are left.
-   */
+  /// Reserves at least one value: `needed` unless the limit comes first, and up to `wanted` while
+  /// many are left.
   public SequenceBlock reserve(SequenceDescriptor sequence, long needed, long wanted) {
     Waiters waiters = waiters(sequence);
     Demand own = new Demand(sequence, needed, wanted);
@@ -182,7 +180,7 @@ public final class SequenceStore {
     return SequenceEntry.position(sequence, entries.get(CatalogKeys.sequence(sequence.id())));
   }
 
-  /** The last value that any node took; null if none since the start or restart. */
+  /// The last value that any node took; null if none since the start or restart.
   public @Nullable Long last(long sequenceId) {
     return SequenceEntry.lastValue(entries.get(CatalogKeys.sequence(sequenceId)));
   }

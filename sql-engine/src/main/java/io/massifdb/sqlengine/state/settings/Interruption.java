@@ -54,7 +54,7 @@ public final class Interruption {
     }
   }
 
-  /** Stops the running statement when the limit has passed. */
+  /// Stops the running statement when the limit has passed.
   public Clock.Timer stopAfter(Timeouts.@Nullable Limit limit) {
     if (limit == null) {
       return () -> {};

@@ -22,11 +22,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The settings of one session with PostgreSQL's rules: SET lasts if the transaction commits, SET
- * LOCAL until its end. Names with a dot are the client's own and may be anything. Confined to the
- * session's thread.
- */
+/// The settings of one session with PostgreSQL's rules: SET lasts if the transaction commits, SET
+/// LOCAL until its end. Names with a dot are the client's own and may be anything. Confined to the
+/// session's thread.
 public final class SessionSettings {
   private final Map<String, String> startup = new HashMap<>();
   private final Map<String, String> values = new HashMap<>();
@@ -36,13 +34,13 @@ public final class SessionSettings {
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
 
-  /** What to restore if the transaction rolls back, and what if it commits (SET LOCAL). */
+  /// What to restore if the transaction rolls back, and what if it commits (SET LOCAL).
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
 
   private final Map<String, @Nullable String> onCommit = new LinkedHashMap<>();
   private BiConsumer<String, String> report = (_, _) -> {};
 
-  /** {@code listener} gets name and value of each reported setting that changes. */
+  /// `listener` gets name and value of each reported setting that changes.
   public void onChange(BiConsumer<String, String> listener) {
     report = listener;
   }
@@ -71,7 +69,7 @@ public final class SessionSettings {
     return value;
   }
 
-  /** Null when there is no such setting. */
+  /// Null when there is no such setting.
   public @Nullable String find(String name) {
     SettingDefinition definition = definition(name);
     if (definition == null) {
@@ -81,7 +79,7 @@ public final class SessionSettings {
     return value != null ? value : definition.defaultValue();
   }
 
-  /** The value with its unit, as SHOW prints it. */
+  /// The value with its unit, as SHOW prints it.
   public String show(String name) {
     String value = get(name);
     SettingDefinition definition = definition(name);
@@ -121,7 +119,7 @@ public final class SessionSettings {
     superuser = currentUser;
   }
 
-  /** {@code qualified} gives a text search configuration its schema, or fails if there is none. */
+  /// `qualified` gives a text search configuration its schema, or fails if there is none.
   public void askForSearchConfigurations(UnaryOperator<String> qualified) {
     searchConfigurations = qualified;
   }
@@ -186,7 +184,7 @@ public final class SessionSettings {
     return new DefaultSetting(0, definition == null ? name : definition.name(), value);
   }
 
-  /** Runs a routine under its SET clauses. Only a SET without LOCAL outlasts them. */
+  /// Runs a routine under its SET clauses. Only a SET without LOCAL outlasts them.
   public <T extends @Nullable Object> T during(List<DefaultSetting> clauses, Supplier<T> work) {
     List<Runnable> restorers = new ArrayList<>();
     try {
@@ -253,7 +251,7 @@ public final class SessionSettings {
     restore.forEach(this::change);
   }
 
-  /** Whether {@code client_min_messages} lets a message of this severity through. */
+  /// Whether `client_min_messages` lets a message of this severity through.
   public boolean wantsNotice(String severity) {
     return severity.equals("INFO") || rank(severity) >= rank(get("client_min_messages"));
   }
@@ -268,7 +266,7 @@ public final class SessionSettings {
     };
   }
 
-  /** Grows whenever a value changes. */
+  /// Grows whenever a value changes.
   public long version() {
     return version;
   }

@@ -56,9 +56,9 @@ public record SettingDefinition(
     FLOAT_DIGITS("integer"),
     ISOLATION("enum"),
     TRACE_PARENT("string"),
-    /** A {@link PostgresSetting}, which has a type of its own. */
+    /// A [PostgresSetting], which has a type of its own.
     POSTGRES("string"),
-    /** Known, shown, not changeable. */
+    /// Known, shown, not changeable.
     FIXED("string");
 
     private final String shownType;
@@ -136,9 +136,20 @@ public record SettingDefinition(
         false,
         null,
         "Schemas searched for unqualified names");
-    define("client_min_messages", Kind.TEXT, "notice", false, null, "Lowest message level that is sent to the client");
     define(
-        "extra_float_digits", Kind.FLOAT_DIGITS, "1", false, null, "Above 0, floats print as their shortest exact text");
+        "client_min_messages",
+        Kind.TEXT,
+        "notice",
+        false,
+        null,
+        "Lowest message level that is sent to the client");
+    define(
+        "extra_float_digits",
+        Kind.FLOAT_DIGITS,
+        "1",
+        false,
+        null,
+        "Above 0, floats print as their shortest exact text");
     define(
         Configurations.SETTING,
         Kind.SEARCH_CONFIGURATION,
@@ -230,7 +241,12 @@ public record SettingDefinition(
     define("geqo", Kind.BOOLEAN, "on", false, null, "No effect");
     define("jit", Kind.BOOLEAN, "off", false, null, "No effect");
     define(
-        "join_reorder_limit", Kind.INTEGER, "8", false, null, "Joins of more tables than this are ordered greedily");
+        "join_reorder_limit",
+        Kind.INTEGER,
+        "8",
+        false,
+        null,
+        "Joins of more tables than this are ordered greedily");
     define("enable_indexscan", Kind.BOOLEAN, "on", false, null, "Secondary indexes may be read");
     for (String name :
         List.of("seqscan", "indexonlyscan", "bitmapscan", "sort", "hashagg", "nestloop")) {
@@ -368,7 +384,7 @@ public record SettingDefinition(
     return found != null ? found : BY_SPELLING.get(name.toLowerCase(Locale.ROOT));
   }
 
-  /** For the kind {@link Kind#POSTGRES}. */
+  /// For the kind [Kind#POSTGRES].
   PostgresSetting postgres() {
     return Objects.requireNonNull(PostgresSetting.find(name));
   }
@@ -437,7 +453,7 @@ public record SettingDefinition(
     }
   }
 
-  /** Longer suffixes first, so that {@code ms} is not read as {@code s}. */
+  /// Longer suffixes first, so that `ms` is not read as `s`.
   private static Map<String, Long> factors(String unit) {
     Map<String, Long> factors = new java.util.LinkedHashMap<>();
     if (unit.equals("ms")) {
@@ -512,7 +528,7 @@ public record SettingDefinition(
         "invalid value for parameter \"" + name + "\": \"" + value + "\"");
   }
 
-  /** Whether a setting is one of those that say who the user is. */
+  /// Whether a setting is one of those that say who the user is.
   public static boolean namesUser(String name) {
     return name.equalsIgnoreCase(ROLE) || name.equalsIgnoreCase(SESSION);
   }

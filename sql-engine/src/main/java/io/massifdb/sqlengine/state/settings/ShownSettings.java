@@ -4,7 +4,7 @@ import io.massifdb.expression.ignored.PostgresSetting;
 import io.massifdb.systemcatalog.state.SystemState.Setting;
 import java.util.List;
 
-/** The settings as {@code pg_settings} lists them. */
+/// The settings as `pg_settings` lists them.
 public final class ShownSettings {
   private ShownSettings() {}
 

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlState;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** Which of a session's timeouts ends first, and with what error. Confined to its thread. */
+/// Which of a session's timeouts ends first, and with what error. Confined to its thread.
 public final class Timeouts {
   private final SessionSettings settings;
   private long transactionNanos;

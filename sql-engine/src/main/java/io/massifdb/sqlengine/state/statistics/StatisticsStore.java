@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// node's statements change. The counts decide when a table is analysed again, and let the planner
 /// see its growth until then. Thread-safe.
 public final class StatisticsStore {
-  /** For more tables than this, one scan is cheaper than a read of each. */
+  /// For more tables than this, one scan is cheaper than a read of each.
   private static final int SINGLE_READS_MAX = 8;
 
   private final MetaEntries entries;
@@ -79,7 +79,7 @@ public final class StatisticsStore {
     return tables.keySet().stream().sorted().toList();
   }
 
-  /** Removes the statistics of a table. Its count of changes stays, and makes it due again. */
+  /// Removes the statistics of a table. Its count of changes stays, and makes it due again.
   public void remove(long tableId) {
     Key key = StatisticsKeys.table(tableId);
     byte[] stored = entries.get(key);
@@ -97,7 +97,7 @@ public final class StatisticsStore {
     tables.computeIfPresent(tableId, (_, table) -> table.isBeingLoaded() ? table : null);
   }
 
-  /** Reads what another node wrote about these tables. */
+  /// Reads what another node wrote about these tables.
   public void reload(List<Long> tableIds) {
     if (tableIds.size() > SINGLE_READS_MAX) {
       refresh();
@@ -108,7 +108,7 @@ public final class StatisticsStore {
     }
   }
 
-  /** Reads what other nodes wrote. */
+  /// Reads what other nodes wrote.
   public void refresh() {
     Set<Long> absent = new TreeSet<>(tables.keySet());
     absent.removeIf(id -> !isKnown(id));
@@ -134,13 +134,11 @@ public final class StatisticsStore {
     version.incrementAndGet();
   }
 
-  /**
-   * Counts written rows.
-   *
-   * @param changed committed rows that were inserted, updated or deleted
-   * @param added committed rows by which the table has grown
-   * @param uncommitted the change in the number of rows that open transactions have added
-   */
+  /// Counts written rows.
+  ///
+  /// @param changed committed rows that were inserted, updated or deleted
+  /// @param added committed rows by which the table has grown
+  /// @param uncommitted the change in the number of rows that open transactions have added
   public void count(long tableId, long changed, long added, long uncommitted) {
     if (state(tableId).count(changed, added, uncommitted)) {
       version.incrementAndGet();

@@ -28,7 +28,7 @@ import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads a table once, in a snapshot of its own, and makes statistics of a sample. Thread-safe. */
+/// Reads a table once, in a snapshot of its own, and makes statistics of a sample. Thread-safe.
 public final class TableSampler {
   private final TransactionCoordinator transactions;
   private final MemoryPool memory;
@@ -90,7 +90,7 @@ public final class TableSampler {
     }
   }
 
-  /** The sampler has no session, and the values of a partial index do not describe the table. */
+  /// The sampler has no session, and the values of a partial index do not describe the table.
   private static boolean isComputable(IndexLayout index, TableLayout layout) {
     return index.condition() < 0
         && Each.all(layout.expressions(), it -> it.repeatable() || !index.dependsOn(it.ordinal()));

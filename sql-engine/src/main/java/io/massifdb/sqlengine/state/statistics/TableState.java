@@ -6,21 +6,19 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a node knows of one table: its last analysis, and the rows that this node's sessions have
- * written since. Thread-safe.
- */
+/// What a node knows of one table: its last analysis, and the rows that this node's sessions have
+/// written since. Thread-safe.
 final class TableState {
   private static final long CHANGES_MIN = 500;
   private static final double CHANGES_SHARE = 0.1;
 
-  /** A table that grew by fewer rows is cheap to read by any plan. */
+  /// A table that grew by fewer rows is cheap to read by any plan.
   private static final long GROWTH_MIN = 250;
 
-  /** Rows that committed transactions inserted, updated or deleted. */
+  /// Rows that committed transactions inserted, updated or deleted.
   private final AtomicLong changed = new AtomicLong();
 
-  /** Rows that committed transactions inserted, less those that they deleted. */
+  /// Rows that committed transactions inserted, less those that they deleted.
   private final AtomicLong added = new AtomicLong();
 
   /// The net rows added by open transactions. An analysis does not see them, so it does not reset
@@ -69,7 +67,7 @@ final class TableState {
     added.set(0);
   }
 
-  /** Returns whether {@link #current} has changed. */
+  /// Returns whether [#current] has changed.
   boolean count(long changedRows, long addedRows, long uncommittedRows) {
     changed.addAndGet(changedRows);
     if (addedRows == 0 && uncommittedRows == 0) {
@@ -115,7 +113,7 @@ final class TableState {
     return uncommitted.get() > 0;
   }
 
-  /** Whether so much has changed that the table is to be analysed again. */
+  /// Whether so much has changed that the table is to be analysed again.
   boolean isDue() {
     TableStatistics known = analyzed;
     return changed.get() > CHANGES_MIN + CHANGES_SHARE * (known == null ? 0 : known.rows());

@@ -5,11 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Counts the rows that a session's transaction writes, and tells the {@link StatisticsStore} at its
- * end. It reports a large load at once too, because the transaction's next statement may read it.
- * Confined to the session's thread.
- */
+/// Counts the rows that a session's transaction writes, and tells the [StatisticsStore] at its end.
+/// It reports a large load at once too, because the transaction's next statement may read it.
+/// Confined to the session's thread.
 public final class WrittenRows {
   private static final long REPORTED_MIN = 250;
 
@@ -26,7 +24,7 @@ public final class WrittenRows {
     long changed;
     long added;
 
-    /** The part of {@link #added} that the store knows as uncommitted. */
+    /// The part of [#added] that the store knows as uncommitted.
     long reported;
 
     OfTable(long id) {
@@ -38,9 +36,7 @@ public final class WrittenRows {
     this.store = store;
   }
 
-  /**
-   * @param added by how many rows the table grows; negative for a delete
-   */
+  /// @param added by how many rows the table grows; negative for a delete
   public void add(long tableId, long changed, long added) {
     if (changed == 0) {
       return;

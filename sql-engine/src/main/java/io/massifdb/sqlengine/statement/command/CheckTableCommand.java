@@ -45,10 +45,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/**
- * Runs CHECK TABLE. All its reads belong to one statement of the session's transaction, so they
- * share a snapshot at every isolation level.
- */
+/// Runs CHECK TABLE. All its reads belong to one statement of the session's transaction, so they
+/// share a snapshot at every isolation level.
 public final class CheckTableCommand {
   private static final List<String> COLUMNS =
       List.of("table_name", "problem", "object_name", "row_key", "detail");
@@ -67,7 +65,7 @@ public final class CheckTableCommand {
   private final PlanExecutor executor;
   private final List<TableDescriptor> tables;
 
-  /** Resolves the names; the user must own all the tables. */
+  /// Resolves the names; the user must own all the tables.
   public CheckTableCommand(
       SessionContext session,
       TransactionCoordinator transactions,
@@ -163,7 +161,9 @@ public final class CheckTableCommand {
                   new String[] {
                     table.name(), it.kind().label(), it.object(), it.row(), it.detail()
                   });
-      executor.internal().run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
+      executor
+          .internal()
+          .run(RunAs.ownerOf(table, transaction.catalog()), _ -> check(table, report));
     }
     if (transaction.inBlock()) {
       transaction.markSeenByClient();

@@ -20,10 +20,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * SET, RESET and SHOW CLUSTER SETTING. The active format version is shown as the setting {@code
- * version}, and setting that finalizes an upgrade.
- */
+/// SET, RESET and SHOW CLUSTER SETTING. The active format version is shown as the setting
+/// `version`, and setting that finalizes an upgrade.
 public final class ClusterSettingCommands {
   private static final String VERSION = "version";
   private static final String NEWEST = Integer.toString(VersionRange.THIS_BUILD.newest());

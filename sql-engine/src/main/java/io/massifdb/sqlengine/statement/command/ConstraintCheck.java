@@ -27,11 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition, a deferrable
- * or a foreign key, or that hold an outdated value of an index expression. Each constraint is one
- * query.
- */
+/// Finds the rows of a table that violate NOT NULL, CHECK, the bounds of a partition, a deferrable
+/// or a foreign key, or that hold an outdated value of an index expression. Each constraint is one
+/// query.
 public final class ConstraintCheck {
   private final TableDescriptor table;
   private final CatalogSnapshot catalog;
@@ -40,7 +38,7 @@ public final class ConstraintCheck {
   private final RowText text;
   private final Consumer<Problem> report;
 
-  /** Runs queries, all at the same snapshot. */
+  /// Runs queries, all at the same snapshot.
   public interface Queries {
     ResultCursor open(String sql, CatalogSnapshot catalog);
   }
@@ -138,7 +136,7 @@ public final class ConstraintCheck {
     }
   }
 
-  /** The index of a deferrable key admits duplicates, so the check of its entries finds none. */
+  /// The index of a deferrable key admits duplicates, so the check of its entries finds none.
   private void findDuplicates(IndexDescriptor index) {
     String key = String.join(", ", Each.map(index.columnIds(), id -> name(table, id)));
     String counted =

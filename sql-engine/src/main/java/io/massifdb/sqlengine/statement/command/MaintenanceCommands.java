@@ -9,7 +9,7 @@ import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets. */
+/// ANALYZE, VACUUM, CHECK TABLE, and the upkeep commands that only check their targets.
 public final class MaintenanceCommands {
   private final Supplier<AnalyzeCommand> analyses;
   private final Function<Utility.CheckTable, CheckTableCommand> checks;

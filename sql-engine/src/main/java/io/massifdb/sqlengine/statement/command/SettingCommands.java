@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** SET, RESET and SHOW. */
+/// SET, RESET and SHOW.
 public final class SettingCommands {
   private final ResultSink results;
   private final TextRows rows;
@@ -77,9 +77,7 @@ public final class SettingCommands {
     user.set(set.name(), byDefault ? null : value, set.local());
   }
 
-  /**
-   * @param name null for RESET ALL
-   */
+  /// @param name null for RESET ALL
   public void reset(@Nullable String name) {
     transaction.ensure();
     if (name == null) {

@@ -21,10 +21,8 @@ import io.massifdb.sqlengine.transaction.notification.SessionNotifications;
 import io.massifdb.txnlayer.ConditionFailedException;
 import java.util.List;
 
-/**
- * Commits the session's transaction, with all that must come before and after: held cursors, ON
- * COMMIT of temporary tables, deferred checks, DDL and notifications.
- */
+/// Commits the session's transaction, with all that must come before and after: held cursors, ON
+/// COMMIT of temporary tables, deferred checks, DDL and notifications.
 public final class SessionCommit {
   private final SessionContext session;
   private final CatalogStore catalogStore;
@@ -71,7 +69,7 @@ public final class SessionCommit {
     }
   }
 
-  /** Commits, and finishes the work that DDL left for after the commit. */
+  /// Commits, and finishes the work that DDL left for after the commit.
   public void commit() {
     // A failed commit undoes SET LOCAL ROLE, so its error is filtered for the role noted here.
     String user = session.user().current();

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/** LOCK TABLE, which also locks the partitions of a table and the relations below a view. */
+/// LOCK TABLE, which also locks the partitions of a table and the relations below a view.
 public record TableLocks(
     SessionContext session, SessionTransaction transaction, PlanExecutor executor) {
   void take(Utility.LockTable lock) {

@@ -17,7 +17,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE. */
+/// BEGIN, COMMIT, ROLLBACK, savepoints, SET TRANSACTION, SET CONSTRAINTS and LOCK TABLE.
 public final class TransactionCommands {
   private final ResultSink results;
   private final SessionTransaction transaction;

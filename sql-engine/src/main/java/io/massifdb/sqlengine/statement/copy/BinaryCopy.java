@@ -23,10 +23,10 @@ public final class BinaryCopy implements CopyReader {
       "PGCOPY\n\377\r\n\0".getBytes(StandardCharsets.ISO_8859_1);
   private static final int HEADER_BYTES = SIGNATURE.length + 2 * Integer.BYTES;
 
-  /** Far more than a row can hold: a wrong length must not take the node's memory. */
+  /// Far more than a row can hold: a wrong length must not take the node's memory.
   private static final int FIELD_BYTES_MAX = 64 << 20;
 
-  /** The buffer of a longer field grows as its bytes arrive. */
+  /// The buffer of a longer field grows as its bytes arrive.
   private static final int TRUSTED_BYTES_MAX = 64 << 10;
 
   private enum Part {

@@ -19,7 +19,7 @@ final class CopyFields {
     this.columns = columns;
   }
 
-  /** Stops after one field too many, so that a line of delimiters takes no memory. */
+  /// Stops after one field too many, so that a line of delimiters takes no memory.
   List<@Nullable String> split(String line) {
     List<@Nullable String> values = new ArrayList<>(columns.size());
     for (int start = 0; start <= line.length() && values.size() <= columns.size(); ) {
@@ -30,7 +30,7 @@ final class CopyFields {
 
   // ---- text
 
-  /** Adds the field that begins at {@code start} and returns its end. */
+  /// Adds the field that begins at `start` and returns its end.
   private int text(String line, int start, List<@Nullable String> values) {
     int end = textEnd(line, start);
     String raw = line.substring(start, end);
@@ -38,7 +38,7 @@ final class CopyFields {
     return end;
   }
 
-  /** A delimiter after an odd number of backslashes belongs to the value. */
+  /// A delimiter after an odd number of backslashes belongs to the value.
   private int textEnd(String line, int start) {
     for (int at = line.indexOf(options.delimiter(), start);
         at >= 0;
@@ -54,7 +54,7 @@ final class CopyFields {
     return line.length();
   }
 
-  /** Octal and hexadecimal escapes are bytes of UTF-8, whatever the encoding of the input is. */
+  /// Octal and hexadecimal escapes are bytes of UTF-8, whatever the encoding of the input is.
   private static String unescaped(String raw) {
     if (raw.indexOf('\\') < 0) {
       return raw;
@@ -96,7 +96,7 @@ final class CopyFields {
 
   // ---- csv
 
-  /** Adds the field that begins at {@code start} and returns its end. */
+  /// Adds the field that begins at `start` and returns its end.
   private int csv(String line, int start, List<@Nullable String> values) {
     int at = unquotedEnd(line, start);
     boolean quoted = at < line.length() && line.charAt(at) == options.quote();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A running COPY FROM STDIN. It turns records into batches of values for a [TableLoad].
 public final class CopyIn implements CopyReader.Sink, AutoCloseable {
-  /** A batch of wide rows ends early. */
+  /// A batch of wide rows ends early.
   private static final int BATCH_BYTES_MAX = 4 << 20;
 
   private final TableLoad load;

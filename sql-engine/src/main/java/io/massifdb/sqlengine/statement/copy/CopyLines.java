@@ -7,17 +7,15 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Splits text or CSV input into decoded lines by the rules of PostgreSQL 15: the first line decides
- * whether lines end in LF, CR or CRLF, and a backslash with a period ends the data.
- */
+/// Splits text or CSV input into decoded lines by the rules of PostgreSQL 15: the first line
+/// decides whether lines end in LF, CR or CRLF, and a backslash with a period ends the data.
 final class CopyLines {
-  /** Room for the largest row with each of its bytes escaped. */
+  /// Room for the largest row with each of its bytes escaped.
   static final int LINE_BYTES_MAX = 32 << 20;
 
   private static final byte[] BYTE_ORDER_MARK = {(byte) 0xef, (byte) 0xbb, (byte) 0xbf};
 
-  /** The bytes after a backslash that can belong to the end marker: a period, CR and LF. */
+  /// The bytes after a backslash that can belong to the end marker: a period, CR and LF.
   private static final int MARKER_LOOKAHEAD = 3;
 
   private static final int END_OF_INPUT = -1;
@@ -32,7 +30,7 @@ final class CopyLines {
   private final CopyOptions options;
   private final Consumer<String> warnings;
 
-  /** The bytes at which the scan must stop. */
+  /// The bytes at which the scan must stop.
   private final boolean[] special = new boolean[256];
 
   private byte[] buffer = new byte[1024];
@@ -60,12 +58,12 @@ final class CopyLines {
     }
   }
 
-  /** The number of the line that {@link #next} has returned or failed on. */
+  /// The number of the line that [#next] has returned or failed on.
   long number() {
     return number;
   }
 
-  /** Whether the input has ended within a quoted field. */
+  /// Whether the input has ended within a quoted field.
   boolean endsInQuotes() {
     return quoted;
   }
@@ -107,7 +105,7 @@ final class CopyLines {
     return line;
   }
 
-  /** Skips a byte order mark, which would become a part of the first value. */
+  /// Skips a byte order mark, which would become a part of the first value.
   private boolean begin() {
     int length = BYTE_ORDER_MARK.length;
     if (end < length && !inputEnded) {
@@ -155,7 +153,7 @@ final class CopyLines {
     return inputEnded && start < end ? take(end) : null;
   }
 
-  /** False at the end of the buffer. */
+  /// False at the end of the buffer.
   private boolean skipOrdinaryBytes() {
     byte[] bytes = buffer;
     int at = scanned;
@@ -212,7 +210,7 @@ final class CopyLines {
             .withHint("Use \"" + escape + "\" to represent " + what + ".");
   }
 
-  /** Whether the backslash begins the end marker; if so, the scan moves past the marker. */
+  /// Whether the backslash begins the end marker; if so, the scan moves past the marker.
   private boolean isMarker(int backslash) {
     if (peek(backslash + 1) != '.' || (options.csv() && backslash != start)) {
       return false;

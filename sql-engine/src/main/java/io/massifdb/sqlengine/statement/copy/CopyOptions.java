@@ -80,7 +80,7 @@ public record CopyOptions(
         format.equals("binary") ? client : encoding);
   }
 
-  /** Refuses the options under which a reader could not tell the values apart. */
+  /// Refuses the options under which a reader could not tell the values apart.
   private static void requireUnambiguous(
       boolean csv, char delimiter, char quote, String nullString) {
     if (nullString.contains("\n") || nullString.contains("\r")) {

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// Parses the bytes of COPY FROM STDIN into rows, in one of its formats.
 public sealed interface CopyReader permits CopyRecords, BinaryCopy {
   interface Sink {
-    /**
-     * @param line the number of the line on which the row ends, or of the row in binary format
-     * @param text the row as it was sent; null in binary format
-     */
+    /// @param line the number of the line on which the row ends, or of the row in binary format
+    /// @param text the row as it was sent; null in binary format
     void row(List<@Nullable Object> values, long line, @Nullable String text);
 
     /// Reports that the reader skipped part of the input.

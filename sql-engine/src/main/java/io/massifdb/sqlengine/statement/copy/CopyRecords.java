@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the text and CSV formats of COPY: lines, their fields, and a value of each field. */
+/// Reads the text and CSV formats of COPY: lines, their fields, and a value of each field.
 public final class CopyRecords implements CopyReader {
-  /** A large message is read in slices, so that the line buffer stays small. */
+  /// A large message is read in slices, so that the line buffer stays small.
   private static final int SLICE_BYTES = 64 << 10;
 
   private final CopyOptions options;

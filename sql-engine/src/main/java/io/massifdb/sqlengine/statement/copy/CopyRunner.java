@@ -24,7 +24,7 @@ import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/** COPY FROM STDIN and TO STDOUT, as text, CSV or binary. */
+/// COPY FROM STDIN and TO STDOUT, as text, CSV or binary.
 public final class CopyRunner {
   /// COPY FROM skips a bare byte order mark at the start of its data, so one that begins a value is
   /// quoted or escaped.
@@ -46,7 +46,7 @@ public final class CopyRunner {
     this.executor = executor;
   }
 
-  /** Begins COPY FROM STDIN: from now on the client sends data. */
+  /// Begins COPY FROM STDIN: from now on the client sends data.
   public CopyIn begin(Utility.Copy copy, boolean ofPortal) {
     transaction.ensure();
     if (transaction.isReadOnly()) {

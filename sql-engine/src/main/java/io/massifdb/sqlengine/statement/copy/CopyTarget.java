@@ -5,7 +5,7 @@ import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The table and columns that a COPY fills. Writes the CONTEXT of errors as PostgreSQL does. */
+/// The table and columns that a COPY fills. Writes the CONTEXT of errors as PostgreSQL does.
 public record CopyTarget(String table, List<String> columns, List<SqlType> types) {
   private static final int SHOWN_CHARACTERS_MAX = 100;
 

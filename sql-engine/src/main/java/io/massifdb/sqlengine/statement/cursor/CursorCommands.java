@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit. */
+/// DECLARE, FETCH, MOVE and CLOSE, and the reading of cursors WITH HOLD before a commit.
 public final class CursorCommands {
   private final SpillSpace spill;
   private final Clock clock;
@@ -133,9 +133,7 @@ public final class CursorCommands {
     }
   }
 
-  /**
-   * @param name null for CLOSE ALL
-   */
+  /// @param name null for CLOSE ALL
   public void close(@Nullable String name) {
     if (name == null) {
       portals.closeAll();
@@ -147,7 +145,7 @@ public final class CursorCommands {
     }
   }
 
-  /** Reads the remaining rows of the cursors WITH HOLD, because their transaction commits. */
+  /// Reads the remaining rows of the cursors WITH HOLD, because their transaction commits.
   public void holdAll() {
     portals.forEachToHold(this::hold);
   }

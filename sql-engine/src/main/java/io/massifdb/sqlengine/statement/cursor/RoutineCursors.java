@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The session's cursors as routines use them. The client can fetch from those that they open. */
+/// The session's cursors as routines use them. The client can fetch from those that they open.
 public final class RoutineCursors {
   private final SessionTransaction transaction;
   private final Portals portals;
@@ -90,7 +90,7 @@ public final class RoutineCursors {
             .counted(bindings.values()));
   }
 
-  /** A statement that writes, or a command, runs to its end at once. */
+  /// A statement that writes, or a command, runs to its end at once.
   private void complete(Portal portal, NestedStatement statement, Bindings bindings) {
     RowSink sink =
         (columns, row) -> {

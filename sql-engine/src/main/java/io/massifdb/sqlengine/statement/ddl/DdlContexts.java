@@ -69,9 +69,7 @@ public final class DdlContexts {
     return of(transaction.catalog());
   }
 
-  /**
-   * Throws 42501 unless the user may run the statement. The planner does not see such statements.
-   */
+  /// Throws 42501 unless the user may run the statement. The planner does not see such statements.
   public void authorize(Statement statement, AccessRule rule) {
     Authorizer.check(
         rule,

@@ -42,10 +42,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
- * columns and indexes, validates constraints, and fills a table from its query.
- */
+/// The work on rows that DDL does inside the session's transaction: it rewrites tables, fills
+/// columns and indexes, validates constraints, and fills a table from its query.
 public final class DdlRows {
   private final CatalogStore catalogStore;
   private final StatementPlanner planner;
@@ -107,7 +105,9 @@ public final class DdlRows {
     change.newIndexes().stream()
         .filter(index -> unfilled.contains(index.tableId()))
         .forEach(index -> fillInside(index, !updated.contains(index.tableId())));
-    change.checks().forEach(it -> check(it, concurrent || isEnforcedByWriters(statement, it, before)));
+    change
+        .checks()
+        .forEach(it -> check(it, concurrent || isEnforcedByWriters(statement, it, before)));
   }
 
   /// Returns the tables whose rows the statement moves from a hidden row id to their primary key.
@@ -145,7 +145,7 @@ public final class DdlRows {
     }
   }
 
-  /** Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran. */
+  /// Runs the query of CREATE TABLE AS or REFRESH. Returns the rows written, or -1 if none ran.
   long fillFromQuery(Statement statement, Arguments arguments, CatalogSnapshot before) {
     return switch (statement) {
       case Ddl.CreateTableAs create when create.withData() -> insertRows(create, arguments, before);
@@ -166,7 +166,7 @@ public final class DdlRows {
     return rows;
   }
 
-  /** Fills a table from a query; the INSERT sees a materialized view as a table. */
+  /// Fills a table from a query; the INSERT sees a materialized view as a table.
   private long insertRows(
       TableDescriptor table, String querySql, Arguments arguments, Rights reader) {
     String columns =
@@ -210,7 +210,7 @@ public final class DdlRows {
     return -1;
   }
 
-  /** Returns the tables that were updated in place, which leaves entries in their new indexes. */
+  /// Returns the tables that were updated in place, which leaves entries in their new indexes.
   private Set<Long> backfillColumns(
       SchemaChange change, Statement statement, CatalogSnapshot before) {
     Set<Long> updated = new TreeSet<>();
@@ -284,7 +284,11 @@ public final class DdlRows {
           .withoutValidation(() ->
               ownStatements.ownValue(ownerOf(check.definerId()), ofViolation("1", check)) != null);
     }
-    return transaction.catalog().table(check.tableId()).filter(it -> !canSkipCheck(check, it)).isPresent()
+    return transaction
+            .catalog()
+            .table(check.tableId())
+            .filter(it -> !canSkipCheck(check, it))
+            .isPresent()
         && ownStatements.define(ownerOf(check.definerId()), ofViolation("1", check)) > 0;
   }
 

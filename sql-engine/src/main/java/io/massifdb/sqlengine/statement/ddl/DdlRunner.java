@@ -158,7 +158,8 @@ public final class DdlRunner {
       changeCatalog(statement, false, sql, arguments);
       return;
     }
-    change = Definitions.resolveChanged(PartitionUpkeep.propagate(change, statement, context), context);
+    change =
+        Definitions.resolveChanged(PartitionUpkeep.propagate(change, statement, context), context);
     DroppedFields fields = DroppedFields.of(statement, change.catalog(), context);
     for (SchemaChange.Notice warning : fields.warnings()) {
       change = change.with(warning);
@@ -211,7 +212,8 @@ public final class DdlRunner {
   }
 
   private SchemaChange compute(DdlHandler handler, Arguments arguments, DdlContext context) {
-    SchemaChange change = Definitions.resolveChanged(handler.change.apply(context, arguments), context);
+    SchemaChange change =
+        Definitions.resolveChanged(handler.change.apply(context, arguments), context);
     // New owners take over grants, and new objects get their default grants.
     CatalogSnapshot handedOver = OwnerGrants.handedOver(context.catalog(), change.catalog());
     change = change.then(SchemaChange.of(DefaultGrants.applied(context, handedOver)));
@@ -236,7 +238,8 @@ public final class DdlRunner {
   private SchemaChange withConsequences(Ddl statement, SchemaChange computed, DdlContext context) {
     CatalogSnapshot before = context.catalog();
     SchemaChange change =
-        TableRowTypes.followChanges(computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
+        TableRowTypes.followChanges(
+            computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
     change = ReplicatedTables.followChanges(change, statement, before);
     ReplicationDdl.check(before, change.catalog(), planner, version);
     largeObjects.follow(statement, context, change.catalog());
@@ -325,7 +328,7 @@ public final class DdlRunner {
     return transaction.catalog();
   }
 
-  /** Only the planner sees whether a new generated value would depend on the session. */
+  /// Only the planner sees whether a new generated value would depend on the session.
   private void planGeneratedColumns(CatalogSnapshot before, CatalogSnapshot after) {
     for (TableDescriptor table : after.tablesChangedSince(before)) {
       List<ColumnDescriptor> old =

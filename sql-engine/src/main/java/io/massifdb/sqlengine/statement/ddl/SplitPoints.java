@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The keys of {@code ALTER TABLE t SPLIT AT VALUES (...)} and of {@code UNSPLIT}: leading columns
- * of the primary key, constants only.
- */
+/// The keys of `ALTER TABLE t SPLIT AT VALUES (...)` and of `UNSPLIT`: leading columns of the
+/// primary key, constants only.
 final class SplitPoints {
   private final SearchPath searchPath;
   private final PlanExecutor executor;

@@ -87,7 +87,7 @@ public final class TemporaryTables {
     }
   }
 
-  /** No foreign key acts here, so a table that keeps its rows would be left with orphans. */
+  /// No foreign key acts here, so a table that keeps its rows would be left with orphans.
   private void deleteRows(TableDescriptor table, CatalogSnapshot catalog) {
     String delete = "DELETE FROM ONLY " + Names.qualified(table, catalog);
     if (statements.runWithoutKeyActions(RunAs.ownerOf(table, catalog), delete, catalog) == 0) {

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The values of a statement's {@link TextArgument}s. No error quotes a secret. */
+/// The values of a statement's [TextArgument]s. No error quotes a secret.
 public final class JobArguments {
   private final List<@Nullable Object> values;
   private final List<@Nullable SqlType> types;
@@ -30,7 +30,7 @@ public final class JobArguments {
     this.evaluation = evaluation;
   }
 
-  /** The types of a statement's parameters: text, unless the client has named another. */
+  /// The types of a statement's parameters: text, unless the client has named another.
   public static List<SqlType> parameterTypes(
       ParsedStatement parsed, List<@Nullable SqlType> given) {
     List<SqlType> types = new ArrayList<>();

@@ -22,7 +22,7 @@ import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.List;
 
-/** Runs the statements that start, inspect and control jobs, once they are authorized. */
+/// Runs the statements that start, inspect and control jobs, once they are authorized.
 public final class JobCommands {
 
   private final SessionContext session;

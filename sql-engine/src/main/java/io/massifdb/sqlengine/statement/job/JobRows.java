@@ -12,7 +12,7 @@ import io.massifdb.sqlengine.execution.portal.ResultEncoder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the typed result of a command, in the formats that the client has asked for. */
+/// Writes the typed result of a command, in the formats that the client has asked for.
 public final class JobRows {
   private final ResultSink results;
   private final List<Column> columns;
@@ -20,9 +20,7 @@ public final class JobRows {
   private final EvaluationContext evaluation;
   private boolean undescribed;
 
-  /**
-   * @param describeRows false if the client gets the columns from a Describe message instead
-   */
+  /// @param describeRows false if the client gets the columns from a Describe message instead
   JobRows(
       ResultSink results,
       List<Column> columns,
@@ -40,7 +38,7 @@ public final class JobRows {
     return new Column(name, 0, 0, type, (short) 0);
   }
 
-  /** The value of a {@code timestamptz} column. */
+  /// The value of a `timestamptz` column.
   public static long time(Timestamp moment) {
     return moment.millis() * 1000;
   }
@@ -53,7 +51,7 @@ public final class JobRows {
     results.notice("WARNING", SqlState.WARNING.code(), message);
   }
 
-  /** Integers and times are {@link Long}s. */
+  /// Integers and times are [Long]s.
   public void row(@Nullable Object... values) {
     describe();
     results.beginRow(values.length);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** SHOW JOBS: lists the jobs that the user may see. */
+/// SHOW JOBS: lists the jobs that the user may see.
 public final class ShowJobsCommand {
   private final Jobs jobs;
   private final TextRows rows;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Provides a session's statistics views with the sums of all nodes' counts. A statement asks the
 /// nodes once, however often it reads the views. Confined to the session's thread.
 public final class SessionStatistics implements StatisticsPort {
-  /** Thousands of statements with their plans take longer than the usual second. */
+  /// Thousands of statements with their plans take longer than the usual second.
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
   private final Jobs jobs;

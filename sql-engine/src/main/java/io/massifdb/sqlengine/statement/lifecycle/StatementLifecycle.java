@@ -38,7 +38,7 @@ public final class StatementLifecycle {
   private final TransactionTokens tokens;
   private final RetryUndo round;
 
-  /** The text that is being planned ahead of its run. */
+  /// The text that is being planned ahead of its run.
   private @Nullable String preparing;
 
   public StatementLifecycle(
@@ -68,7 +68,7 @@ public final class StatementLifecycle {
     this.round = round;
   }
 
-  /** Refuses a statement that a failed transaction does not allow. */
+  /// Refuses a statement that a failed transaction does not allow.
   public void admit(Statement statement) {
     round.aboutToRun(statement);
     if (transaction.status() != SessionTransaction.Status.FAILED) {
@@ -152,7 +152,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** Runs a command that has no timeout and is never run again, such as a change stream. */
+  /// Runs a command that has no timeout and is never run again, such as a change stream.
   public void runUntimed(String text, Runnable command) {
     begin(text, false);
     try {
@@ -254,7 +254,7 @@ public final class StatementLifecycle {
     }
   }
 
-  /** Shows a statement as active while its preparation waits for a lock. */
+  /// Shows a statement as active while its preparation waits for a lock.
   public Work.Scope showWait() {
     String sql = preparing;
     if (sql == null || watch.isRunning()) {
@@ -272,7 +272,7 @@ public final class StatementLifecycle {
     watch.statement().hasShape(text);
   }
 
-  /** Stops the running statement at its timeout, unless the caller cancels the timer. */
+  /// Stops the running statement at its timeout, unless the caller cancels the timer.
   public Clock.Timer startTimeout() {
     return interruption.stopAfter(timeouts.statement(clock.monotonicNanos()));
   }

@@ -7,7 +7,7 @@ import io.massifdb.kvapi.admission.WaitAccount;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 
-/** Counts the statements and transactions of a session in the node's metrics. */
+/// Counts the statements and transactions of a session in the node's metrics.
 final class StatementMetrics {
   private static final long NONE = -1;
 

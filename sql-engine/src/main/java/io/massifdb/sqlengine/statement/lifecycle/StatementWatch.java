@@ -5,7 +5,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.state.activity.RunningStatement;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the statements of a session and tells the listeners. Confined to its thread. */
+/// Measures the statements of a session and tells the listeners. Confined to its thread.
 public final class StatementWatch {
   private final RunningStatement statement;
   private final StatementListeners listeners;
@@ -49,7 +49,7 @@ public final class StatementWatch {
     var _ = results.takeTag();
   }
 
-  /** Does nothing when no statement runs. */
+  /// Does nothing when no statement runs.
   void end(@Nullable Throwable failure) {
     if (!running) {
       return;

@@ -24,7 +24,7 @@ final class Body {
   /// The routine's name as shown in error contexts.
   final String name;
 
-  /** The collation of the call's arguments, which variables without COLLATE take. */
+  /// The collation of the call's arguments, which variables without COLLATE take.
   @Nullable Collation collation;
 
   private final @Nullable Prepared[] prepared;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Runs CALL or DO inside a routine. The called routine may end the transaction if the calling one
 /// may.
 record Calls(Frame frame, Sql sql) {
-  /** Before the arguments in the row of {@link Utility.Call#argumentsQuery}. */
+  /// Before the arguments in the row of [Utility.Call#argumentsQuery].
   private static final int LEADING_COLUMNS = 2;
 
   void run() {
@@ -67,7 +67,7 @@ record Calls(Frame frame, Sql sql) {
     return result;
   }
 
-  /** The variables that stand for the output parameters. */
+  /// The variables that stand for the output parameters.
   private List<Place> outputs(Expr.Call call, RoutineDescriptor procedure) {
     List<Place> places = new ArrayList<>();
     for (int i = 0; i < procedure.parameters().size(); i++) {

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * PL/pgSQL's conversion of a value: by an assignment cast, and where there is none, through text.
- */
+/// PL/pgSQL's conversion of a value: by an assignment cast, and where there is none, through text.
 final class Conversions {
   private static final int CHECKS_MAX = 256;
 

@@ -9,9 +9,7 @@ import io.massifdb.sqlfrontend.plpgsql.Sql;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
 import java.util.Map;
 
-/**
- * OPEN, FETCH, MOVE and CLOSE. A cursor variable holds the name of one of the session's cursors.
- */
+/// OPEN, FETCH, MOVE and CLOSE. A cursor variable holds the name of one of the session's cursors.
 record Cursors(Frame frame, Expressions expressions, Statements statements) {
   void open(Command.Open open) {
     for (Map.Entry<Variable, Sql> argument : open.arguments()) {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A value and its type. */
+/// A value and its type.
 record Datum(@Nullable Object value, SqlType type) {
   static Datum ofText(@Nullable String text) {
     return new Datum(text, SqlType.TEXT);

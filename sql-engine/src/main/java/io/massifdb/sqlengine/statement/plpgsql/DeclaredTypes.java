@@ -20,7 +20,7 @@ import io.massifdb.sqlfrontend.plpgsql.Variable;
 import io.massifdb.systemcatalog.SystemTables;
 import java.util.List;
 
-/** Looks up the types of declarations. */
+/// Looks up the types of declarations.
 record DeclaredTypes(PlEnvironment runtime) {
   SqlType resolve(Variable variable) {
     return resolve(variable, variable.type());

@@ -21,10 +21,8 @@ import io.massifdb.sqlfrontend.tree.Target;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Evaluates the expressions of one call. One that reads no table needs no statement and no
- * operators.
- */
+/// Evaluates the expressions of one call. One that reads no table needs no statement and no
+/// operators.
 final class Expressions {
   private final Frame frame;
   private final NestedStatements nested;

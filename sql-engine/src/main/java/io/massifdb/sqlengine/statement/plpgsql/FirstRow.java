@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the first row of a statement, and counts up to a limit. */
+/// Keeps the first row of a statement, and counts up to a limit.
 final class FirstRow implements RowSink {
   private final long wanted;
   private @Nullable Object @Nullable [] first;

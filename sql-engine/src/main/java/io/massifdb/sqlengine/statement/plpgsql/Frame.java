@@ -37,7 +37,7 @@ final class Frame {
   final PlEnvironment runtime;
   final @Nullable Frame caller;
 
-  /** Transition tables. */
+  /// Transition tables.
   final Map<String, RowSpool> rows = new HashMap<>(0);
 
   final Map<String, StoredRows> relations = new HashMap<>(0);
@@ -49,10 +49,10 @@ final class Frame {
   long rowCount;
   boolean isTrigger;
 
-  /** The text of the SQL statement that is running. */
+  /// The text of the SQL statement that is running.
   @Nullable String statement;
 
-  /** The error that the innermost running handler has caught. */
+  /// The error that the innermost running handler has caught.
   @Nullable SqlException handled;
 
   private final SessionMemory.Values values;
@@ -114,7 +114,7 @@ final class Frame {
     types[slot] = datum.described().type();
   }
 
-  /** As {@link #define}, for a variable that keeps its type. */
+  /// As [#define], for a variable that keeps its type.
   void set(int slot, Object value) {
     values.set(slot, value);
   }
@@ -211,9 +211,7 @@ final class Frame {
     }
   }
 
-  /**
-   * @param wanted -1 for any
-   */
+  /// @param wanted -1 for any
   private void checkWidth(Datum row, int wanted) {
     if (wanted >= 0
         && row.value() instanceof RecordValue record

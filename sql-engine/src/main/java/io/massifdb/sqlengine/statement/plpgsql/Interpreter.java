@@ -34,9 +34,7 @@ final class Interpreter {
   private final @Nullable Results results;
   private @Nullable Datum returned;
 
-  /**
-   * @param results null unless the routine returns a set
-   */
+  /// @param results null unless the routine returns a set
   Interpreter(Frame frame, @Nullable Results results) {
     this.frame = frame;
     this.results = results;
@@ -46,7 +44,7 @@ final class Interpreter {
     this.reports = new Reports(frame, expressions);
   }
 
-  /** Returns the value of RETURN; null when there was none. */
+  /// Returns the value of RETURN; null when there was none.
   @Nullable Datum run() {
     frame.evaluation().checkCancelled();
     var _ = block(frame.body.program.body());
@@ -173,7 +171,7 @@ final class Interpreter {
     frame.phase = "";
   }
 
-  /** A block with handlers is a subtransaction. Variables keep their values when it is undone. */
+  /// A block with handlers is a subtransaction. Variables keep their values when it is undone.
   private Command.@Nullable Exit guarded(Command.Block block) {
     SessionTransaction transaction = frame.runtime.transaction();
     Runnable closeCursors = frame.runtime.cursors().closerOfNew();

@@ -18,7 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one loop. */
+/// Runs one loop.
 final class Loops {
   private final Interpreter interpreter;
   private final Frame frame;
@@ -54,7 +54,7 @@ final class Loops {
     return leaving;
   }
 
-  /** Runs the body once; false when the loop ends. */
+  /// Runs the body once; false when the loop ends.
   private boolean iterate() {
     frame.evaluation().checkCancelled();
     Headroom.requireForEffect(interpreter.turns++);

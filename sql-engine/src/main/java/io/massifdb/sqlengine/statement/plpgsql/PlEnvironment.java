@@ -28,10 +28,8 @@ record PlEnvironment(
     RoutineCursors cursors,
     Conversions conversions,
     Notices notices) {
-  /**
-   * The error as a program may see it; null for a conflict, which ends the transaction or
-   * statement.
-   */
+  /// The error as a program may see it; null for a conflict, which ends the transaction or
+  /// statement.
   @Nullable SqlException visible(RuntimeException failure) {
     if (StatementErrors.isRetryable(failure)
         || !(failure instanceof SqlException
@@ -46,7 +44,7 @@ record PlEnvironment(
     return ErrorDetails.visible(error, session.user()::rights);
   }
 
-  /** A setting of {@code plpgsql.*}, which a session has only once it was set. */
+  /// A setting of `plpgsql.*`, which a session has only once it was set.
   String setting(String name, String otherwise) {
     String value = session.settings().find("plpgsql." + name);
     return value == null || value.isEmpty() ? otherwise : value.toLowerCase(Locale.ROOT);

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** PL/pgSQL in one session. Confined to its thread. */
+/// PL/pgSQL in one session. Confined to its thread.
 public final class PlPgSql implements Language {
   private static final String INLINE = "inline_code_block";
 
@@ -102,7 +102,7 @@ public final class PlPgSql implements Language {
         runtime);
   }
 
-  /** Does the work of one call in a new frame. */
+  /// Does the work of one call in a new frame.
   <T extends @Nullable Object> T call(
       Body body, NestedStatements.Mode mode, java.util.function.Function<Frame, T> work) {
     Frame frame = new Frame(this, body, running);

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A function or procedure in PL/pgSQL, for one combination of its polymorphic types. */
+/// A function or procedure in PL/pgSQL, for one combination of its polymorphic types.
 public final class PlRoutine implements CompiledRoutine, TriggerFunction {
   private final PlPgSql language;
   private final RoutineInstance instance;
@@ -35,7 +35,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
   private final Program.Returns returns;
   private final NestedStatements.Mode mode;
 
-  /** The slots of the output parameters. */
+  /// The slots of the output parameters.
   private final List<Integer> outputs = new ArrayList<>();
 
   PlRoutine(PlPgSql language, RoutineInstance instance) {
@@ -116,7 +116,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
             });
   }
 
-  /** Runs a trigger function, and returns its row. */
+  /// Runs a trigger function, and returns its row.
   @Override
   public @Nullable RecordValue fire(TriggerCall call) {
     return language.<@Nullable RecordValue>call(
@@ -170,7 +170,7 @@ public final class PlRoutine implements CompiledRoutine, TriggerFunction {
     return new RecordValue(Each.map(outputs, slot -> asField(frame.get(slot).type())), values);
   }
 
-  /** The fields of a result do not have the collation of the call. */
+  /// The fields of a result do not have the collation of the call.
   private static SqlType asField(SqlType type) {
     return type.user() == null ? type.withCollation(null) : type;
   }

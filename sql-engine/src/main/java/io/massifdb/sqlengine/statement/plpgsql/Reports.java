@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** RAISE, ASSERT and GET DIAGNOSTICS. */
+/// RAISE, ASSERT and GET DIAGNOSTICS.
 record Reports(Frame frame, Expressions expressions) {
   void raise(Command.Raise raise) {
     String format = raise.format();

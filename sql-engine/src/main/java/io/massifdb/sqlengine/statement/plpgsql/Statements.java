@@ -39,7 +39,7 @@ final class Statements {
         RowType.of(Each.map(columns, it -> new RowType.Field(it.name(), it.type()))));
   }
 
-  /** The text of EXECUTE may hold any number of statements. */
+  /// The text of EXECUTE may hold any number of statements.
   private List<Ready> ready(Command.Query query) {
     if (!query.dynamic()) {
       return List.of(
@@ -53,7 +53,7 @@ final class Statements {
     return Each.map(SqlParser.parse(text), it -> new Ready(nested.prepare(it), bindings));
   }
 
-  /** The one statement of a loop, a cursor or RETURN QUERY. */
+  /// The one statement of a loop, a cursor or RETURN QUERY.
   Ready single(Command.Query query) {
     List<Ready> all = ready(query);
     if (all.size() != 1) {
@@ -150,7 +150,7 @@ final class Statements {
         command.into(), columns, first.count() == 0 ? null : first.values(columns.size()));
   }
 
-  /** The detail of {@code print_strict_params}. */
+  /// The detail of `print_strict_params`.
   private @Nullable String parameters(Command.Run command, Ready ready) {
     if (!frame.body.program.printsStrictParameters()) {
       return null;

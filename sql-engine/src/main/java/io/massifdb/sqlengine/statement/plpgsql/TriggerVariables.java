@@ -16,14 +16,14 @@ import java.util.Objects;
 
 /// Defines NEW, OLD, the `TG_` variables and the transition tables of a trigger function.
 final class TriggerVariables {
-  /** A trigger function has no parameters, so these have the first slots. */
+  /// A trigger function has no parameters, so these have the first slots.
   static final List<String> NAMES = Headings.TRIGGER_VARIABLES;
 
   private static final SqlType ARGUMENTS = SqlType.array(SqlType.TEXT);
 
   private TriggerVariables() {}
 
-  /** {@code tableoid} of NEW and OLD is TG_RELID. */
+  /// `tableoid` of NEW and OLD is TG_RELID.
   static Variables.Found withSystemColumns(Variables.Found found, List<String> name) {
     boolean tableOid =
         found.parameter() <= NAMES.indexOf("old")

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Parses and plans a statement for later, and so finds the types of its parameters. */
+/// Parses and plans a statement for later, and so finds the types of its parameters.
 public final class StatementPreparer {
   private final CatalogStore catalog;
   private final long databaseId;

@@ -1,16 +1,14 @@
 package io.massifdb.sqlengine.statement.telemetry;
 
-/**
- * A user's text as an argument of a logger. It prints as a JSON string, so under any binding it can
- * neither begin a line, nor pass for another field, nor control a terminal.
- */
+/// A user's text as an argument of a logger. It prints as a JSON string, so under any binding it
+/// can neither begin a line, nor pass for another field, nor control a terminal.
 public record Quoted(String text) {
   @Override
   public String toString() {
     return '"' + oneLine(text.replace("\\", "\\\\").replace("\"", "\\\"")) + '"';
   }
 
-  /** Escapes what is invisible or breaks a line. */
+  /// Escapes what is invisible or breaks a line.
   public static String oneLine(String text) {
     StringBuilder line = new StringBuilder(text.length());
     text.codePoints().forEach(point -> append(point, line));

@@ -9,7 +9,7 @@ record SessionNames(CatalogStore catalog, SessionContext session, int processId)
     return session.user().current();
   }
 
-  /** Empty if it has been dropped. */
+  /// Empty if it has been dropped.
   String database() {
     return catalog
         .latest()

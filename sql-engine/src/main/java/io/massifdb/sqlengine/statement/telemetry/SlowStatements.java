@@ -9,7 +9,7 @@ import java.math.BigDecimal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the statements of a session that reach its {@code log_min_duration_statement}. */
+/// Logs the statements of a session that reach its `log_min_duration_statement`.
 public final class SlowStatements {
   private static final Logger LOG = LoggerFactory.getLogger(SlowStatements.class);
   private static final String FIELDS =

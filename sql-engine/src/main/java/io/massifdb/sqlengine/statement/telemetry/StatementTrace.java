@@ -35,7 +35,7 @@ public final class StatementTrace {
   /// to COMMIT.
   private @Nullable TraceParent ofTransaction;
 
-  /** The last traced statement of the open transaction. */
+  /// The last traced statement of the open transaction.
   private @Nullable TraceParent last;
 
   private Span span = Span.NONE;

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the {@code traceparent='...'} that sqlcommenter puts into a comment of a statement. */
+/// Finds the `traceparent='...'` that sqlcommenter puts into a comment of a statement.
 final class TraceComment {
   private static final String KEY = "traceparent";
   private static final Pattern ENTRY =

@@ -46,12 +46,12 @@ public final class SearchPath {
     this.user = user;
   }
 
-  /** The schemas that the setting names: {@code current_schemas(false)}. */
+  /// The schemas that the setting names: `current_schemas(false)`.
   public List<String> named() {
     return found().named();
   }
 
-  /** Where names are looked up: the path of a {@link SearchOrder}. */
+  /// Where names are looked up: the path of a [SearchOrder].
   public List<String> all() {
     return found().all();
   }
@@ -109,7 +109,7 @@ public final class SearchPath {
     return !temporarySchema.isEmpty() && catalog.schema(databaseId, temporarySchema).isPresent();
   }
 
-  /** As {@link #all}, under a catalog in which DDL may just have made the temporary schema. */
+  /// As [#all], under a catalog in which DDL may just have made the temporary schema.
   public List<String> in(CatalogSnapshot catalog) {
     return withTemporary(existing(parse(settings.get("search_path")), catalog), catalog);
   }
@@ -118,7 +118,7 @@ public final class SearchPath {
     return new SearchOrder(transaction.catalog(), databaseId, all());
   }
 
-  /** As {@link #all}, followed by {@code pg_temp} itself if the setting sends new objects there. */
+  /// As [#all], followed by `pg_temp` itself if the setting sends new objects there.
   public List<String> forDefinitions() {
     List<String> names = parse(settings.get("search_path"));
     int place = names.indexOf(CatalogNames.TEMPORARY);
@@ -139,11 +139,9 @@ public final class SearchPath {
     return temporarySchema;
   }
 
-  /**
-   * The table or view that a name means.
-   *
-   * @throws SqlException 42P01 when there is none, 42809 when it is something else
-   */
+  /// The table or view that a name means.
+  ///
+  /// @throws SqlException 42P01 when there is none, 42809 when it is something else
   public TableDescriptor table(SqlIdentifier name) {
     order().requireUsage(name.names, user.rights());
     Relation relation =

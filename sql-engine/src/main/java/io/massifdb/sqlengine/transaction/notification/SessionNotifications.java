@@ -32,7 +32,7 @@ public final class SessionNotifications implements Notifications, NotificationHu
   private final Set<String> channels = new LinkedHashSet<>();
   private volatile Inbox arrived = new Inbox();
 
-  /** The channels, and those that a committing transaction is about to add. */
+  /// The channels, and those that a committing transaction is about to add.
   private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
   private volatile Runnable onArrival = () -> {};

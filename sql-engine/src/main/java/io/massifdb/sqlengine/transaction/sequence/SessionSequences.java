@@ -19,7 +19,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** nextval, currval, lastval and setval of one session. */
+/// nextval, currval, lastval and setval of one session.
 public final class SessionSequences implements SequenceAccess {
   private final SequenceStore store;
   private final SessionTransaction transaction;
@@ -30,7 +30,7 @@ public final class SessionSequences implements SequenceAccess {
   private final Runnable neverRepeat;
   private final Map<Long, Long> obtained = new TreeMap<>();
 
-  /** The sequence of the latest nextval; 0 before the first. */
+  /// The sequence of the latest nextval; 0 before the first.
   private long lastSequence;
 
   public SessionSequences(
@@ -86,7 +86,7 @@ public final class SessionSequences implements SequenceAccess {
     return restart == null ? store.position(sequence) : restart.position;
   }
 
-  /** Null if the sequence has handed out no value since its start or restart. */
+  /// Null if the sequence has handed out no value since its start or restart.
   public @Nullable Long lastValue(long sequenceId) {
     if (!(transaction.catalog().relation(sequenceId).orElse(null)
         instanceof SequenceDescriptor sequence)) {
@@ -108,7 +108,7 @@ public final class SessionSequences implements SequenceAccess {
     reservations.statementEnded(mayRepeat);
   }
 
-  /** DISCARD SEQUENCES. */
+  /// DISCARD SEQUENCES.
   public void discard() {
     reservations.discardAll();
     obtained.clear();

@@ -11,10 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The {@link Counters} of this node by oid. An index keeps its oid, and so its counts, when
- * TRUNCATE or REINDEX gives it a new id. Thread-safe.
- */
+/// The [Counters] of this node by oid. An index keeps its oid, and so its counts, when TRUNCATE or
+/// REINDEX gives it a new id. Thread-safe.
 final class CounterRegistry {
   /// An object that is missing from the catalog may belong to a transaction that has not committed
   /// yet.
@@ -25,14 +23,14 @@ final class CounterRegistry {
 
   private final AtomicInteger sweeps = new AtomicInteger();
 
-  /** By table id and index id, as plans name them. */
+  /// By table id and index id, as plans name them.
   private final Map<Long, Place> places = new ConcurrentHashMap<>();
 
   /// @param holdsRows whether it is a primary index, where reading an entry fetches the row
   /// @param sweeps the sweep count when it was created
   record Place(Counters counters, int indexId, boolean holdsRows, int sweeps) {}
 
-  /** Whether {@link #find} may be skipped for a place that the caller has kept. */
+  /// Whether [#find] may be skipped for a place that the caller has kept.
   boolean isCurrent(Place place, long tableId, int indexId) {
     return place.sweeps == sweeps.get()
         && place.counters.tableId == tableId

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.Nullable;
 
-/** This node's counts for one database, table or index. Thread-safe. */
+/// This node's counts for one database, table or index. Thread-safe.
 final class Counters {
   private static final List<Counter> ALL = List.of(Counter.values());
 

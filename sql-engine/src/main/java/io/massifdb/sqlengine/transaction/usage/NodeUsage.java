@@ -71,7 +71,7 @@ public final class NodeUsage {
     }
   }
 
-  /** For plans that run without a session. */
+  /// For plans that run without a session.
   public TableUsage tables() {
     return tables;
   }

@@ -20,11 +20,8 @@ import io.massifdb.systemcatalog.state.Counts;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts what one session does: its statements, its transactions, and what its plans read and
- * write. Confined to the session's thread, except for what {@link NodeUsage} and {@link #killed}
- * do.
- */
+/// Counts what one session does: its statements, its transactions, and what its plans read and
+/// write. Confined to the session's thread, except for what [NodeUsage] and [#killed] do.
 public final class SessionUsage {
   private final NodeUsage node;
   private final CatalogStore catalog;

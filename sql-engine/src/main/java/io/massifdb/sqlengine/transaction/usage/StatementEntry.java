@@ -146,9 +146,7 @@ final class StatementEntry {
     }
   }
 
-  /**
-   * @param zeroMicros the time of day at which the monotonic clock read zero
-   */
+  /// @param zeroMicros the time of day at which the monotonic clock read zero
   StatementCost cost(long nodeId, long zeroMicros) {
     lock.lock();
     try {

@@ -46,9 +46,7 @@ final class StatementRegistry {
     }
   }
 
-  /**
-   * @param shape the text, or one that stands for all that differ from it only in constants
-   */
+  /// @param shape the text, or one that stands for all that differ from it only in constants
   StatementEntry entry(String shape, String sql, long userId, String user, long databaseId) {
     Known text = known(shape, sql);
     StatementEntry entry = text.last;

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps statistics up to date in the background. Thread-safe. */
+/// Keeps statistics up to date in the background. Thread-safe.
 public final class StatisticsCollection {
   private static final Logger LOG = LoggerFactory.getLogger(StatisticsCollection.class);
   private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -33,7 +33,7 @@ public final class StatisticsCollection {
   private final PeriodicTask rounds;
   private boolean known;
 
-  /** The tables that had statistics or counts but were not in the catalog, in the last round. */
+  /// The tables that had statistics or counts but were not in the catalog, in the last round.
   private Set<Long> missing = Set.of();
 
   public StatisticsCollection(

@@ -8,7 +8,7 @@ import io.massifdb.systemcatalog.state.Counter;
 import io.massifdb.systemcatalog.state.Counts;
 import org.jspecify.annotations.Nullable;
 
-/** Counts what plans read and write, for the table or index and for its database. */
+/// Counts what plans read and write, for the table or index and for its database.
 final class TableCounting implements TableUsage {
   private static final int RECENT = 32;
 
@@ -87,7 +87,7 @@ final class TableCounting implements TableUsage {
     }
   }
 
-  /** Null when there is no such table. */
+  /// Null when there is no such table.
   @Nullable Counters table(long tableId) {
     Place place = place(tableId, WHOLE_TABLE);
     return place == null ? null : place.counters();

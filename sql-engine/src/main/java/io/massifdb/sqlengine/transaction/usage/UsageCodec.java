@@ -39,7 +39,7 @@ public final class UsageCodec {
 
   private UsageCodec() {}
 
-  /** Every question is a list of numbers. */
+  /// Every question is a list of numbers.
   public static byte[] numbers(List<Long> numbers) {
     return Wire.bytes(out -> writeNumbers(numbers, out));
   }
@@ -62,7 +62,7 @@ public final class UsageCodec {
     out.writeLong(figure.value());
   }
 
-  /** Skips the counters of later releases. */
+  /// Skips the counters of later releases.
   public static Counts addFigures(byte[] bytes, Counts counts) {
     return Wire.read(
         bytes,

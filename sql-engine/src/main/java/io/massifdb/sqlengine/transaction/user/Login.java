@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// @param role the role at login; null only if the server trusts every user and this one has no
 ///   role
 public record Login(String name, @Nullable RoleDescriptor role) {
-  /**
-   * @throws SqlException 28000 when the role is no longer the one whose password was checked
-   */
+  /// @throws SqlException 28000 when the role is no longer the one whose password was checked
   public static Login of(String name, Authentication authentication, CatalogSnapshot catalog) {
     RoleDescriptor role = catalog.role(name).orElse(null);
     boolean admitted =
@@ -31,7 +29,7 @@ public record Login(String name, @Nullable RoleDescriptor role) {
     return new Login(name, role);
   }
 
-  /** Whether the user may do everything without having a role. */
+  /// Whether the user may do everything without having a role.
   boolean trusted() {
     return role == null;
   }

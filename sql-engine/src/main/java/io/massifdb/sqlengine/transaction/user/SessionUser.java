@@ -60,12 +60,12 @@ public final class SessionUser {
     settings.fix(SettingDefinition.SESSION, login);
   }
 
-  /** {@code session_user}. */
+  /// `session_user`.
   public String session() {
     return settings.get(SettingDefinition.SESSION);
   }
 
-  /** {@code current_user}. */
+  /// `current_user`.
   public String current() {
     return definer != null ? definer : outer();
   }
@@ -80,7 +80,7 @@ public final class SessionUser {
     return current;
   }
 
-  /** Runs a SECURITY DEFINER routine in the name of its owner. */
+  /// Runs a SECURITY DEFINER routine in the name of its owner.
   public <T extends @Nullable Object> T as(Owner owner, Supplier<T> work) {
     String before = definer;
     definer = owner.name(catalog.get());
@@ -166,10 +166,8 @@ public final class SessionUser {
     }
   }
 
-  /**
-   * Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
-   * role.
-   */
+  /// Refuses DDL by a session whose role was dropped: it would create objects whose owner has no
+  /// role.
   public void requireRole(CatalogSnapshot changed) {
     requireRoleNotReplaced(outer(), changed);
     if (!isTrusted() && changed.role(current()).isEmpty()) {
@@ -179,7 +177,7 @@ public final class SessionUser {
     }
   }
 
-  /** SET ROLE; null for its default. */
+  /// SET ROLE; null for its default.
   void setRole(@Nullable String value, boolean local) {
     requireNoDefiner(SettingDefinition.ROLE);
     String role = value == null ? NONE : value;

@@ -37,9 +37,7 @@ class BackendCodecTest {
     assertThat(BackendCodec.decodeActivities(BackendCodec.encode(sessions))).isEqualTo(sessions);
   }
 
-  /**
-   * A node of format version 4 reads the first byte of a request, and answers with its sessions.
-   */
+  /// A node of format version 4 reads the first byte of a request, and answers with its sessions.
   @Test
   void anOlderNodeTakesAQuestionForTheRequestOfItsSessions() {
     byte[] question = BackendCodec.encode(new BackendRequest.Question("topic", new byte[] {7}));

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@link InMemoryEntries} knows plain compare-and-set only, like an older leaseholder. */
+/// [InMemoryEntries] knows plain compare-and-set only, like an older leaseholder.
 class SequenceStoreTest {
   private static final SequenceDescriptor SEQUENCE =
       SequenceDescriptor.ascending(7, 1, 1, "s", Owner.named("o"));
@@ -56,7 +56,7 @@ class SequenceStoreTest {
     assertThat(here.reserve(SEQUENCE, 1, 1).next()).isEqualTo(101);
   }
 
-  /** A store whose first write is or is not applied, and whose answer is lost meanwhile. */
+  /// A store whose first write is or is not applied, and whose answer is lost meanwhile.
   private SequenceStore losingAnAnswer(boolean applied, Runnable meanwhile) {
     AtomicBoolean lost = new AtomicBoolean();
     return new SequenceStore(

@@ -65,7 +65,7 @@ class InterruptionTest {
             SqlException.class, e -> assertThat(e.state()).isEqualTo(SqlState.ADMIN_SHUTDOWN));
   }
 
-  /** Its timers have always started already when they are cancelled. */
+  /// Its timers have always started already when they are cancelled.
   private static final class LateClock implements Clock {
     private final List<Runnable> scheduled = new ArrayList<>();
 

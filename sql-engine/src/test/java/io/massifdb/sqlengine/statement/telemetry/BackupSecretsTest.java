@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The texts that logs, traces, the audit log and views of sessions get of a statement. */
+/// The texts that logs, traces, the audit log and views of sessions get of a statement.
 class BackupSecretsTest {
   @ParameterizedTest
   @ValueSource(

@@ -11,8 +11,8 @@ import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
-import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -49,7 +49,8 @@ final class Assignments {
     this.binding = scope.binding();
     assignments.forEach(this::add);
     // PostgreSQL computes the values in the order of the table's columns.
-    if (values.size() > 1 && Each.any(values.values(), it -> ExpressionSummary.of(it).isVolatile())) {
+    if (values.size() > 1
+        && Each.any(values.values(), it -> ExpressionSummary.of(it).isVolatile())) {
       for (ColumnDescriptor column : target.table().columns()) {
         RexNode value = values.remove(column.id());
         if (value != null) {

@@ -5,11 +5,11 @@ import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
-import io.massifdb.sqlfrontend.bind.query.WindowsAndSets;
 import io.massifdb.sqlfrontend.bind.query.Ctes;
 import io.massifdb.sqlfrontend.bind.query.OpenQuery;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
 import io.massifdb.sqlfrontend.bind.query.ValuesBinder;
+import io.massifdb.sqlfrontend.bind.query.WindowsAndSets;
 import io.massifdb.sqlfrontend.bind.result.BoundQuery;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -119,7 +119,9 @@ final class InsertBinder {
     }
     OpenQuery query = ValuesBinder.of(rows, scope);
     return new OpenQuery(
-        scope, new WindowsAndSets(scope.level()).apply(query.rows(), List.of(), scope), query.outputs());
+        scope,
+        new WindowsAndSets(scope.level()).apply(query.rows(), List.of(), scope),
+        query.outputs());
   }
 
   static BoundQuery query(Rows rows, List<RexNode> values, List<String> names) {

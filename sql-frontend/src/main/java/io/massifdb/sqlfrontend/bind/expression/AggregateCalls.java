@@ -125,7 +125,8 @@ final class AggregateCalls {
     }
     List<RexNode> operands = new ArrayList<>();
     for (int i = 0; i < arguments.size(); i++) {
-      operands.add(coercion.resolveUnknown(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
+      operands.add(
+          coercion.resolveUnknown(Value.of(coercion.implicit(arguments.get(i), types.get(i)))));
     }
     return of(function, operands, keys, result);
   }

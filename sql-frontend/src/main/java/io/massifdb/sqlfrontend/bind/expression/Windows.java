@@ -12,8 +12,8 @@ import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
 import io.massifdb.sqlfrontend.bind.scope.ColumnRewriter;
-import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.ExpressionSummary;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -111,7 +111,9 @@ public final class Windows {
     List<RexNode> partition =
         keys.bind(window.partition()).stream().map(coercion::resolveUnknown).toList();
     List<RexFieldCollation> order = new ArrayList<>();
-    window.order().forEach(it -> order.add(SortKeys.of(coercion.resolveUnknown(keys.bind(it.key())), it)));
+    window
+        .order()
+        .forEach(it -> order.add(SortKeys.of(coercion.resolveUnknown(keys.bind(it.key())), it)));
     WindowSpec.Frame frame = window.frame();
     if (frame == null) {
       return over(function, operands, type, partition, order);

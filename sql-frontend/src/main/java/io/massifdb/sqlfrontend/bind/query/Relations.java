@@ -161,7 +161,8 @@ public final class Relations {
   }
 
   private BoundQuery view(TableDescriptor view, @Nullable RowLock lock) {
-    Scope inside = Scope.root(binding, scope.access().through(TablePolicies.currentDescriptor(view, binding)));
+    Scope inside =
+        Scope.root(binding, scope.access().through(TablePolicies.currentDescriptor(view, binding)));
     RowLocks locks = new RowLocks(lock, List.of());
     Supplier<BoundQuery> query =
         () -> QueryBinder.bind(definition(view), inside, locks, Ctes.Steps.NONE).finish();

@@ -111,7 +111,10 @@ public final class TablePolicies {
 
   /// Whether the conditions of a view come before all others.
   public static boolean isBarrier(TableDescriptor view, Binding binding) {
-    return currentDescriptor(view, binding).properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
+    return currentDescriptor(view, binding)
+        .properties()
+        .security()
+        .has(RowSecurity.Option.SECURITY_BARRIER);
   }
 
   /// Returns the current descriptor. A historical read uses the catalog of its time, but current

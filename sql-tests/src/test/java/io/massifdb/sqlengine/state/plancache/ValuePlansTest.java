@@ -25,11 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
-/** Statements with parameters read few rows where their values allow it, and are seldom planned. */
+/// Statements with parameters read few rows where their values allow it, and are seldom planned.
 class ValuePlansTest {
   private static final int ROWS = 20_000;
 
-  /** Far below a scan of the table. */
+  /// Far below a scan of the table.
   private static final int FEW = 300;
 
   private static @Nullable EmbeddedCluster cluster;
@@ -104,7 +104,7 @@ class ValuePlansTest {
     }
   }
 
-  /** The first column. */
+  /// The first column.
   private List<String> query(String sql, @Nullable Object... values) throws SQLException {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       for (int i = 0; i < values.length; i++) {
@@ -134,14 +134,14 @@ class ValuePlansTest {
             + " + (SELECT sum(idx_tup_read) FROM pg_stat_user_indexes)");
   }
 
-  /** The rows and index entries that a query reads to give so many rows. */
+  /// The rows and index entries that a query reads to give so many rows.
   private long read(int expected, String sql, @Nullable Object... values) throws SQLException {
     long before = readSoFar();
     assertThat(query(sql, values)).hasSize(expected);
     return readSoFar() - before;
   }
 
-  /** How often the statements with this alias in their text were planned. */
+  /// How often the statements with this alias in their text were planned.
   private long plans(String alias) throws SQLException {
     return observed("SELECT sum(plans) FROM pg_stat_statements WHERE query LIKE '%" + alias + "%'");
   }
@@ -445,7 +445,7 @@ class ValuePlansTest {
         .contains("Table Scan on task  (rows=19900)");
   }
 
-  /** More combinations than a statement keeps variants, in random order. */
+  /// More combinations than a statement keeps variants, in random order.
   @Test
   void variantsAnswerAsTheGenericPlanDoes() throws SQLException {
     execute(
@@ -480,7 +480,7 @@ class ValuePlansTest {
     }
   }
 
-  /** A table of keys, and a statement and a routine that join three of them to an empty table. */
+  /// A table of keys, and a statement and a routine that join three of them to an empty table.
   private List<String> joinsWithEmptyTable(String name) throws SQLException {
     execute("CREATE TABLE %s (id int PRIMARY KEY, n int)".formatted(name));
     String join =

@@ -2,7 +2,7 @@ package io.massifdb.sqllogictest.fuzz.cases;
 
 import java.util.List;
 
-/** SplitMix64: what a run chooses is the same for a seed on every machine. */
+/// SplitMix64: what a run chooses is the same for a seed on every machine.
 public final class Choices {
   private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
@@ -12,7 +12,7 @@ public final class Choices {
     this.state = seed;
   }
 
-  /** Those of one part of a run, which do not depend on how much the parts before it chose. */
+  /// Those of one part of a run, which do not depend on how much the parts before it chose.
   public static Choices of(long seed, long part) {
     return new Choices(mix(seed * GAMMA + mix(part + 1)));
   }
@@ -23,7 +23,7 @@ public final class Choices {
     return z ^ z >>> 31;
   }
 
-  /** From 0 to bound - 1. */
+  /// From 0 to bound - 1.
   public int below(int bound) {
     state += GAMMA;
     return (int) Math.unsignedMultiplyHigh(mix(state), bound);

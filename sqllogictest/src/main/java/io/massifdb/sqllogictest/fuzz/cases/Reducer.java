@@ -10,18 +10,16 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/**
- * Makes a tree small while it stays interesting: leaves out what is optional, shortens lists by
- * halves and then by single items, puts a descendant or a plain value in the place of a node.
- *
- * <p>Whether a smaller text still means anything is not its business: what is nonsense fails alike
- * on both servers and is not interesting.
- */
+/// Makes a tree small while it stays interesting: leaves out what is optional, shortens lists by
+/// halves and then by single items, puts a descendant or a plain value in the place of a node.
+///
+/// Whether a smaller text still means anything is not its business: what is nonsense fails alike on
+/// both servers and is not interesting.
 public final class Reducer {
   private final Predicate<Tree> interesting;
   private int attemptsLeft;
 
-  /** At most so many texts are tried. */
+  /// At most so many texts are tried.
   public Reducer(Predicate<Tree> interesting, int attempts) {
     this.interesting = interesting;
     this.attemptsLeft = attempts;

@@ -3,22 +3,22 @@ package io.massifdb.sqllogictest.fuzz.cases;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The text of a statement as a tree that knows what may be left out of it or put in its place. */
+/// The text of a statement as a tree that knows what may be left out of it or put in its place.
 public sealed interface Tree {
-  /** Text as it stands. */
+  /// Text as it stands.
   record Word(String text) implements Tree {}
 
-  /** What another node of its sort may stand for: an expression of a type, a query of a width. */
+  /// What another node of its sort may stand for: an expression of a type, a query of a width.
   record Node(String sort, List<Tree> parts) implements Tree {
     public Node {
       parts = List.copyOf(parts);
     }
   }
 
-  /** What may be left out. */
+  /// What may be left out.
   record Option(Tree content) implements Tree {}
 
-  /** What may be made shorter, down to {@code atLeast} items. */
+  /// What may be made shorter, down to `atLeast` items.
   record Listed(String separator, List<Tree> items, int atLeast) implements Tree {
     public Listed {
       items = List.copyOf(items);
@@ -33,7 +33,7 @@ public sealed interface Tree {
     return new Option(node("", parts));
   }
 
-  /** Texts and trees in a row. */
+  /// Texts and trees in a row.
   static Node node(String sort, Object... parts) {
     List<Tree> trees = new ArrayList<>();
     for (Object part : parts) {

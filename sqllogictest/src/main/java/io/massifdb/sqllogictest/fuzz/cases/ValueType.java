@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The types that columns and expressions are of, each with values at its edges. */
+/// The types that columns and expressions are of, each with values at its edges.
 public enum ValueType {
   BOOL("bool", "false", "true"),
   INT2("int2", "0", "1", "2", "-1", "7", "100", "32767", "-32768"),
@@ -77,7 +77,7 @@ public enum ValueType {
     return sql;
   }
 
-  /** Of the expressions of this type. */
+  /// Of the expressions of this type.
   public String sort() {
     return "value " + sql;
   }
@@ -95,17 +95,17 @@ public enum ValueType {
     throw new IllegalArgumentException("no type " + name);
   }
 
-  /** The plainest value, as an expression. */
+  /// The plainest value, as an expression.
   public String plain() {
     return literal(values.getFirst());
   }
 
-  /** Any value, as an expression; NULL now and then. */
+  /// Any value, as an expression; NULL now and then.
   public String anyLiteral(Choices choices) {
     return choices.percent(8) ? "NULL::" + sql : literal(choices.of(values));
   }
 
-  /** Any value, for a row of a table; NULL often. */
+  /// Any value, for a row of a table; NULL often.
   public String anyValue(Choices choices, boolean nullable) {
     if (nullable && choices.percent(18)) {
       return "NULL";
@@ -133,10 +133,8 @@ public enum ValueType {
     };
   }
 
-  /**
-   * Whether values that differ in text may be equal, so that which one is shown is nobody's
-   * promise.
-   */
+  /// Whether values that differ in text may be equal, so that which one is shown is nobody's
+  /// promise.
   public boolean hasEqualTwins() {
     return this == NUMERIC || this == FLOAT8 || this == INTERVAL || this == JSONB;
   }

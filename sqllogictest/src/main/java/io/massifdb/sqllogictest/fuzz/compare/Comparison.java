@@ -11,38 +11,32 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Whether an answer is the expected one.
- *
- * <ul>
- *   <li>Rows are equal as multisets, and in their order where the order is total.
- *   <li>Types of columns are equal. PostgreSQL tells the modifiers of what is left of an expression
- *       when its planner has simplified it; where only they differ that is counted, not judged.
- *   <li>Numbers of type float4 and float8 may differ by 1e-9 of their size: the order in which an
- *       aggregate adds and the last digit of a logarithm are nobody's promise.
- *   <li>Of values that are equal but differ in text (1.0 and 1.00, 1 mon and 30 days, 0 and -0)
- *       either may stand for a group.
- *   <li>Failures have the same SQLSTATE. Where an expression may fail for some values (class 22),
- *       whether it does depends on what is evaluated first, which PostgreSQL leaves open for
- *       conditions, for what is never asked for and for constants: such a case may fail on one side
- *       only, or on both with different states of class 22. Cases without such expressions, nine in
- *       ten, must agree, unless the answer has no rows: then nobody asked for the value.
- * </ul>
- */
+/// Whether an answer is the expected one.
+///
+/// - Rows are equal as multisets, and in their order where the order is total.
+/// - Types of columns are equal. PostgreSQL tells the modifiers of what is left of an expression
+///   when its planner has simplified it; where only they differ that is counted, not judged.
+/// - Numbers of type float4 and float8 may differ by 1e-9 of their size: the order in which an
+///   aggregate adds and the last digit of a logarithm are nobody's promise.
+/// - Of values that are equal but differ in text (1.0 and 1.00, 1 mon and 30 days, 0 and -0) either
+///   may stand for a group.
+/// - Failures have the same SQLSTATE. Where an expression may fail for some values (class 22),
+///   whether it does depends on what is evaluated first, which PostgreSQL leaves open for
+///   conditions, for what is never asked for and for constants: such a case may fail on one side
+///   only, or on both with different states of class 22. Cases without such expressions, nine in
+///   ten, must agree, unless the answer has no rows: then nobody asked for the value.
 public final class Comparison {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
   private static final double TOLERANCE = 1e-9;
 
-  /** How a pair of answers is judged. */
+  /// How a pair of answers is judged.
   public sealed interface Verdict {
     record Same() implements Verdict {}
 
-    /** Different, and allowed to be. */
+    /// Different, and allowed to be.
     record Allowed(String why) implements Verdict {}
 
-    /**
-     * @param kind what a smaller case must show too to be the same finding
-     */
+    /// @param kind what a smaller case must show too to be the same finding
     record Different(String kind) implements Verdict {}
   }
 
@@ -91,10 +85,8 @@ public final class Comparison {
         : new Verdict.Different("failure " + actual.state() + " " + shape(actual.message()));
   }
 
-  /**
-   * Also 54000, with which chr() refuses a number, and 0A000, with which array_remove() refuses
-   * arrays of several dimensions, and a cast to an integer what is none.
-   */
+  /// Also 54000, with which chr() refuses a number, and 0A000, with which array_remove() refuses
+  /// arrays of several dimensions, and a cast to an integer what is none.
   private static boolean dependsOnValues(Failure failure) {
     return failure.state().startsWith("22")
         || failure.state().equals("54000")
@@ -102,7 +94,7 @@ public final class Comparison {
         || failure.message().contains("cannot convert");
   }
 
-  /** The message without what differs from case to case. */
+  /// The message without what differs from case to case.
   private static String shape(String message) {
     String first = message.lines().findFirst().orElse("");
     return first
@@ -182,7 +174,7 @@ public final class Comparison {
     return copy;
   }
 
-  /** A float is marked with a tilde. */
+  /// A float is marked with a tilde.
   private static String normal(String value, String column, boolean twins) {
     if (value.equals("NULL")) {
       return value;
@@ -211,7 +203,7 @@ public final class Comparison {
     return stripped.signum() == 0 ? "0" : stripped.toPlainString();
   }
 
-  /** The last digits of a float must not decide which rows are compared. */
+  /// The last digits of a float must not decide which rows are compared.
   private static String rounded(String value) {
     return value.startsWith("~") ? "~" + Float.parseFloat(value.substring(1)) : value;
   }

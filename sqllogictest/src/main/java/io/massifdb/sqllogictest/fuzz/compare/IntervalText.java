@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The length of an interval, by which PostgreSQL compares them: a month has 30 days. */
+/// The length of an interval, by which PostgreSQL compares them: a month has 30 days.
 final class IntervalText {
   private static final Pattern PART = Pattern.compile("(-?\\+?\\d+) (year|mon|day)s?");
   private static final Pattern CLOCK =

@@ -5,14 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
-/**
- * Differences that {@code docs/sql/differences.md} explains. A rule tells them by what the two
- * servers said or, where that is not enough, by the text of the statement, and counts by its name.
- */
+/// Differences that `docs/sql/differences.md` explains. A rule tells them by what the two servers
+/// said or, where that is not enough, by the text of the statement, and counts by its name.
 public final class KnownDifferences {
-  /**
-   * @param isThis over the statement and the two answers
-   */
+  /// @param isThis over the statement and the two answers
   private record Rule(String name, BiPredicate<String, Answers> isThis) {}
 
   private record Answers(Outcome expected, Outcome actual) {

@@ -2,18 +2,16 @@ package io.massifdb.sqllogictest.fuzz.compare;
 
 import java.util.List;
 
-/** What a server said to a statement. */
+/// What a server said to a statement.
 public sealed interface Outcome {
-  /**
-   * @param columns the type of each, with its modifier
-   */
+  /// @param columns the type of each, with its modifier
   record Rows(List<String> columns, List<List<String>> rows) implements Outcome {}
 
   record Count(int rows) implements Outcome {}
 
   record Failure(String state, String message) implements Outcome {}
 
-  /** For people. */
+  /// For people.
   default String text() {
     return switch (this) {
       case Count count -> count.rows() + " rows changed";

@@ -12,11 +12,11 @@ import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** A connection to one of the two, opened again when it breaks. Confined to one thread. */
+/// A connection to one of the two, opened again when it breaks. Confined to one thread.
 public final class Server implements AutoCloseable {
   private static final String SCHEMA = "fuzz";
 
-  /** Of a result; the rest is not read. */
+  /// Of a result; the rest is not read.
   static final int ROWS_MAX = 20_000;
 
   private final String url;
@@ -35,7 +35,7 @@ public final class Server implements AutoCloseable {
     this.properties = properties;
   }
 
-  /** An empty schema of its own, which nothing else in the database notices. */
+  /// An empty schema of its own, which nothing else in the database notices.
   public void clear(String timeZone) throws SQLException {
     Statement open = open();
     open.execute("DROP SCHEMA IF EXISTS " + SCHEMA + " CASCADE");
@@ -43,12 +43,12 @@ public final class Server implements AutoCloseable {
     open.execute("SET TimeZone = '" + timeZone + "'");
   }
 
-  /** Never throws: a broken connection is a failure of class 08. */
+  /// Never throws: a broken connection is a failure of class 08.
   public Outcome run(String sql) {
     return run(sql, true);
   }
 
-  /** Leaves out the columns' types, for which the driver would send queries of its own. */
+  /// Leaves out the columns' types, for which the driver would send queries of its own.
   public Outcome runUntyped(String sql) {
     return run(sql, false);
   }

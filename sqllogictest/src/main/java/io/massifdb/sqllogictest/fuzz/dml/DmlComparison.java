@@ -13,12 +13,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Runs generated DML on PostgreSQL and MassifDB. After each statement it compares the outcome and
- * the rows of all tables, and runs CHECK TABLE on MassifDB.
- */
+/// Runs generated DML on PostgreSQL and MassifDB. After each statement it compares the outcome and
+/// the rows of all tables, and runs CHECK TABLE on MassifDB.
 public final class DmlComparison {
-  /** Which of these a statement with several faults reports depends on the order of rows. */
+  /// Which of these a statement with several faults reports depends on the order of rows.
   private static final Set<String> VIOLATIONS = Set.of("21000", "23502", "23503", "23505", "23514");
 
   private final Server expected;
@@ -28,7 +26,7 @@ public final class DmlComparison {
   private final Map<String, Integer> counts = new TreeMap<>();
   private boolean different;
 
-  /** What the two servers said; {@code what} names the comparison that failed. */
+  /// What the two servers said; `what` names the comparison that failed.
   private record Difference(String what, String expected, String actual) {}
 
   public DmlComparison(Server expected, Server actual, long seed, PrintStream out) {
@@ -42,12 +40,12 @@ public final class DmlComparison {
     return different;
   }
 
-  /** How many cases of each kind ended in which way. */
+  /// How many cases of each kind ended in which way.
   public Map<String, Integer> counts() {
     return counts;
   }
 
-  /** Returns how many cases ran: the first difference ends the batch. */
+  /// Returns how many cases ran: the first difference ends the batch.
   public int batch(int batch, int cases) throws SQLException {
     List<DmlTable> tables = DmlTable.schema(Choices.of(seed, batch * 1000L));
     create(expected, tables);
@@ -84,7 +82,7 @@ public final class DmlComparison {
     }
   }
 
-  /** A block checks unique keys at once; a statement on its own leaves that to its commit. */
+  /// A block checks unique keys at once; a statement on its own leaves that to its commit.
   private static List<String> inTransaction(String sql, Choices choices) {
     if (choices.percent(60)) {
       return List.of(sql);

@@ -3,11 +3,9 @@ package io.massifdb.sqllogictest.fuzz.dml;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * The rows of all tables for generated DML, as literals and in a fixed order.
- *
- * @param rows the name of the table, then its columns
- */
+/// The rows of all tables for generated DML, as literals and in a fixed order.
+///
+/// @param rows the name of the table, then its columns
 record DmlContents(List<List<String>> rows) {
   static String query(List<DmlTable> tables) {
     return tables.stream()
@@ -15,7 +13,7 @@ record DmlContents(List<List<String>> rows) {
         .collect(Collectors.joining(" UNION ALL ", "", " ORDER BY 1, 2"));
   }
 
-  /** The values of {@link DmlTable#COLUMNS} in each row. */
+  /// The values of [DmlTable#COLUMNS] in each row.
   List<List<String>> of(DmlTable table) {
     return rows.stream()
         .filter(row -> row.getFirst().equals("'" + table.name() + "'"))
@@ -23,7 +21,7 @@ record DmlContents(List<List<String>> rows) {
         .toList();
   }
 
-  /** The values of a column that are not NULL. */
+  /// The values of a column that are not NULL.
   List<String> values(DmlTable table, String column) {
     return of(table).stream()
         .map(row -> row.get(DmlTable.COLUMNS.indexOf(column)))
@@ -32,7 +30,7 @@ record DmlContents(List<List<String>> rows) {
         .toList();
   }
 
-  /** A script that makes the table and its rows. */
+  /// A script that makes the table and its rows.
   String script(DmlTable table) {
     String definition = String.join(";\n", table.definition()) + ";\n";
     if (of(table).isEmpty()) {

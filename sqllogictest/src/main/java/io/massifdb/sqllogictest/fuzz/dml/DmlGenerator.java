@@ -10,15 +10,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * Generates one statement that changes rows. Its result does not depend on the order in which a
- * server scans rows.
- *
- * <p>PostgreSQL checks unique keys row by row, so no row may take a key that another row of the
- * same part frees. An UPDATE therefore sets a key to a constant, which its holder keeps, or to
- * fresh values. An upsert or MERGE of several rows either frees no keys or takes only fresh ones.
- * No part sets a reference to its own table while it removes a referenced key.
- */
+/// Generates one statement that changes rows. Its result does not depend on the order in which a
+/// server scans rows.
+///
+/// PostgreSQL checks unique keys row by row, so no row may take a key that another row of the same
+/// part frees. An UPDATE therefore sets a key to a constant, which its holder keeps, or to fresh
+/// values. An upsert or MERGE of several rows either frees no keys or takes only fresh ones. No
+/// part sets a reference to its own table while it removes a referenced key.
 final class DmlGenerator {
   private static final int ROWS_MIN = 6;
   private static final int ROWS_MAX = 30;
@@ -28,21 +26,21 @@ final class DmlGenerator {
   private final DmlContents contents;
   private final DmlValues values;
 
-  /** The table, and the id of the row in it, on which the parts of the statement meet. */
+  /// The table, and the id of the row in it, on which the parts of the statement meet.
   private final DmlTable main;
 
   private final String focus;
 
-  /** A statement and the name of its kind. */
+  /// A statement and the name of its kind.
   record Generated(String kind, String sql) {}
 
-  /** What the source rows of an upsert or MERGE and its actions may do with unique keys. */
+  /// What the source rows of an upsert or MERGE and its actions may do with unique keys.
   private enum Keys {
-    /** One source row, so anything. */
+    /// One source row, so anything.
     ANY,
-    /** The actions free no key. */
+    /// The actions free no key.
     KEPT,
-    /** The actions free keys, and all new ones are fresh. */
+    /// The actions free keys, and all new ones are fresh.
     FRESH
   }
 
@@ -80,10 +78,8 @@ final class DmlGenerator {
 
   // ---- data-modifying CTEs
 
-  /**
-   * A body that reads a CTE does so before its first row, or writes nothing. Otherwise PostgreSQL
-   * would interleave the two row by row.
-   */
+  /// A body that reads a CTE does so before its first row, or writes nothing. Otherwise PostgreSQL
+  /// would interleave the two row by row.
   private String withCtes() {
     int shape = choices.below(4);
     int count = shape == 0 ? choices.between(2, 3) : shape == 1 ? 1 : choices.between(1, 2);
@@ -108,7 +104,7 @@ final class DmlGenerator {
     return choices.percent(70) ? main : choices.of(tables);
   }
 
-  /** A plain INSERT that nobody reads runs last in MassifDB, so it takes fresh keys only. */
+  /// A plain INSERT that nobody reads runs last in MassifDB, so it takes fresh keys only.
   private String part(boolean read) {
     DmlTable table = near();
     return switch (choices.below(8)) {
@@ -160,7 +156,7 @@ final class DmlGenerator {
     return "DELETE FROM " + table.name() + " AS t" + where(table, " USING ") + gate;
   }
 
-  /** A join may find a row several times, but no assignment reads the other table. */
+  /// A join may find a row several times, but no assignment reads the other table.
   private String where(DmlTable table, String from) {
     DmlTable other = choices.of(tables);
     return switch (choices.below(10)) {
@@ -177,9 +173,7 @@ final class DmlGenerator {
     return values.condition(table, alias, table.equals(main) ? focus : values.present(table, "id"));
   }
 
-  /**
-   * @param source the alias of the source row; empty if there is none
-   */
+  /// @param source the alias of the source row; empty if there is none
   private String assignments(DmlTable table, Keys keys, String source) {
     List<String> columns =
         values.some(

@@ -5,16 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A table for generated DML. All have the same columns; their indexes and constraints vary. Each
- * unique index has one of {@link #KEYS} to itself, and the foreign keys form a chain, since the
- * result of a diamond would depend on the order of PostgreSQL's triggers.
- *
- * @param arbiters the unique indexes
- * @param parent the table that {@code ref} references
- * @param parentColumn the column that {@code ref} references
- * @param selfReference whether {@code up} references {@code id}
- */
+/// A table for generated DML. All have the same columns; their indexes and constraints vary. Each
+/// unique index has one of [#KEYS] to itself, and the foreign keys form a chain, since the result
+/// of a diamond would depend on the order of PostgreSQL's triggers.
+///
+/// @param arbiters the unique indexes
+/// @param parent the table that `ref` references
+/// @param parentColumn the column that `ref` references
+/// @param selfReference whether `up` references `id`
 record DmlTable(
     String name,
     List<String> definition,
@@ -22,12 +20,12 @@ record DmlTable(
     @Nullable DmlTable parent,
     String parentColumn,
     boolean selfReference) {
-  /** The columns that statements write, in the order of the table. */
+  /// The columns that statements write, in the order of the table.
   static final List<String> COLUMNS = List.of("id", "u", "s", "k", "flag", "v", "ref", "up");
 
   static final List<String> KEYS = List.of("id", "u", "s", "k");
 
-  /** A unique index: its key column, and how ON CONFLICT names it. */
+  /// A unique index: its key column, and how ON CONFLICT names it.
   record Arbiter(String column, String target) {}
 
   static List<DmlTable> schema(Choices choices) {

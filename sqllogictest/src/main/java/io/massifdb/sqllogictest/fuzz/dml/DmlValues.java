@@ -5,10 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Values and conditions for generated DML. Most are taken from the tables' rows, so that statements
- * hit rows and collide. A fresh key comes from a block of 100 numbers that no row has ever used.
- */
+/// Values and conditions for generated DML. Most are taken from the tables' rows, so that
+/// statements hit rows and collide. A fresh key comes from a block of 100 numbers that no row has
+/// ever used.
 final class DmlValues {
   private static final int BLOCK = 100;
   private static final int BLOCKS_PER_CASE = 100;
@@ -17,9 +16,7 @@ final class DmlValues {
   private final DmlContents contents;
   private int lastBlock;
 
-  /**
-   * @param number of the case in its batch
-   */
+  /// @param number of the case in its batch
   DmlValues(Choices choices, DmlContents contents, int number) {
     this.choices = choices;
     this.contents = contents;
@@ -31,7 +28,7 @@ final class DmlValues {
     return column.equals("s") ? "'k" + number + "'" : Integer.toString(number);
   }
 
-  /** Computes fresh keys from old ones. Rows may collide with each other, but not with old keys. */
+  /// Computes fresh keys from old ones. Rows may collide with each other, but not with old keys.
   String shifted(String column, String alias) {
     int start = ++lastBlock * BLOCK;
     String old = alias + "." + column;
@@ -40,13 +37,13 @@ final class DmlValues {
         : "coalesce(%s, 0) %% %d + %d".formatted(old, BLOCK, start);
   }
 
-  /** A value that a row has, if there is one. */
+  /// A value that a row has, if there is one.
   String present(DmlTable table, String column) {
     List<String> values = contents.values(table, column);
     return values.isEmpty() ? small(column) : choices.of(values);
   }
 
-  /** A constant for a column. It violates a constraint now and then. */
+  /// A constant for a column. It violates a constraint now and then.
   String constant(DmlTable table, String column) {
     DmlTable parent = table.parent();
     return switch (column) {
@@ -58,7 +55,7 @@ final class DmlValues {
     };
   }
 
-  /** A constant that violates nothing. */
+  /// A constant that violates nothing.
   String valid(DmlTable table, String column) {
     DmlTable parent = table.parent();
     return switch (column) {
@@ -95,7 +92,7 @@ final class DmlValues {
     return column.equals("s") ? "'" + choices.any("k", "K") + number + "'" : "" + number;
   }
 
-  /** A condition that few rows meet. It prefers the row with the id {@code focus}. */
+  /// A condition that few rows meet. It prefers the row with the id `focus`.
   String condition(DmlTable table, String alias, String focus) {
     String at = alias + ".";
     return switch (choices.below(12)) {
@@ -111,7 +108,7 @@ final class DmlValues {
     };
   }
 
-  /** One to {@code most} of the columns. */
+  /// One to `most` of the columns.
   List<String> some(List<String> columns, int most) {
     List<String> left = new ArrayList<>(columns);
     List<String> chosen = new ArrayList<>();

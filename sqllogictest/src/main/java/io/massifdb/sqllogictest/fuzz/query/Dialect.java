@@ -1,10 +1,8 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
-/**
- * What statements are made of.
- *
- * @param missing whether they use what MassifDB has not yet
- */
+/// What statements are made of.
+///
+/// @param missing whether they use what MassifDB has not yet
 public record Dialect(Grammar operators, Grammar aggregates, boolean missing) {
   public static Dialect read(boolean missing) {
     return new Dialect(

@@ -10,14 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Expressions of a wanted type over a scope, well-typed by construction. */
+/// Expressions of a wanted type over a scope, well-typed by construction.
 final class ExpressionGenerator {
-  /** Where sub-queries come from. */
+  /// Where sub-queries come from.
   interface Queries {
-    /** A query of one column of the type that gives one row at most; null when there are enough. */
+    /// A query of one column of the type that gives one row at most; null when there are enough.
     @Nullable Tree scalar(ValueType type, Scope scope);
 
-    /** A query of columns of these types; null when there are enough. */
+    /// A query of columns of these types; null when there are enough.
     @Nullable Tree rows(List<ValueType> types, Scope scope);
   }
 

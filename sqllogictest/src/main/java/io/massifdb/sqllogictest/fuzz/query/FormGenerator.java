@@ -15,10 +15,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * One case of a {@link Form}, around parts from {@link QueryGenerator}. What it creates or changes
- * is rolled back. Made for one case and then thrown away.
- */
+/// One case of a [Form], around parts from [QueryGenerator]. What it creates or changes is rolled
+/// back. Made for one case and then thrown away.
 public final class FormGenerator {
   private static final String NEXT = "nextval('s')";
 
@@ -26,7 +24,7 @@ public final class FormGenerator {
   private final List<TableModel> tables;
   private final QueryGenerator queries;
 
-  /** The table that the case is about, as {@code t}. */
+  /// The table that the case is about, as `t`.
   private final TableModel table;
 
   private final Scope row;
@@ -87,7 +85,7 @@ public final class FormGenerator {
     return queries.expressions().value(queries.types(1).getFirst(), row, 2);
   }
 
-  /** A total order of the table's rows. */
+  /// A total order of the table's rows.
   private String byKey() {
     return table.columns().subList(0, table.keys()).stream()
         .map(it -> "t." + it.name() + choices.any("", " DESC"))
@@ -109,7 +107,7 @@ public final class FormGenerator {
     };
   }
 
-  /** Of few rows, in a certain order. */
+  /// Of few rows, in a certain order.
   private Tree call(Scope scope) {
     return switch (choices.below(4)) {
       case 0 -> sql("generate_series(1, ", scalar(ValueType.INT4, scope), " % 4)");
@@ -158,7 +156,7 @@ public final class FormGenerator {
 
   // ---- volatile calls
 
-  /** Neither its rows nor the number of its calls depend on the plan that PostgreSQL chooses. */
+  /// Neither its rows nor the number of its calls depend on the plan that PostgreSQL chooses.
   private Tree volatileQuery() {
     String limit = choices.any("", " LIMIT 2", " LIMIT 2 OFFSET 1", " OFFSET 2");
     Tree numbered = sql("(SELECT t.id, " + NEXT + " AS n", fromWhere(), ")");
@@ -179,7 +177,7 @@ public final class FormGenerator {
     };
   }
 
-  /** One call for each row, or one for the statement. */
+  /// One call for each row, or one for the statement.
   private String drawn() {
     return choices.any(NEXT, "(SELECT " + NEXT + ")", "(SELECT " + NEXT + " + t.id % 2)");
   }
@@ -228,7 +226,7 @@ public final class FormGenerator {
     };
   }
 
-  /** It may fail, for a view that depends on it or for what the one before did. */
+  /// It may fail, for a view that depends on it or for what the one before did.
   private String ddl(TableModel target, int number) {
     String alter = "ALTER TABLE " + target.name();
     Field any = choices.of(target.columns());

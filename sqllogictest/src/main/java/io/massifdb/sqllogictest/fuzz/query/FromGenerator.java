@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** FROM clauses: tables, queries, functions, VALUES and all kinds of joins of them. */
+/// FROM clauses: tables, queries, functions, VALUES and all kinds of joins of them.
 final class FromGenerator {
   private final Choices choices;
 
-  /** Where no comma may stand. */
+  /// Where no comma may stand.
   private boolean inParentheses;
 
   private final List<TableModel> tables;
@@ -25,9 +25,7 @@ final class FromGenerator {
     this.queries = queries;
   }
 
-  /**
-   * @param keys columns that tell rows apart; null when there are none
-   */
+  /// @param keys columns that tell rows apart; null when there are none
   record From(Tree tree, List<Column> columns, @Nullable List<String> keys) {}
 
   From from(List<Column> outer, int depth) {
@@ -39,9 +37,7 @@ final class FromGenerator {
     return from;
   }
 
-  /**
-   * @param last whether nothing is joined to the outcome, so that names without a table are clear
-   */
+  /// @param last whether nothing is joined to the outcome, so that names without a table are clear
   private From join(From left, List<Column> outer, int depth, boolean last) {
     if (depth > 0 && queries.hasBudget() && choices.percent(15)) {
       return lateral(left, outer, depth);
@@ -67,7 +63,7 @@ final class FromGenerator {
     return joined(Tree.node("from", left.tree(), kind, right.tree(), condition), left, right);
   }
 
-  /** What {@code USING} may merge: names that each side has once, with one type. */
+  /// What `USING` may merge: names that each side has once, with one type.
   private static List<Column> commonColumns(From left, From right) {
     return left.columns().stream()
         .filter(column -> column.type() != ValueType.JSONB)

@@ -18,14 +18,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code operators.txt} or {@code aggregates.txt}, whose head tells their form. */
+/// The lines of `operators.txt` or `aggregates.txt`, whose head tells their form.
 final class Grammar {
   private static final Pattern HOLE = Pattern.compile("\\{(#?)([a-z0-9\\[\\]<>]+)}");
 
-  /** Where the type goes that a group stands for. */
+  /// Where the type goes that a group stands for.
   private static final String CHOSEN = "<type>";
 
-  /** Text, an expression of a type, a plain value of a type, or the first expression again. */
+  /// Text, an expression of a type, a plain value of a type, or the first expression again.
   sealed interface Part {
     record Text(String text) implements Part {}
 
@@ -34,7 +34,7 @@ final class Grammar {
     record Again() implements Part {}
   }
 
-  /** A line with its group replaced by a type. */
+  /// A line with its group replaced by a type.
   record Rule(List<Part> parts) {}
 
   private record Line(String text, @Nullable List<ValueType> group, boolean mayFail) {}
@@ -48,9 +48,7 @@ final class Grammar {
     this.withMissing = withMissing;
   }
 
-  /**
-   * @param withMissing whether the lines of what MassifDB has not yet count
-   */
+  /// @param withMissing whether the lines of what MassifDB has not yet count
   static Grammar read(String name, boolean withMissing) {
     Grammar grammar = new Grammar(withMissing);
     try (InputStream in = Objects.requireNonNull(Grammar.class.getResourceAsStream(name), name);
@@ -107,7 +105,7 @@ final class Grammar {
     return lines.containsKey(type);
   }
 
-  /** Any rule for a type; one that may fail only when that is wanted. */
+  /// Any rule for a type; one that may fail only when that is wanted.
   Rule any(ValueType type, Choices choices, boolean mayFail) {
     List<Line> all = Objects.requireNonNull(lines.get(type));
     Line line = choices.of(all);
@@ -140,7 +138,7 @@ final class Grammar {
     return parts;
   }
 
-  /** Braces also stand in values: {@code '{a}'}. */
+  /// Braces also stand in values: `'{a}'`.
   private static boolean isType(String name) {
     for (ValueType type : ValueType.values()) {
       if (type.sql().equals(name)) {

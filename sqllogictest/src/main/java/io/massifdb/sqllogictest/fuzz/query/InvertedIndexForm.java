@@ -11,10 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A table with an inverted index is filled, changed and searched. Values come from small sets, so
- * that they often meet, touch and contain each other.
- */
+/// A table with an inverted index is filled, changed and searched. Values come from small sets, so
+/// that they often meet, touch and contain each other.
 final class InvertedIndexForm {
   private static final String RANGES = "&& @> <@ = -|- << >> &< &>";
   private static final String SHAPES = "&& @> <@ ~= << >> &< &> <<| |>> &<| |&>";
@@ -22,10 +20,8 @@ final class InvertedIndexForm {
   private final Choices choices;
   private final Subject subject;
 
-  /**
-   * @param index what follows USING
-   * @param operators between two values of the type
-   */
+  /// @param index what follows USING
+  /// @param operators between two values of the type
   private record Subject(String type, String index, String operators, Supplier<String> values) {}
 
   InvertedIndexForm(Choices choices) {

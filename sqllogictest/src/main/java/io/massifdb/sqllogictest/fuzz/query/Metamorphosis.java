@@ -3,12 +3,10 @@ package io.massifdb.sqllogictest.fuzz.query;
 import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import java.util.List;
 
-/**
- * Ways to ask the same question twice: whatever a query means, both answers are equal. What is
- * asked is made of results, a FROM clause and a condition ({@link QueryGenerator#parts}).
- */
+/// Ways to ask the same question twice: whatever a query means, both answers are equal. What is
+/// asked is made of results, a FROM clause and a condition ([QueryGenerator#parts]).
 public enum Metamorphosis {
-  /** A condition is true, false or unknown of each row, so the three parts are the whole. */
+  /// A condition is true, false or unknown of each row, so the three parts are the whole.
   PARTITIONS {
     @Override
     Question ask(String results, String from, String condition) {
@@ -24,7 +22,7 @@ public enum Metamorphosis {
     }
   },
 
-  /** A condition that filters may choose indexes and joins; one that is a result may not. */
+  /// A condition that filters may choose indexes and joins; one that is a result may not.
   CONDITION_AS_RESULT {
     @Override
     Question ask(String results, String from, String condition) {
@@ -34,7 +32,7 @@ public enum Metamorphosis {
     }
   },
 
-  /** A result is the same whether it stands alone or beside others, and whoever reads it. */
+  /// A result is the same whether it stands alone or beside others, and whoever reads it.
   SUB_QUERY {
     @Override
     Question ask(String results, String from, String condition) {
@@ -47,9 +45,7 @@ public enum Metamorphosis {
 
   abstract Question ask(String results, String from, String condition);
 
-  /**
-   * @param parts the tree of {@link QueryGenerator#parts}, maybe made smaller
-   */
+  /// @param parts the tree of [QueryGenerator#parts], maybe made smaller
   Question ask(Tree parts) {
     List<Tree> three = ((Tree.Node) parts).parts();
     return ask(three.get(0).text(), three.get(1).text(), three.get(2).text());

@@ -11,7 +11,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** The two servers, in the same state before and after each case that is a query or undone. */
+/// The two servers, in the same state before and after each case that is a query or undone.
 public final class Pair implements AutoCloseable {
   private final Server expected;
   private final Server actual;
@@ -23,21 +23,21 @@ public final class Pair implements AutoCloseable {
     this.timeZone = timeZone;
   }
 
-  /** A statement of a case with its two answers. */
+  /// A statement of a case with its two answers.
   public record Finding(String sql, Outcome expected, Outcome actual, Verdict verdict) {
     public String kind() {
       return verdict instanceof Verdict.Different different ? different.kind() : "";
     }
   }
 
-  /** Empties both and runs the script in both; the first statement that they answer otherwise. */
+  /// Empties both and runs the script in both; the first statement that they answer otherwise.
   public Optional<Finding> create(Tree.Listed script) throws SQLException {
     expected.clear(timeZone);
     actual.clear(timeZone);
     return run(new Case(script, false, false, false, false));
   }
 
-  /** The first statement that is not answered alike, allowed differences included. */
+  /// The first statement that is not answered alike, allowed differences included.
   public Optional<Finding> run(Case tested) {
     if (tested.undone()) {
       both("BEGIN");
@@ -68,7 +68,7 @@ public final class Pair implements AutoCloseable {
     }
   }
 
-  /** What is made small may lose its order. */
+  /// What is made small may lose its order.
   private static boolean isOrdered(String sql) {
     return sql.lastIndexOf(" ORDER BY 1") > sql.lastIndexOf(')');
   }

@@ -12,10 +12,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/**
- * A table's rows are copied into partitions by generated keys and bounds, changed there, and read
- * under conditions that prune. Each row tells in which partition it lies.
- */
+/// A table's rows are copied into partitions by generated keys and bounds, changed there, and read
+/// under conditions that prune. Each row tells in which partition it lies.
 final class PartitionForm {
   private static final Set<ValueType> KEY_TYPES =
       EnumSet.complementOf(
@@ -58,7 +56,7 @@ final class PartitionForm {
     return statements;
   }
 
-  /** A partitioned table whose partitions take every row. */
+  /// A partitioned table whose partitions take every row.
   private void create(String name, String definition, int levels) {
     Field key =
         choices.of(table.columns().stream().filter(it -> KEY_TYPES.contains(it.type())).toList());

@@ -8,9 +8,7 @@ import io.massifdb.sqllogictest.fuzz.query.Scope.Column;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * A table gets policies with generated conditions; then a role without BYPASSRLS reads and writes.
- */
+/// A table gets policies with generated conditions; then a role without BYPASSRLS reads and writes.
 final class PolicyForm {
   private final Choices choices;
   private final QueryGenerator queries;

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One query, with everything that SELECT has. Made for one query and then thrown away. */
+/// One query, with everything that SELECT has. Made for one query and then thrown away.
 public final class QueryGenerator implements ExpressionGenerator.Queries {
   private static final int QUERIES_MAX = 5;
 
@@ -35,7 +35,7 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
     this.sources = new FromGenerator(choices, tables, this);
   }
 
-  /** A whole statement. */
+  /// A whole statement.
   public Case top() {
     List<Tree> with = new ArrayList<>();
     boolean recursive = choices.percent(4);
@@ -56,7 +56,7 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
     return Case.query(Tree.node("query", head, body, tail), ordered, twins, mayFail);
   }
 
-  /** What {@link Metamorphosis} makes its questions of: results, FROM and a condition. */
+  /// What [Metamorphosis] makes its questions of: results, FROM and a condition.
   public Case parts() {
     From from = sources.from(List.of(), 2);
     Scope scope = Scope.of(from.columns(), List.of());
@@ -80,7 +80,7 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
     return commonTables;
   }
 
-  /** Whether what was generated so far may show either of two equal values. */
+  /// Whether what was generated so far may show either of two equal values.
   boolean twins() {
     return twins;
   }
@@ -150,7 +150,7 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
     return query(types, scope.seenFromInside(), 1, false);
   }
 
-  /** A query with a fixed number of columns. */
+  /// A query with a fixed number of columns.
   Tree query(List<ValueType> types, List<Column> outer, int levels, boolean limited) {
     budget--;
     depth++;
@@ -309,7 +309,7 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
         having);
   }
 
-  /** Good enough: without a key a query without an aggregate would be no grouped one. */
+  /// Good enough: without a key a query without an aggregate would be no grouped one.
   private static boolean isAggregate(Tree item) {
     return item.text().startsWith("count(*)");
   }

@@ -10,10 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/**
- * A function gets a generated body in one of the ways that are inlined or called; then a query
- * calls it.
- */
+/// A function gets a generated body in one of the ways that are inlined or called; then a query
+/// calls it.
 final class RoutineForm {
   private final Choices choices;
   private final QueryGenerator queries;
@@ -22,9 +20,7 @@ final class RoutineForm {
   private final List<ValueType> inputs;
   private final ValueType result;
 
-  /**
-   * @param row of the table, as {@code t}
-   */
+  /// @param row of the table, as `t`
   RoutineForm(Choices choices, QueryGenerator queries, TableModel table, Scope row) {
     this.choices = choices;
     this.queries = queries;
@@ -65,7 +61,7 @@ final class RoutineForm {
     };
   }
 
-  /** A variable goes through a loop, a branch and a block with a handler. */
+  /// A variable goes through a loop, a branch and a block with a handler.
   private Tree program(List<Column> parameters, Tree initial) {
     List<Column> variables = new ArrayList<>(parameters);
     variables.add(new Column("v", result, true));

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A schema of a few tables with their rows and indexes of all kinds. */
+/// A schema of a few tables with their rows and indexes of all kinds.
 public final class SchemaGenerator {
   private static final int ROWS_MAX = 14;
 
@@ -31,7 +31,7 @@ public final class SchemaGenerator {
     return List.copyOf(tables);
   }
 
-  /** CREATE TABLE, CREATE INDEX and INSERT, in an order that works. */
+  /// CREATE TABLE, CREATE INDEX and INSERT, in an order that works.
   public Tree.Listed script() {
     List<Tree> statements = new ArrayList<>(creations);
     boolean early = choices.percent(50);

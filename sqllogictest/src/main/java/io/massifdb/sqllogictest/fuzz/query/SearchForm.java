@@ -11,18 +11,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * A table of documents, names, key-value sets or paths is filled, indexed, changed and searched.
- * All are made of a few words, so that conditions often hold.
- */
+/// A table of documents, names, key-value sets or paths is filled, indexed, changed and searched.
+/// All are made of a few words, so that conditions often hold.
 final class SearchForm {
   private final Choices choices;
 
-  /**
-   * @param extension empty if it needs none
-   * @param indexClass empty for the type's default
-   * @param results expressions over the column {@code v}, as the conditions are
-   */
+  /// @param extension empty if it needs none
+  /// @param indexClass empty for the type's default
+  /// @param results expressions over the column `v`, as the conditions are
   private record Subject(
       String extension,
       String type,

@@ -15,14 +15,12 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Asks MassifDB the same in two ways: the {@link Metamorphosis} of a case, and a generated query
- * under settings that choose other plans, which must not change its answer.
- */
+/// Asks MassifDB the same in two ways: the [Metamorphosis] of a case, and a generated query under
+/// settings that choose other plans, which must not change its answer.
 public final class SelfComparison implements AutoCloseable {
   private static final int ATTEMPTS = 300;
 
-  /** Each takes a kind of plan away; together they leave little but nested loops over tables. */
+  /// Each takes a kind of plan away; together they leave little but nested loops over tables.
   private static final List<List<String>> PLANS =
       List.of(
           List.of("enable_hashjoin"),
@@ -48,7 +46,7 @@ public final class SelfComparison implements AutoCloseable {
     this.server = server;
   }
 
-  /** Two answers that differ, with the statements that gave them. */
+  /// Two answers that differ, with the statements that gave them.
   public record Finding(String name, String script, Outcome first, Outcome second, String kind) {}
 
   public void create(Tree.Listed schema, String timeZone) throws SQLException {
@@ -57,7 +55,7 @@ public final class SelfComparison implements AutoCloseable {
     server.run("ANALYZE");
   }
 
-  /** From now on queries run in flows wherever they can. */
+  /// From now on queries run in flows wherever they can.
   public void spread(List<TableModel> tables) {
     tables.forEach(
         table -> server.run("ALTER TABLE " + table.name() + " SPLIT AT VALUES (3), (7)"));
@@ -68,7 +66,7 @@ public final class SelfComparison implements AutoCloseable {
     return smallest(parts.statements().items().getFirst(), tree -> compare(way, parts, tree));
   }
 
-  /** What a comparison finds, with the smallest tree for which it finds the same. */
+  /// What a comparison finds, with the smallest tree for which it finds the same.
   private static Optional<Finding> smallest(
       Tree tree, Function<Tree, Optional<Finding>> comparison) {
     return comparison
@@ -94,10 +92,8 @@ public final class SelfComparison implements AutoCloseable {
         parts);
   }
 
-  /**
-   * A query gives the same rows through a view, which is planned on its own and within another
-   * query.
-   */
+  /// A query gives the same rows through a view, which is planned on its own and within another
+  /// query.
   public Optional<Finding> throughView(Case query) {
     return smallest(query.statements(), tree -> throughView(query, tree.text()));
   }
@@ -112,7 +108,7 @@ public final class SelfComparison implements AutoCloseable {
     return finding("through a view", text, server.run(text), second, query);
   }
 
-  /** The query under one of the sets of settings. */
+  /// The query under one of the sets of settings.
   public Optional<Finding> plans(int choice, Case query) {
     List<String> without = PLANS.get(choice % PLANS.size());
     return smallest(query.statements(), tree -> compare(without, query, tree));

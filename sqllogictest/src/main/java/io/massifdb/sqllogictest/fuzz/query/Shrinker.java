@@ -7,7 +7,7 @@ import io.massifdb.sqllogictest.fuzz.compare.Comparison.Verdict;
 import java.sql.SQLException;
 import java.util.List;
 
-/** Makes a finding small: first the statements of the case, then the schema below it. */
+/// Makes a finding small: first the statements of the case, then the schema below it.
 public final class Shrinker {
   private static final int CASE_ATTEMPTS = 1500;
   private static final int SCHEMA_ATTEMPTS = 120;
@@ -18,7 +18,7 @@ public final class Shrinker {
     this.pair = pair;
   }
 
-  /** A script that shows the finding. */
+  /// A script that shows the finding.
   public record Small(Tree.Listed schema, Case tested) {
     public String text() {
       StringBuilder out = new StringBuilder();
@@ -34,7 +34,7 @@ public final class Shrinker {
     }
   }
 
-  /** The pair holds the schema and is left with some other. */
+  /// The pair holds the schema and is left with some other.
   public Small shrink(Tree.Listed schema, Case tested, String kind) {
     boolean keepsState = tested.undone() || !tested.changes();
     Reducer statements =

@@ -3,14 +3,10 @@ package io.massifdb.sqllogictest.fuzz.query;
 import io.massifdb.sqllogictest.fuzz.cases.ValueType;
 import java.util.List;
 
-/**
- * A table of a generated schema.
- *
- * @param keys how many of the first columns are the primary key
- */
+/// A table of a generated schema.
+///
+/// @param keys how many of the first columns are the primary key
 record TableModel(String name, List<Field> columns, int keys) {
-  /**
-   * @param free whether a change may set it to anything: in no key and no unique index
-   */
+  /// @param free whether a change may set it to anything: in no key and no unique index
   record Field(String name, ValueType type, String declared, boolean nullable, boolean free) {}
 }

@@ -5,10 +5,8 @@ import io.massifdb.sqllogictest.fuzz.cases.Tree;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Cases of {@link Form#TRIGGERS}: a few changes of a table with random triggers and a deferrable
- * key, then its rows and what the triggers saw. No trigger depends on the order of the rows.
- */
+/// Cases of [Form#TRIGGERS]: a few changes of a table with random triggers and a deferrable key,
+/// then its rows and what the triggers saw. No trigger depends on the order of the rows.
 record TriggerForm(Choices choices) {
   private static final String FUNCTION =
       """

@@ -10,15 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/**
- * A table of ranges, bit strings, money, boxes or collated strings, with or without an index, which
- * is filtered, joined, grouped and sorted.
- */
+/// A table of ranges, bit strings, money, boxes or collated strings, with or without an index,
+/// which is filtered, joined, grouped and sorted.
 final class TypeForm {
-  /**
-   * @param tests operators that give a boolean
-   * @param operations operators that give a value of the type
-   */
+  /// @param tests operators that give a boolean
+  /// @param operations operators that give a value of the type
   private record Sample(
       String type, Supplier<String> value, List<String> tests, List<String> operations) {}
 

@@ -8,10 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Calls of window functions whose answer is determined: what depends on the order of peers is asked
- * for only where the keys of all rows end the order.
- */
+/// Calls of window functions whose answer is determined: what depends on the order of peers is
+/// asked for only where the keys of all rows end the order.
 final class WindowGenerator {
   private final Choices choices;
   private final ExpressionGenerator expressions;
@@ -21,9 +19,7 @@ final class WindowGenerator {
     this.expressions = expressions;
   }
 
-  /**
-   * @param keys columns that tell rows apart; null when there are none
-   */
+  /// @param keys columns that tell rows apart; null when there are none
   Tree call(ValueType type, Scope scope, @Nullable List<String> keys) {
     boolean total = keys != null && choices.percent(60);
     Tree function = total ? totalFunction(type, scope) : peerFunction(type, scope);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** The states in which a DDL statement leaves the indexes that it creates and drops. */
+/// The states in which a DDL statement leaves the indexes that it creates and drops.
 public final class IndexStates {
   /// The name prefix of dropped indexes that are still maintained.
   private static final String RETIRED = "........dropped.";
@@ -23,7 +23,7 @@ public final class IndexStates {
 
   private IndexStates() {}
 
-  /** Turns the change of a REINDEX into one that adds a copy beside each index. */
+  /// Turns the change of a REINDEX into one that adds a copy beside each index.
   public static SchemaChange rebuiltBeside(
       CatalogSnapshot before, SchemaChange change, LongSupplier newOid) {
     CatalogSnapshot catalog = change.catalog();
@@ -43,7 +43,7 @@ public final class IndexStates {
             it -> it instanceof SchemaChange.NewIndex || it instanceof SchemaChange.Notice));
   }
 
-  /** The id of the index that this copy will replace. */
+  /// The id of the index that this copy will replace.
   static OptionalInt replacedBy(IndexDescriptor index) {
     return index.name().matches(Pattern.quote(REBUILT) + "\\d{1,9}")
         ? OptionalInt.of(Integer.parseInt(index.name().substring(REBUILT.length())))
@@ -101,7 +101,8 @@ public final class IndexStates {
       TableDescriptor table = changed;
       TableDescriptor old = before.table(table.id()).orElse(null);
       if (old == null
-          || !(concurrent || table.isShapedAs(old)) // the table is locked, so nobody reads the index
+          || !(concurrent
+              || table.isShapedAs(old)) // the table is locked, so nobody reads the index
           || committed.table(old.id()).isEmpty()) {
         continue;
       }

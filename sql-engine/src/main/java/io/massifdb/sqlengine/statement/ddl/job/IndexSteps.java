@@ -98,7 +98,7 @@ public final class IndexSteps {
     this.cancelled = cancelled;
   }
 
-  /** Only a session can run such a job, since the expressions may call routines. */
+  /// Only a session can run such a job, since the expressions may call routines.
   public static boolean evaluatesExpressions(Job job, CatalogSnapshot catalog) {
     return job.kind() == JobKind.CREATE_INDEX
         && catalog
@@ -232,11 +232,9 @@ public final class IndexSteps {
     private static final long serialVersionUID = 1;
   }
 
-  /**
-   * Fills the index while writers go on and maintain it themselves: a large table by ingestion from
-   * one snapshot, a small one in a transaction per chunk. A job that is resumed or taken over
-   * begins anew.
-   */
+  /// Fills the index while writers go on and maintain it themselves: a large table by ingestion
+  /// from one snapshot, a small one in a transaction per chunk. A job that is resumed or taken over
+  /// begins anew.
   private final class Backfill {
     private final MemoryBudget memory;
     private final StatementProgress progress;
@@ -335,7 +333,7 @@ public final class IndexSteps {
 
   // ---- transactions of its own
 
-  /** Empty when there was nothing to change. */
+  /// Empty when there was nothing to change.
   public Optional<CatalogCommit> inOwnTransaction(UnaryOperator<CatalogSnapshot> change) {
     return inOwnTransaction(_ -> {}, change);
   }

@@ -22,11 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
-/**
- * Gives existing rows their values in the columns that a statement adds or replaces. A small table
- * is updated in place. A large one is copied to a new primary index by ingestion; its rows keep
- * their keys, so its other indexes stay valid (ADR 0043).
- */
+/// Gives existing rows their values in the columns that a statement adds or replaces. A small table
+/// is updated in place. A large one is copied to a new primary index by ingestion; its rows keep
+/// their keys, so its other indexes stay valid (ADR 0043).
 public final class ColumnBackfill {
   private final PlanExecutor executor;
   private final SessionTransaction transaction;
@@ -36,10 +34,10 @@ public final class ColumnBackfill {
   /// The replaced columns, by the id of the new column.
   private final Map<Integer, SchemaChange.NewValue> replaced = new TreeMap<>();
 
-  /** Columns that get their default or are generated. */
+  /// Columns that get their default or are generated.
   private final Set<Integer> computed = new TreeSet<>();
 
-  /** The transaction's catalog must already hold the change. */
+  /// The transaction's catalog must already hold the change.
   public ColumnBackfill(
       PlanExecutor executor,
       SessionTransaction transaction,
@@ -67,7 +65,7 @@ public final class ColumnBackfill {
     }
   }
 
-  /** The tables whose rows the change computes. */
+  /// The tables whose rows the change computes.
   public static Set<Long> tables(SchemaChange change) {
     Set<Long> tables = new TreeSet<>();
     change.newValues().forEach(value -> tables.add(value.tableId()));

@@ -119,7 +119,7 @@ public record DdlValues(
     return version.confirmActive(feature);
   }
 
-  /** A column of unknown type is stored as text. */
+  /// A column of unknown type is stored as text.
   public static List<SqlType> storable(List<SqlType> types) {
     return types.stream().map(type -> type.equals(SqlType.UNKNOWN) ? SqlType.TEXT : type).toList();
   }

@@ -18,10 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Copies a table's rows from one primary index to another. Both descriptors have one table id, so
- * no statement can name both: a query under one catalog feeds an INSERT under another.
- */
+/// Copies a table's rows from one primary index to another. Both descriptors have one table id, so
+/// no statement can name both: a query under one catalog feeds an INSERT under another.
 final class RowCopy {
   private final PlanExecutor executor;
   private final List<String> names = new ArrayList<>();
@@ -32,11 +30,9 @@ final class RowCopy {
     this.executor = executor;
   }
 
-  /**
-   * Says where a target column gets its values. Columns that are not named get their defaults.
-   *
-   * @param value SQL expression over the source row
-   */
+  /// Says where a target column gets its values. Columns that are not named get their defaults.
+  ///
+  /// @param value SQL expression over the source row
   void set(String column, String value) {
     names.add(Names.quoted(column));
     if (SqlParser.parseExpression(value).node() instanceof Expr.Literal) {
@@ -48,7 +44,7 @@ final class RowCopy {
     }
   }
 
-  /** The caller validates checks and foreign keys, since old rows may break NOT VALID ones. */
+  /// The caller validates checks and foreign keys, since old rows may break NOT VALID ones.
   void run(
       RunAs role,
       CatalogSnapshot sourceCatalog,

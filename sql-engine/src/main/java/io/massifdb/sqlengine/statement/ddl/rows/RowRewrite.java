@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes the rows of a table whose key changes, inside the transaction of the change. */
+/// Writes the rows of a table whose key changes, inside the transaction of the change.
 public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
 
   /// Whether the change has other work on rows, which a single copy under the new key would miss.
@@ -30,7 +30,7 @@ public record RowRewrite(PlanExecutor executor, SchemaChange.Rewrite rewrite) {
                         before.table(id).orElseThrow(), change.catalog().table(id).orElseThrow())));
   }
 
-  /** A column with a new type or value has a new id, and an unfilled index is not public. */
+  /// A column with a new type or value has a new id, and an unfilled index is not public.
   private static boolean hasNewParts(TableDescriptor old, TableDescriptor table) {
     return !Truncation.mayMove(table)
         || Each.any(
