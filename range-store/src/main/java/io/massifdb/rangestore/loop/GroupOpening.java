@@ -4,7 +4,6 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
-import io.massifdb.kvapi.seam.Family;
 import io.massifdb.raft.ConfigurationState;
 import io.massifdb.raft.HardState;
 import io.massifdb.raft.RaftNode;
@@ -58,8 +57,7 @@ final class GroupOpening {
 
   private List<RangeId> persisted() {
     List<RangeId> ranges = new ArrayList<>();
-    try (EngineIterator it =
-        engine.iterator(Family.META, AppliedState.FIRST_KEY, AppliedState.END_KEY)) {
+    try (EngineIterator it = AppliedState.all(engine)) {
       for (it.seekToFirst(); it.isValid(); it.next()) {
         ranges.add(AppliedState.rangeOf(it.key()));
       }

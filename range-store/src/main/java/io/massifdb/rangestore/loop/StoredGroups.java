@@ -34,8 +34,7 @@ public final class StoredGroups {
 
   public static List<RangeId> all(EngineReader engine) {
     List<RangeId> ranges = new ArrayList<>();
-    try (EngineIterator it =
-        engine.iterator(Family.META, AppliedState.FIRST_KEY, AppliedState.END_KEY)) {
+    try (EngineIterator it = AppliedState.all(engine)) {
       for (it.seekToFirst(); it.isValid(); it.next()) {
         ranges.add(AppliedState.rangeOf(it.key()));
       }

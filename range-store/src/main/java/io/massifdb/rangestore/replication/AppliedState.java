@@ -1,6 +1,7 @@
 package io.massifdb.rangestore.replication;
 
 import io.massifdb.kvapi.RangeId;
+import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineReader;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
@@ -17,8 +18,8 @@ import java.util.Optional;
 /// learners, outgoing voters, next learners: each a count (4) and ids (8).
 public record AppliedState(
     long replicaId, long index, long term, ConfigurationState configuration) {
-  public static final byte[] FIRST_KEY = {(byte) 0xEF};
-  public static final byte[] END_KEY = {(byte) 0xF0};
+  private static final byte[] FIRST_KEY = {(byte) 0xEF};
+  private static final byte[] END_KEY = {(byte) 0xF0};
 
   private static final byte VERSION = 1;
   private static final int KEY_BYTES = 9;
@@ -80,5 +81,10 @@ public record AppliedState(
       ids.add(buffer.getLong());
     }
     return ids;
+  }
+
+  /// Iterates over the stored states of all ranges.
+  public static EngineIterator all(EngineReader engine) {
+    return engine.iterator(Family.META, FIRST_KEY, END_KEY);
   }
 }
