@@ -1,5 +1,6 @@
 package io.massifdb.server.log;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -36,6 +37,7 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
   private static String existing(String logger) {
     ClassLoader classes = LogLevels.class.getClassLoader();
     if (logger.matches("(javax?|jdk|sun|com\\.sun)(\\..+)?")
+        || FormerNames.contains(shortened(logger))
         || (logger.matches("[\\w$]+(\\.[\\w$]+)*")
             && Stream.of(OWN + logger, logger)
                 .map(name -> name.replace('.', '/'))
@@ -56,11 +58,18 @@ public record LogLevels(Severity general, Map<String, Severity> byLogger) {
 
   /// Libraries go below INFO only if named, because the planner's would log pages per statement.
   Severity of(String logger) {
-    for (String name = shortened(logger); !name.isEmpty(); name = outer(name)) {
-      Severity level = byLogger.get(name);
-      if (level != null) {
-        return level;
-      }
+    String name = shortened(logger);
+    Severity own =
+        byLogger.isEmpty()
+            ? null
+            : Stream.concat(Stream.of(name), FormerNames.of(name))
+                .flatMap(it -> Stream.iterate(it, part -> !part.isEmpty(), LogLevels::outer))
+                .filter(byLogger::containsKey)
+                .max(Comparator.comparingLong(it -> it.chars().filter(c -> c == '.').count()))
+                .map(byLogger::get)
+                .orElse(null);
+    if (own != null) {
+      return own;
     }
     return isOwn(logger) || general.isAtLeast(Severity.INFO) ? general : Severity.INFO;
   }
