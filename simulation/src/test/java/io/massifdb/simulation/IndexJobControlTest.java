@@ -141,7 +141,9 @@ class IndexJobControlTest {
   void onlyTheOwnerOfTheTableOrASuperuserControlsTheBuild() {
     s.play(() -> {
       s.a.run("CREATE ROLE keeper", "CREATE ROLE writer", "ALTER TABLE t OWNER TO keeper");
-      s.a.run("GRANT ALL ON t TO writer", "BEGIN", "INSERT INTO t VALUES (4, 4)");
+      s.a.run("GRANT ALL ON t TO writer", "GRANT CREATE ON SCHEMA public TO keeper");
+      s.a.run("BEGIN", "INSERT INTO t VALUES (4, 4)");
+      s.b.run("SET ROLE keeper");
       Build build = begin("CREATE INDEX CONCURRENTLY i ON t (v)");
       s.c.run("SET ROLE writer");
       for (String verb : List.of("PAUSE", "RESUME", "CANCEL")) {
@@ -151,6 +153,81 @@ class IndexJobControlTest {
 
       s.c.run("SET ROLE keeper", "PAUSE JOB " + build.job(), "CANCEL JOB " + build.job());
       assertCancelled(build);
+    });
+  }
+
+  @Test
+  void theOwnerOfTheTableNeedsThePrivilegesOfTheRoleThatBuilds() {
+    s.play(() -> {
+      s.a.run("CREATE ROLE keeper", "CREATE ROLE admin SUPERUSER", "ALTER TABLE t OWNER TO keeper");
+      s.a.run("BEGIN", "INSERT INTO t VALUES (4, 4)");
+      s.b.run("SET ROLE admin");
+      Build build = begin("CREATE INDEX CONCURRENTLY i ON t (v)");
+      s.c.run("SET ROLE keeper");
+      for (String verb : List.of("PAUSE", "RESUME", "CANCEL")) {
+        assertThat(s.c.outcome(verb + " JOB " + build.job()))
+            .startsWith("42501 must have the privileges of the role that started the job");
+      }
+      assertThat(s.c.rows("SELECT status FROM massif_internal.massif_jobs"))
+          .containsExactly("running");
+
+      s.watcher.run("GRANT admin TO keeper");
+      s.c.run("CANCEL JOB " + build.job());
+      assertCancelled(build);
+    });
+  }
+
+  @Test
+  void aPausedBuildIsCancelledOnceItsTableIsGone() {
+    s.play(() -> {
+      fill(300);
+      Build build = begin("CREATE INDEX i ON t (v)");
+      s.c.run("PAUSE JOB " + build.job());
+      s.world.sleep(Duration.ofSeconds(3));
+      s.c.run("SELECT pg_terminate_backend(" + s.b.pid + ")");
+      s.world.sleep(Duration.ofSeconds(15));
+      assertThat(status(build.job())).isEqualTo("paused");
+
+      s.c.run("DROP TABLE t");
+      s.world.sleep(Duration.ofSeconds(15));
+      assertThat(status(build.job())).isEqualTo("canceled");
+    });
+  }
+
+  @Test
+  void aRebuildThatIsCancelledAfterItsFirstSwapBuildsNoMoreCopies() {
+    s.play(() -> {
+      s.a.run("CREATE TABLE d (k int, v int)", "INSERT INTO d VALUES (1, 1), (2, 2)");
+      s.a.run("CREATE INDEX ON d (k)", "CREATE INDEX ON d (v)", "BEGIN", "TABLE d");
+      Build build = begin("REINDEX TABLE CONCURRENTLY d");
+      s.world.sleep(Duration.ofSeconds(5));
+      assertThat(s.c.outcome("CANCEL JOB " + build.job())).contains("about to finish");
+      s.c.run("SELECT pg_cancel_backend(" + s.b.pid + ")");
+      assertThat(end(build)).startsWith("57014");
+      s.a.run("COMMIT");
+      s.world.sleep(Duration.ofSeconds(40));
+
+      // The old index is still dropped in steps, by a job of its own.
+      assertThat(s.c.wire.query("SHOW JOBS").rows())
+          .map(job -> job.get(1) + " " + job.get(3))
+          .containsExactlyInAnyOrder(
+              "CREATE INDEX succeeded",
+              "CREATE INDEX succeeded",
+              "CREATE INDEX failed",
+              "DROP INDEX succeeded");
+      assertThat(s.c.rows("CHECK TABLE d")).isEmpty();
+      s.c.run("TRUNCATE d");
+    });
+  }
+
+  @Test
+  void theRecordsOfTheLastHundredJobsStay() {
+    s.play(() -> {
+      for (int i = 0; i < 51; i++) {
+        s.a.run("CREATE INDEX i ON t (v)", "DROP INDEX CONCURRENTLY i");
+      }
+      s.world.sleep(Duration.ofSeconds(65));
+      assertThat(s.c.rows("SHOW JOBS")).hasSize(100);
     });
   }
 

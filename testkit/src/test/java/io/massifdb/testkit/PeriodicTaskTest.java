@@ -96,6 +96,23 @@ class PeriodicTaskTest implements Clock.Observer {
   }
 
   @Test
+  void aTaskKeepsItsOwnThreadUntilItIsClosed() {
+    List<Thread> threads = new ArrayList<>();
+    PeriodicTask task = task(() -> threads.add(Thread.currentThread()));
+    task.startOnOwnThread(scheduler);
+    timeline.runFor(ofSeconds(24));
+    task.wake();
+    timeline.runFor(ofSeconds(1));
+    assertThat(seconds).containsExactly(10L, 20L, 24L);
+    assertThat(threads).containsOnly(threads.getFirst()).allMatch(Thread::isAlive);
+
+    task.close();
+    timeline.runFor(ofSeconds(60));
+    assertThat(threads).hasSize(3).noneMatch(Thread::isAlive);
+    scheduler.rethrowFailure();
+  }
+
+  @Test
   void aClosedTaskNeitherRunsNorLogs() {
     PeriodicTask pausing = task(() -> {});
     PeriodicTask running =

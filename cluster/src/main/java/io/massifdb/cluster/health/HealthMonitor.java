@@ -78,11 +78,12 @@ public final class HealthMonitor implements AutoCloseable {
     this.watches = new PeriodicTask("health-watch", clock, () -> INTERVAL, this::watch, log);
   }
 
-  /// The probe blocks while there is no quorum, so it has a thread of its own.
+  /// The probe blocks while there is no quorum, so it is a task of its own. The watch must also run
+  /// while statements occupy all carrier threads.
   public void start(Scheduler scheduler) {
     startedNanos = clock.monotonicNanos();
     probes.start(scheduler);
-    watches.startOn((name, run) -> scheduler.spawnLoop(name, scheduler.vital(run)));
+    watches.startOnOwnThread(scheduler);
   }
 
   /// The node has read the catalog: probes that failed while it started no longer count.

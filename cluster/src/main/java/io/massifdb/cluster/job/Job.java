@@ -21,7 +21,7 @@ public record Job(
     Outcome outcome) {
   private static final int TEXT_MAX = 4096;
 
-  /// The index on which a job works. The owner of its table may see and control the job.
+  /// The index on which a job works. The owner of its table may see the job.
   public record Target(long tableId, int indexId) {
     public static final Target NONE = new Target(0, 0);
   }

@@ -249,7 +249,7 @@ final class JobDriver {
 
   private void cleanUp(JobRun run) {
     try {
-      if (!run.isCommitted()) {
+      if (attended || !run.isCommitted()) {
         runner.cleanUp(run);
       }
     } catch (RuntimeException e) {
@@ -275,6 +275,5 @@ final class JobDriver {
                   : job;
             })
         .ifPresent(finished);
-    store.forgetOld(now);
   }
 }

@@ -7,12 +7,18 @@ public interface JobRunner {
   /// transient error, and should then resume from [JobRun#checkpoints].
   byte[] run(JobRun run);
 
-  /// Removes what a failed or cancelled job has created. It is not called after the point of no
-  /// return, and is called again after a crash or a transient error.
+  /// Removes what a failed or cancelled job has created. It is called again after a crash or a
+  /// transient error. After the point of no return only the runner of a statement is called, so
+  /// that it can undo the work that the statement had not reached.
   void cleanUp(JobRun run);
 
   /// Whether this node may claim a job whose claim has run out. It must not wait for locks.
   default boolean mayTakeOver(Job job) {
     return true;
+  }
+
+  /// Whether a paused job has nothing left to work on, so that the cluster should cancel it.
+  default boolean isObsolete(Job job) {
+    return false;
   }
 }

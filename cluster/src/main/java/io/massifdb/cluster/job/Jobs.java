@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class Jobs implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
   private static final Duration ADOPTION = Duration.ofSeconds(5);
+  private static final Duration PRUNING = Duration.ofMinutes(1);
   static final Duration LOOK = Duration.ofMillis(200);
 
   private final NodeId self;
@@ -43,6 +44,7 @@ public final class Jobs implements AutoCloseable {
   private final Clock clock;
   private final Scheduler scheduler;
   private final LeaderTask rounds;
+  private final LeaderTask pruning;
   private final JobCounts counts = new JobCounts();
   private final Map<JobKind, JobRunner> runners = new ConcurrentHashMap<>();
   private final Map<Long, JobDriver> drivers = new ConcurrentSkipListMap<>();
@@ -60,6 +62,9 @@ public final class Jobs implements AutoCloseable {
     this.clock = clock;
     this.scheduler = scheduler;
     this.rounds = new LeaderTask("job-adoption", clock, lease, ADOPTION, this::adoptAbandoned);
+    this.pruning =
+        new LeaderTask(
+            "job-pruning", clock, lease, PRUNING, () -> store.forgetOld(store.nowMillis()));
   }
 
   public void register(JobKind kind, JobRunner runner) {
@@ -68,11 +73,13 @@ public final class Jobs implements AutoCloseable {
 
   public void startAdopting() {
     rounds.start(scheduler);
+    pruning.start(scheduler);
   }
 
   @Override
   public void close() {
     rounds.close();
+    pruning.close();
     drivers.values().forEach(JobDriver::abandon);
   }
 
@@ -150,6 +157,12 @@ public final class Jobs implements AutoCloseable {
       if (job.isAbandoned(store.nowMillis())) {
         LOG.info("taking a job over: id={}, node={}", job.id(), job.node());
         adopt(job.id());
+      }
+    }
+    for (Job job : overview.active()) {
+      JobRunner runner = runners.get(job.kind());
+      if (job.status() == JobStatus.PAUSED && runner != null && runner.isObsolete(job)) {
+        cancel(job.id());
       }
     }
   }

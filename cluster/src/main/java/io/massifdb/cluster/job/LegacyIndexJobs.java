@@ -95,7 +95,9 @@ final class LegacyIndexJobs {
       out.writeLong(Timestamp.ofMillis(job.claim().untilMillis()).value());
       out.writeLong(job.startedMillis());
       out.writeLong(job.finishedMillis());
-      out.writeUTF(job.error() + new String(job.result(), UTF_8));
+      // Only a text that is not empty marks a running job as failed.
+      String error = job.error().isEmpty() ? job.errorState() : job.error();
+      out.writeUTF(error + new String(job.result(), UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,6 +2,8 @@ package io.massifdb.cluster.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.Timestamp;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -27,6 +29,16 @@ class LegacyIndexJobsTest {
     assertThat(job.target()).isEqualTo(new Job.Target(100, 2));
     assertThat(job.claim()).isEqualTo(new Job.Claim(3, 3, 9_000));
     assertThat(LegacyIndexJobs.encode(job)).isEqualTo(record);
+  }
+
+  @Test
+  void aFailureWithoutAMessageStillReverts() throws IOException {
+    Job.Outcome failure = Job.Outcome.failure(new SqlException(new SqlState("P0001"), ""));
+    Job job = LegacyIndexJobs.decode(record("RUNNING", "", -1)).with(JobStatus.REVERTING, failure);
+    Job stored = LegacyIndexJobs.decode(LegacyIndexJobs.encode(job));
+
+    assertThat(stored.status()).isEqualTo(JobStatus.REVERTING);
+    assertThat(stored.error()).isEqualTo("P0001");
   }
 
   @Test

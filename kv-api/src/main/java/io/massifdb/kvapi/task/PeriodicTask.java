@@ -4,6 +4,8 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -11,7 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Background work that runs again and again, with a pause between the end of one run and the start
-/// of the next. Runs never overlap, and between them the task holds a timer but no thread.
+/// of the next. Runs never overlap, and between them the task holds a timer but, as a rule, no
+/// thread.
 ///
 /// After a run that throws an exception, the task goes on. It ends when it is closed, or when a run
 /// throws `InterruptedException` or an `Error`. Thread-safe.
@@ -32,6 +35,7 @@ public final class PeriodicTask implements AutoCloseable {
   private final AtomicReference<Clock.@Nullable Timer> pending = new AtomicReference<>();
 
   private volatile BiConsumer<String, Runnable> spawn = (_, _) -> {};
+  private volatile Runnable endOwnThread = () -> {};
   private volatile @Nullable Duration pauseAfterFailure;
   private volatile boolean due;
   private volatile boolean closed;
@@ -65,6 +69,24 @@ public final class PeriodicTask implements AutoCloseable {
     startOn((thread, run) -> scheduler.spawnBackground(thread, scheduler.vital(run)));
   }
 
+  /// As [#start], but all runs share one lasting thread, which needs no free carrier thread.
+  public void startOnOwnThread(Scheduler scheduler) {
+    BlockingQueue<Runnable> runs = new LinkedBlockingQueue<>();
+    endOwnThread = () -> runs.add(() -> {});
+    scheduler.spawnLoop(name, scheduler.vital(() -> runUntilClosed(runs)));
+    startOn((_, run) -> runs.add(run));
+  }
+
+  private void runUntilClosed(BlockingQueue<Runnable> runs) {
+    try {
+      while (!closed) {
+        runs.take().run();
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
   /// Starts the task, and hands each run to `threads` together with the task's name.
   public void startOn(BiConsumer<String, Runnable> threads) {
     spawn = threads;
@@ -87,6 +109,7 @@ public final class PeriodicTask implements AutoCloseable {
   public void close() {
     closed = true;
     endPause();
+    endOwnThread.run();
   }
 
   private void pause(Duration length) {

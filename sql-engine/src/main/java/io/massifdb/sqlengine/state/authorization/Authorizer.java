@@ -54,10 +54,16 @@ public final class Authorizer {
         || user.catalog().table(tableId).filter(it -> user.owns(it.owner())).isPresent();
   }
 
-  /// Whoever may see a job may pause, resume and cancel it.
-  public static void checkControlJob(Rights user, long tableId, String command) {
+  /// Owning the table does not suffice, because stopping a job also stops its statement, which may
+  /// work on the tables of others.
+  ///
+  /// @param starter the role that started the job; empty if the cluster did
+  public static void checkControlJob(Rights user, long tableId, String starter, String command) {
     if (!maySeeJob(user, tableId)) {
       throw refusal("must be superuser or owner of the job's table to do " + command);
+    }
+    if (!starter.isEmpty() && !user.owns(Owner.named(starter))) {
+      throw refusal("must have the privileges of the role that started the job to do " + command);
     }
   }
 

@@ -9,6 +9,7 @@ import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobRun;
 import io.massifdb.cluster.job.JobRunner;
+import io.massifdb.cluster.job.JobStoppedException;
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.lease.CatalogLease;
@@ -239,8 +240,9 @@ public final class DdlCommit {
         return runSteps(run);
       } catch (RuntimeException e) {
         // A paused or cancelled job must not keep writers waiting. After a failure they wait until
-        // the index is gone, or a unique one could refuse their rows.
-        if (run.isStopped()) {
+        // the index is gone, or a unique one could refuse their rows. A run that finds the stop in
+        // the job's record throws before it is marked as stopped.
+        if (run.isStopped() || e instanceof JobStoppedException) {
           keepTableLocks(false);
         }
         throw e;

@@ -21,6 +21,7 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.List;
+import java.util.Optional;
 
 /// Runs the statements that start, inspect and control jobs, once they are authorized.
 public final class JobCommands {
@@ -97,8 +98,12 @@ public final class JobCommands {
         (Long)
             TextParser.parse(arguments.text(control.job()), SqlType.INT8, EvaluationContext.NONE);
     // A missing job has no table either, so a role learns nothing about the jobs of others.
-    Job.Target target = nodeJobs.find(id).map(Job::target).orElse(Job.Target.NONE);
-    Authorizer.checkControlJob(session.user().rights(), target.tableId(), control.command());
+    Optional<Job> job = nodeJobs.find(id);
+    Authorizer.checkControlJob(
+        session.user().rights(),
+        job.map(Job::target).orElse(Job.Target.NONE).tableId(),
+        job.map(Job::owner).orElse(""),
+        control.command());
     switch (control.action()) {
       case PAUSE -> nodeJobs.pause(id);
       case RESUME -> nodeJobs.resume(id);

@@ -14,6 +14,7 @@ import io.massifdb.ddl.lease.CatalogLease;
 import io.massifdb.ddl.lock.LockMode;
 import io.massifdb.ddl.lock.LockName;
 import io.massifdb.ddl.lock.LockOwner;
+import io.massifdb.ddl.store.CatalogReader;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.execution.memory.MemoryPool;
@@ -26,6 +27,8 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.sqlengine.state.activity.StatementProgress;
 import io.massifdb.sqlengine.state.plancache.StatementPlanner;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.HashMap;
@@ -88,6 +91,24 @@ public final class IndexJobs implements JobRunner, AutoCloseable {
   @Override
   public boolean mayTakeOver(Job job) {
     return isUnattended(job.target().tableId());
+  }
+
+  /// A paused job can outlive its session and that session's locks, and then its table can be
+  /// dropped.
+  @Override
+  public boolean isObsolete(Job job) {
+    long tableId = job.target().tableId();
+    int indexId = job.target().indexId();
+    if (catalogStore.latest().table(tableId).flatMap(it -> it.findIndex(indexId)).isPresent()) {
+      return false;
+    }
+    // This node's catalog may be older than the index.
+    Transaction reader = transactions.begin(IsolationLevel.SERIALIZABLE, true);
+    try {
+      return CatalogReader.table(reader, tableId).flatMap(it -> it.findIndex(indexId)).isEmpty();
+    } finally {
+      reader.rollback();
+    }
   }
 
   @Override

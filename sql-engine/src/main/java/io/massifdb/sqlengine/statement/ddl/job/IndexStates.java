@@ -124,6 +124,11 @@ public final class IndexStates {
     return index.name().startsWith(RETIRED);
   }
 
+  /// Whether no statement has ever read the index, so that it can be removed in one step.
+  static boolean isBeingBuilt(IndexDescriptor index) {
+    return !index.state().isPublic() && !isRetired(index);
+  }
+
   private static CatalogSnapshot withState(
       CatalogSnapshot catalog, SchemaChange.NewIndex index, SchemaState state) {
     TableDescriptor table = catalog.table(index.tableId()).orElseThrow();

@@ -123,14 +123,14 @@ public final class IndexSteps {
     return create(run, new Backfill(run, memory, progress)).getBytes(StandardCharsets.UTF_8);
   }
 
-  /// Removes those of the indexes that are not public, in one commit. It waits for no lock, since
-  /// it also follows a cancellation.
+  /// Removes those of the indexes that are still being built, in one commit. It waits for no lock,
+  /// since it also follows a cancellation.
   public void discard(List<Job.Target> indexes) {
     inOwnTransaction(
             before -> {
               CatalogSnapshot after = before;
               for (Job.Target index : indexes) {
-                after = stepped(after, index, state -> !state.isPublic(), IndexSteps::without);
+                after = stepped(after, index, IndexStates::isBeingBuilt, IndexSteps::without);
               }
               return after;
             })
@@ -185,7 +185,7 @@ public final class IndexSteps {
         var _ =
             locks.lock(List.of(LockName.definition(tableId).in(LockMode.EXCLUSIVE)), lease, true);
       }
-      inOwnTransaction(alongside, before -> stepped(before, target, state -> state == from, step))
+      inOwnTransaction(alongside, before -> stepped(before, target, it -> it.state() == from, step))
           .ifPresent(it -> catalog.publish(it, Set.of(tableId), List.of(), cancelled));
     } finally {
       locks.releaseTo(mark);
@@ -195,14 +195,14 @@ public final class IndexSteps {
   private static CatalogSnapshot stepped(
       CatalogSnapshot before,
       Job.Target target,
-      Predicate<SchemaState> from,
+      Predicate<IndexDescriptor> from,
       BiFunction<TableDescriptor, IndexDescriptor, TableDescriptor> step) {
     return before
         .table(target.tableId())
         .flatMap(table ->
             table
                 .findIndex(target.indexId())
-                .filter(it -> from.test(it.state()))
+                .filter(from)
                 .map(it -> before.with(step.apply(table, it).withVersion(table.version() + 1))))
         .orElse(before);
   }
