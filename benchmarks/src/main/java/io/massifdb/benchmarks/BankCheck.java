@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What must hold when all is quiet: the total is conserved; every balance is the first one plus
-/// what the transfers' rows say; every acknowledged transfer has its row; no row is there that
-/// nobody sent.
+/// Checks the bank after the load has stopped: the total is conserved, every balance is the initial
+/// one plus its transfers, every acknowledged transfer has its row, and every row belongs to a
+/// transfer that was sent.
 final class BankCheck {
   private static final int SHOWN_MAX = 10;
 

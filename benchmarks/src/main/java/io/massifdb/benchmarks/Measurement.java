@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.HdrHistogram.Histogram;
 
-/// What the clients of a load count together. Thread-safe.
+/// The counters and latencies that the clients of a load share. Thread-safe.
 ///
 /// The longest stall is the longest time in which no client succeeded: what an application as a
 /// whole notices of a node's death.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a definition changes.
+/// The result of a DDL statement: the next catalog, and its effects on the data.
 ///
 /// @param catalog the snapshot after it
 /// @param effects what must follow in the data, and what the client is told

@@ -2,7 +2,7 @@ package io.massifdb.jdbc;
 
 import org.postgresql.core.TransactionState;
 
-/// What the server said last about the transaction of a physical connection.
+/// Reads the transaction status that the server last reported on a physical connection.
 final class ServerTransaction {
   private ServerTransaction() {}
 

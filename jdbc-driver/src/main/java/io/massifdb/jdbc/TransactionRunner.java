@@ -25,7 +25,7 @@ public final class TransactionRunner {
 
   private TransactionRunner() {}
 
-  /// What is done inside the transaction.
+  /// The body of the transaction.
   public interface Work<T> {
     /// Does the work on a connection that has autocommit off.
     T apply(Connection connection) throws SQLException;

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one scan reads: at least one span, in key order, none overlapping another.
+/// The spans that one scan reads: at least one, in key order, without overlaps.
 public record KeySpans(List<KeySpan> all) {
   public KeySpans {
     all = List.copyOf(all);

@@ -2,7 +2,7 @@ package io.massifdb.kvapi;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a range or a span holds, or the change that a command makes to it. Bytes are uncompressed
+/// The size of a range or a span, or the change that a command makes to it. Bytes are uncompressed
 /// and do not depend on where or how the engine stores an entry.
 ///
 /// @param liveBytes of the newest version of each key, unless that is a deletion

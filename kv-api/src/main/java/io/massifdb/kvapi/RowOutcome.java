@@ -1,6 +1,6 @@
 package io.massifdb.kvapi;
 
-/// What happened to a row that is no longer at its key. Another row may have taken the key since.
+/// Tells why a row is no longer at its key. Another row may have taken the key since.
 public sealed interface RowOutcome {
   /// The row has another primary key in the same table.
   record Moved(Key to) implements RowOutcome {}

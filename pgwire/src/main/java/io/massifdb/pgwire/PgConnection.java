@@ -52,7 +52,7 @@ public final class PgConnection {
     SKIPPING
   }
 
-  /// What the owner of the socket has to do after a message.
+  /// The action that the owner of the socket must take after a message.
   public enum Next {
     CONTINUE,
     /// Answer "S" and switch to TLS in one step, then go on reading.

@@ -64,7 +64,7 @@ public record ConfigurationChange(Transition transition, List<Step> steps, byte[
     }
   }
 
-  /// What happens to one node. Node 0 makes the step void.
+  /// The change for one node. A step for node 0 has no effect.
   public record Step(StepType type, long node) {}
 
   /// The kinds of steps.

@@ -3,8 +3,8 @@ package io.massifdb.raft;
 import java.util.List;
 import java.util.TreeSet;
 
-/// Who takes part in a group. Outside of a transition only `voters` and `learners` are filled.
-/// During one (a *joint* configuration) decisions need a majority of `voters` and a majority of
+/// The members of a group. Outside of a transition only `voters` and `learners` are filled. During
+/// one (a *joint* configuration) decisions need a majority of `voters` and a majority of
 /// `votersOutgoing`.
 ///
 /// Invariants: no node is voter and learner at once; `learnersNext` is part of `votersOutgoing`.

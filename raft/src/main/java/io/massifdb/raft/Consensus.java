@@ -22,8 +22,8 @@ import io.massifdb.raft.Message.VoteResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What all roles of a node share: term, vote, known leader, log, members, and the passage from one
-/// role to another. Here each message meets the term of the node, the rule on which all else rests:
+/// The state that all roles of a node share (term, vote, known leader, log and members), and the
+/// transitions between roles. It compares each message's term with the node's term:
 ///
 /// - a higher term makes this node a follower of that term (with the exceptions of pre-votes);
 /// - a lower term is ignored, apart from what is needed to tell the sender of the higher one;

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 
 /// Standing for election and voting.
 final class Elections {
-  /// What kind of election to hold.
   enum Kind {
     /// Only ask whether the next one would succeed.
     PRE_VOTE,
@@ -146,10 +145,9 @@ final class Elections {
             log.term(log.committed())));
   }
 
-  /// What the responder knows to be committed is committed here as well, if this log has that
-  /// entry. Without that a group could be stuck: a leader that removed itself may be the only one
-  /// to know that the change is committed, while the others still need its vote, which it refuses
-  /// them for their shorter logs.
+  /// Adopts the responder's commit index if this log has that entry. Otherwise a group could be
+  /// stuck: a leader that removed itself may be the only one to know that the change is committed,
+  /// while the others still need its vote, which it refuses because their logs are shorter.
   void learnCommit(Ballot ballot) {
     RaftLog log = consensus.log;
     if (ballot.commit() > log.committed() && log.matches(ballot.commit(), ballot.commitTerm())) {

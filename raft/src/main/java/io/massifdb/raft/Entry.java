@@ -8,7 +8,7 @@ import java.util.List;
 ///
 /// @param data opaque bytes, shared and never modified by anybody after the entry was created
 public record Entry(long term, long index, EntryType type, byte[] data) {
-  /// What an entry weighs in every limit beside its data: term, index and type.
+  /// Every limit adds these bytes for an entry's term, index and type.
   static final int OVERHEAD_BYTES = 17;
 
   private static final byte[] NO_DATA = {};

@@ -1,7 +1,7 @@
 package io.massifdb.raft;
 
-/// What must survive a crash besides the log. Term and vote must be durable, in one atomic write,
-/// before any message that depends on them leaves the node.
+/// The state that must survive a crash besides the log. Term and vote must be durable, in one
+/// atomic write, before any message that depends on them leaves the node.
 ///
 /// The commit index needs no flush of its own, but whatever flushes entries must flush the commit
 /// indexes that were written before them or with them: that a change of the members is committed is

@@ -6,7 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader appends: the limit of uncommitted bytes, and one configuration change at a time.
+/// Appends a leader's proposals. It limits the uncommitted bytes, and allows one configuration
+/// change at a time.
 final class LeaderProposals {
   private final Consensus consensus;
 

@@ -68,7 +68,7 @@ final class LeaderReads {
     lease.giveUp();
   }
 
-  /// What the heartbeats must carry that are about to be sent as time has passed.
+  /// Returns the position that the next periodic heartbeats must carry.
   long nextPosition() {
     if (usesLease()) {
       ask(new ReadOnlyRequests.LeaseMark(lease.now()));

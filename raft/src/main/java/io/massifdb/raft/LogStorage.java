@@ -17,7 +17,7 @@ public interface LogStorage {
   /// Answer of [#term] for an index that was compacted or is not stored yet.
   long UNKNOWN_TERM = -1;
 
-  /// What a starting node begins with.
+  /// Returns the stored state from which a node starts.
   InitialState initialState();
 
   /// Entries from `low` inclusive to `high` exclusive, in order and without gap, as many as weigh

@@ -3,8 +3,8 @@ package io.massifdb.raft;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What nodes of a group say to each other, and (with asynchronous storage writes) to the local
-/// threads that write their log and apply to their state machine.
+/// A message between the nodes of a group, or (with asynchronous storage writes) between a node and
+/// the local threads that write its log and apply to its state machine.
 ///
 /// Messages between nodes may be lost, duplicated, delayed and reordered. Messages to or from a
 /// local thread, and messages of a node to itself (they appear among the responses of a
@@ -30,13 +30,13 @@ public sealed interface Message {
   /// The sender's term, or 0 for messages that belong to no term.
   long term();
 
-  /// What travels between nodes (the responses of a node to itself included).
+  /// A message between nodes, or a node's response to itself.
   sealed interface PeerMessage extends Message {}
 
-  /// What follower, candidate and leader handle differently.
+  /// A message that follower, candidate and leader handle differently.
   sealed interface RoleMessage extends PeerMessage {}
 
-  /// What passes between a node and its own storage threads.
+  /// A message between a node and its own storage threads.
   sealed interface LocalMessage extends Message {}
 
   /// Entries for a follower, following the one at `previousIndex`.

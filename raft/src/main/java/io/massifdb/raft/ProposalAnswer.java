@@ -1,6 +1,6 @@
 package io.massifdb.raft;
 
-/// What became of a proposal at this node. Nothing of it says that the entry will be committed.
+/// This node's answer to a proposal. No answer promises that the entry will be committed.
 public sealed interface ProposalAnswer {
   /// The leader appended the entry to its log; it may still be lost in a change of leaders.
   record Appended(long term, long index) implements ProposalAnswer {}

@@ -51,7 +51,7 @@ final class RaftLog {
     return last >= 0 ? last : storage.lastIndex();
   }
 
-  /// Of the last entry; that of an empty log is the one of its snapshot.
+  /// Returns the term of the last entry, or of the snapshot if the log is empty.
   long lastTerm() {
     long index = lastIndex();
     long term = term(index);

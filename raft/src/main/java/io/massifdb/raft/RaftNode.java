@@ -301,7 +301,6 @@ public final class RaftNode {
     return consensus.leader();
   }
 
-  /// What this node is.
   public Role role() {
     return consensus.role();
   }

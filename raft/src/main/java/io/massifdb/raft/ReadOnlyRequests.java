@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// What waits, within one leadership, for the confirmation that this node still leads.
+/// The requests that wait, within one term, for confirmation that this node still leads.
 ///
 /// The questions are counted; a heartbeat carries the count at its sending, its response returns
 /// it. When a quorum has returned a number, all questions up to it are confirmed: they had been
@@ -34,7 +34,7 @@ final class ReadOnlyRequests {
     unconfirmed.add(question);
   }
 
-  /// What a heartbeat must carry in order to confirm all there is; 0 if there is nothing.
+  /// Returns the position that a heartbeat must carry to confirm all requests; 0 if none waits.
   long position() {
     return unconfirmed.isEmpty() ? 0 : confirmedCount + unconfirmed.size();
   }

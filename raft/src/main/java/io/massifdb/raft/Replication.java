@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader sends to its followers.
+/// Sends a leader's log to its followers.
 final class Replication {
   private final Consensus consensus;
 

@@ -1,6 +1,6 @@
 package io.massifdb.raft;
 
-/// What a node currently is in its term.
+/// The role of a node in its current term.
 public enum Role {
   /// Takes entries from the leader of its term, if it knows one.
   FOLLOWER,

@@ -2,8 +2,8 @@ package io.massifdb.raft;
 
 import java.util.List;
 
-/// What a node does depending on its role. An object lives as long as the node keeps the role
-/// within one term; state that has a meaning only in that time is in the object and goes with it.
+/// The behaviour of a node in one role. An object lives as long as the node keeps the role within
+/// one term, and holds the state that is valid only for that time.
 ///
 /// ```
 ///                       election timeout            quorum would vote       quorum voted

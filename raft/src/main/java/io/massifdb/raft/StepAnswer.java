@@ -1,6 +1,6 @@
 package io.massifdb.raft;
 
-/// What [RaftNode#step] did with a message.
+/// The result of [RaftNode#step].
 public enum StepAnswer {
   /// Taken into account, which includes being ignored as outdated.
   DONE,

@@ -67,7 +67,7 @@ final class ConnectionOptions {
   @Parameters(index = "1", arity = "0..1", paramLabel = "USER", description = "User, as -U.")
   private @Nullable String userArgument;
 
-  /// What the options say, by libpq's keywords.
+  /// Returns the options under libpq's keywords.
   Map<String, String> keywords(Host system) throws ShellException {
     if (neverAsk && askFirst) {
       throw new ShellException("-w and -W exclude each other");

@@ -162,7 +162,7 @@ public final class Shell implements Callable<Integer> {
     return CommandLine.ExitCode.OK;
   }
 
-  /// What the options come to.
+  /// The configuration that results from the options.
   private record Setup(
       ConnectionTarget target, Variables variables, Settings settings, TextEncoding encoding) {}
 

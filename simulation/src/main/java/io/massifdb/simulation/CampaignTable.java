@@ -15,8 +15,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What a campaign found, a line per seed, written as it goes: a campaign that was stopped goes on
-/// after the last seed in its file.
+/// The results of a campaign, written one line per seed, so that a stopped campaign resumes after
+/// the last seed in its file.
 final class CampaignTable {
   private static final String HEADER =
       Arrays.stream(Probe.values())

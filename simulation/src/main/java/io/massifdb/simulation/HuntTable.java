@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// What a hunt has seen, a line per seed, written as it goes: a hunt that was stopped goes on.
+/// The results of a hunt, written one line per seed, so that a stopped hunt can resume.
 final class HuntTable {
   private final @Nullable Path file;
   private final List<Row> rows = new ArrayList<>();
@@ -104,7 +104,7 @@ final class HuntTable {
             test == null ? "" : "`" + test.substring(test.lastIndexOf('.') + 1) + "`");
   }
 
-  /// Of the seeds that each detection took; a bug that was not found comes last.
+  /// Returns the median number of seeds per detection; a bug that was not found sorts last.
   private int median(PlantedBug bug) {
     List<Integer> detections = detections(bug).stream().sorted().toList();
     return detections.isEmpty() ? Integer.MAX_VALUE : detections.get(detections.size() / 2);

@@ -54,7 +54,7 @@ final class Nemesis {
     this.timeline = timeline;
   }
 
-  /// What was done, in words.
+  /// Returns descriptions of the faults injected so far.
   List<String> inflicted() {
     return inflicted;
   }

@@ -57,7 +57,7 @@ final class ReplicaComparison {
     return true;
   }
 
-  /// Of ranges whose replicas do not stand at one index: where they stand.
+  /// Describes the replicas' indexes for each range in which they differ.
   static String positions(SimulatedCluster cluster) {
     Map<RangeId, Map<String, Long>> all = new TreeMap<>();
     for (SimulatedMachine machine : cluster.machines()) {

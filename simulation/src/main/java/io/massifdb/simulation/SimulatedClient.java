@@ -195,7 +195,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
     }
   }
 
-  /// Of the last statement or pipeline.
+  /// Returns the warnings of the last statement or pipeline.
   List<String> warnings() {
     return List.copyOf(warnings);
   }

@@ -225,18 +225,18 @@ final class SimulatedMachine {
     return settingStandings.contains(life);
   }
 
-  /// What the running node says of its replicas.
+  /// Returns the status of the running node's replicas.
   List<ReplicaStatus> replicas() {
     Node node = life == null ? null : life.sql.node();
     return node == null ? List.of() : node.store().replicas();
   }
 
-  /// Of all lives.
+  /// Returns the tracer, which outlives restarts.
   RecordingTracer tracer() {
     return tracer;
   }
 
-  /// Of all lives that compared replicas.
+  /// Returns the repairs of all incarnations that compared replicas.
   List<Repairs> repairs() {
     return repairs;
   }

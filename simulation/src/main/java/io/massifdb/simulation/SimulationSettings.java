@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What one run is.
+/// The parameters of one run.
 ///
 /// @param faults how long things may break, in virtual time
 /// @param skipped numbers of faults that are left out, see [Nemesis]

@@ -182,7 +182,7 @@ final class TinyLimits {
         random.nextInt(3));
   }
 
-  /// Who was away for long is brought back by a snapshot.
+  /// Makes a replica that was away for long catch up by a snapshot.
   private static LoopSettings loop(SeededRandom random, LoopSettings usual) {
     return usual.withLimits(
         2_000L << random.nextInt(6),

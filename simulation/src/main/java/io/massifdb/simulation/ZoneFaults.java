@@ -41,7 +41,7 @@ final class ZoneFaults {
         .withDefault(Thresholds.LOAD_PATIENCE, Duration.ofSeconds(1));
   }
 
-  /// What is broken stays so until the cluster is healed.
+  /// Stops injecting faults. Those in effect last until the cluster is healed.
   void stop() {
     over = true;
   }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What a record says about its outcome.
+/// The expected outcome of a record.
 sealed interface Expectation {
   /// It succeeds.
   record Success() implements Expectation {}

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What came of one script. Filled by one thread.
+/// The results of one script. Filled by one thread.
 final class FileReport {
   final String file;
   int passed;

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Storage for backups in memory, with faults. It takes any URI and outlives the clusters that
 /// share it. Thread-safe.
 public final class SimulatedDestinations implements Destinations {
-  /// What a call does.
   public enum Operation {
     PUT,
     GET,

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 /// random subset of the sectors written since, and of the directory what was synced and a random
 /// prefix of the creations, renames and deletions since (a journal keeps their order).
 public final class SimulatedDisk implements Disk {
-  /// What reaches the medium as a whole or not at all.
+  /// A sector is written atomically.
   static final int SECTOR_BYTES = 512;
 
   private final List<Runnable> directoryChanges = new ArrayList<>();

@@ -89,7 +89,7 @@ public final class SimulatedNetwork {
     silenced.put(node, channel);
   }
 
-  /// What a node has sent and sends does not arrive before [#heal].
+  /// Delays the node's messages, including those in flight, until [#heal].
   public void hold(NodeId node) {
     held.add(node);
   }
@@ -159,7 +159,7 @@ public final class SimulatedNetwork {
     void received(NodeId from, Channel channel, byte[] payload);
   }
 
-  /// What happens at the receiver.
+  /// The delivery of a message to its receiver.
   interface Arrival {
     void at(SimulatedTransport receiver);
   }

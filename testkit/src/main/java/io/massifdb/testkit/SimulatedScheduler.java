@@ -151,7 +151,7 @@ public final class SimulatedScheduler implements Scheduler {
     waiting.forEach(this::run);
   }
 
-  /// What a thread of this node threw first; null while none did.
+  /// Returns the first exception that a thread of this node threw, or null.
   public @Nullable Throwable failure() {
     return failure;
   }

@@ -60,8 +60,9 @@ public interface Transaction {
   /// outcome.
   <T> T withoutValidation(Supplier<T> reads);
 
-  /// What reads see now, without the own writes, for `TransactionCoordinator.beginImported`. Except
-  /// at READ COMMITTED, S then stays: what would have moved it is a conflict.
+  /// Exports the current snapshot, without this transaction's writes, for
+  /// `TransactionCoordinator.beginImported`. Except at READ COMMITTED, S is then fixed: anything
+  /// that would have moved it is a conflict.
   ExportedSnapshot exportSnapshot();
 
   /// Reports the cost of each further request to the observer, on any thread. Null stops the

@@ -1,6 +1,5 @@
-/// What a backup is made of: a collection holds chains, a chain is a full backup and its
-/// incremental ones, and each has a manifest. Read [io.massifdb.backup.manifest.BackupCollection]
-/// first.
+/// The structure of backups: a collection holds chains, a chain is a full backup and its
+/// incremental ones, and each backup has a manifest. Read [BackupCollection] first.
 @NullMarked
 package io.massifdb.backup.manifest;
 

@@ -1,4 +1,4 @@
-/// What loads need of JDBC whatever the server: connections, retries, and inserts of many rows.
+/// JDBC helpers for loads on any server: connections, retries, and inserts of many rows.
 @NullMarked
 package io.massifdb.benchmarks.client;
 

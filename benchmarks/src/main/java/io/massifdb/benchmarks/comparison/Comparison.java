@@ -11,7 +11,7 @@ import java.util.Set;
 
 /// Takes loads through their steps on both systems. A load that fails is left out from then on.
 final class Comparison {
-  /// What a window leaves to do in the background is not to run into the other system's.
+  /// A pause that keeps a window's background work out of the other system's window.
   private static final Duration REST = Duration.ofMillis(100);
 
   /// PostgreSQL compiles nothing; it needs only its caches filled.

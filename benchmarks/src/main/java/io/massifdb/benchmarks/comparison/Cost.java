@@ -2,7 +2,7 @@ package io.massifdb.benchmarks.comparison;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a server spends, in the order of the table's columns.
+/// The resources that a server spends, in the order of the table's columns.
 enum Cost {
   PROCESSOR("CPU µs", null, 1),
   ALLOCATED("allocated kB", "massif_allocated_bytes_total", 1000),

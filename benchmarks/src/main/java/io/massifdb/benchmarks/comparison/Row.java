@@ -2,7 +2,7 @@ package io.massifdb.benchmarks.comparison;
 
 import org.jspecify.annotations.Nullable;
 
-/// What came out of one load. The figures of a pass are null until it has ended well.
+/// The result of one load. The figures of a pass are null until it has succeeded.
 final class Row {
   /// Windows that alternated.
   record Pass(Figures theirs, Figures ours) {

@@ -3,7 +3,7 @@ package io.massifdb.benchmarks.comparison;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
 
-/// What clients did in one stretch of time, and what it cost the servers.
+/// The clients' results in one interval of time, and their cost to the servers.
 ///
 /// @param latencyMicros empty if the client does not tell
 /// @param costs without those that cannot be had

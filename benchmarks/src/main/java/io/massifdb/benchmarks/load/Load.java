@@ -4,7 +4,7 @@ import io.massifdb.benchmarks.client.Endpoint;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/// What is measured: tables to begin with, and what one client does over and over.
+/// A workload to measure: its initial tables, and the operation that each client repeats.
 public interface Load {
   /// Names its tables. Loads that give the same name share them, and one prepares for all.
   String tables();

@@ -15,7 +15,7 @@ import org.postgresql.copy.CopyIn;
 public final class RestoreLoad implements Load {
   private static final String COLUMNS = "id int, a int, b text";
 
-  /// What is measured.
+  /// The measured step.
   public enum Step {
     /// Tables with an added primary key and an index, each statement in a transaction of its own.
     SCHEMA,

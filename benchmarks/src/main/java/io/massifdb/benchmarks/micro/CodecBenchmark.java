@@ -73,7 +73,7 @@ public class CodecBenchmark {
     return RowCodec.decode(layout, row);
   }
 
-  /// What a scan does: two of the columns of each row into vectors.
+  /// Decodes two columns of each row into vectors, as a scan does.
   @Benchmark
   @OperationsPerInvocation(ROWS)
   public Vector[] readTwoColumnsPerRow() {

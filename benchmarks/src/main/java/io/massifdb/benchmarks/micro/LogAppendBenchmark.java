@@ -98,7 +98,7 @@ public class LogAppendBenchmark {
     }
   }
 
-  /// What a range has if ranges share no log: nobody's sync serves another.
+  /// A separate log for each range, so that no range profits from another's sync.
   @State(Scope.Thread)
   public static class OwnRocks extends SyncedRocks {}
 

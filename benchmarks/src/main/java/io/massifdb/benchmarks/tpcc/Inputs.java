@@ -102,7 +102,7 @@ final class Inputs {
     return digits(4) + "11111";
   }
 
-  /// Of an item or its stock; one in ten says ORIGINAL somewhere.
+  /// Returns the data of an item or its stock; one in ten contains ORIGINAL.
   String data() {
     String text = text(26, 50);
     if (!percent(10)) {

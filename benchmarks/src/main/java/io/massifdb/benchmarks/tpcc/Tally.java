@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
-/// What the terminals finished in the measured time. Thread-safe.
+/// Counts the transactions that the terminals finished in the measured time. Thread-safe.
 final class Tally {
   private static final long LATENCY_MICROS_MAX = 600_000_000L;
 

@@ -2,7 +2,7 @@ package io.massifdb.catalog.descriptor;
 
 import java.util.List;
 
-/// What ALTER FUNCTION can change.
+/// The options that ALTER FUNCTION can change.
 ///
 /// @param rows the estimated size of a set; 0 for a routine that returns none
 /// @param settings the SET clauses

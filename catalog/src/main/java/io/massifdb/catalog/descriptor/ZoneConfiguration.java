@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What CONFIGURE ZONE has set on one object. A field that is null is inherited. [Placement] says
-/// what the fields mean.
+/// The values that CONFIGURE ZONE has set on one object. A null field is inherited. [Placement]
+/// explains the fields.
 public record ZoneConfiguration(
     @Nullable Integer replicas,
     @Nullable List<Requirement> constraints,

@@ -244,7 +244,7 @@ public record InvertedLayout(
     return Each.map(parts, Part::isScalar).indexOf(false);
   }
 
-  /// What the keys of a term's entries begin with.
+  /// Returns the key prefix of a term's entries.
   private byte[] start(byte[] term) {
     byte[] cut = term.length > TERM_BYTES_MAX ? Arrays.copyOf(term, TERM_BYTES_MAX) : term;
     return new KeyWriter().writeRaw(prefix.bytes()).write(cut, TERM).toBytes();

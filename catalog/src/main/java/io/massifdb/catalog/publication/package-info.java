@@ -1,5 +1,5 @@
-/// What publications mean for a table: whether it is published, with which columns and rows, and by
-/// which replica identity. Start with [io.massifdb.catalog.publication.PublishedTable].
+/// Derives from the publications whether a table is published, with which columns and rows, and by
+/// which replica identity. Start with [PublishedTable].
 @NullMarked
 package io.massifdb.catalog.publication;
 

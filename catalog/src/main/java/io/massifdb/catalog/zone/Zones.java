@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Zones {
   private Zones() {}
 
-  /// What `ALTER RANGE default` has set.
+  /// Returns the configuration that `ALTER RANGE default` has set.
   public static ZoneConfiguration clusterDefault(CatalogSnapshot catalog) {
     return catalog.cluster().zone();
   }
@@ -31,7 +31,7 @@ public final class Zones {
     return zone.equals(cluster.zone()) ? catalog : catalog.with(cluster.withZone(zone));
   }
 
-  /// What was set on the object itself.
+  /// Returns the configuration set on the object itself, without inherited values.
   public static ZoneConfiguration own(@Nullable Descriptor object) {
     return switch (object) {
       case ClusterDescriptor cluster -> cluster.zone();

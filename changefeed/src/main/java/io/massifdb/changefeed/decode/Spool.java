@@ -26,7 +26,7 @@ public final class Spool implements AutoCloseable {
   private long newestBytes;
   private long size;
 
-  /// What the number means is up to the spool's user.
+  /// The spool's user defines the meaning of the number.
   public record Entry(long number, byte[] bytes) {}
 
   public Spool(SpillSpace space) {

@@ -14,7 +14,7 @@ sealed interface Command {
 
   record Start(String slot, long lsn, Map<String, String> options) implements Command {}
 
-  /// What to do with the snapshot at which a new slot begins.
+  /// The use of the snapshot at which a new slot begins.
   enum Snapshot {
     EXPORT,
     USE,

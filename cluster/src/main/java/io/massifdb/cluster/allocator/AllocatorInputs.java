@@ -8,7 +8,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the allocator knows without asking other nodes.
+/// The inputs that the allocator can read without asking other nodes.
 ///
 /// @param placements null until the node has read the catalog
 /// @param hosts how many machines the members run on

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// What the allocator remembers of load from round to round, so that a burst or a share near a
-/// threshold moves nothing. Confined to the allocator's thread.
+/// Remembers load between the allocator's rounds, so that a burst or a share near a threshold moves
+/// nothing. Confined to the allocator's thread.
 final class LoadMemory {
   private static final long WANTED_NANOS = Duration.ofSeconds(30).toNanos();
 

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What a running member does on behalf of [Membership].
+/// The operations that a running member performs for [Membership].
 public interface ClusterService {
   /// Registers a new member and assigns its id. Returns empty if it is a member already. Blocks.
   ///

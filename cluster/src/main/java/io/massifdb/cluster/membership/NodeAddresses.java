@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
-/// What this node knows of the members: first from its identity file, then from the registry.
+/// The members known to this node: first from its identity file, then from the registry.
 /// Thread-safe.
 public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =

@@ -3,7 +3,7 @@ package io.massifdb.cluster.membership;
 import io.massifdb.kvapi.seam.Disk;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself to the allocator.
+/// The state that a node reports to the allocator.
 ///
 /// @param draining it is about to stop, and will come back
 /// @param full its disk is nearly full

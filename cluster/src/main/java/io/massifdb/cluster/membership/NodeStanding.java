@@ -1,6 +1,6 @@
 package io.massifdb.cluster.membership;
 
-/// What the cluster makes of a node:
+/// The status of a node in the cluster:
 ///
 /// ```
 /// (never started) --first start--> ACTIVE <--recommission-- --decommission--> DECOMMISSIONING

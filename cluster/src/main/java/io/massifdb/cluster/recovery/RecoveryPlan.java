@@ -118,7 +118,7 @@ public final class RecoveryPlan {
     return List.copyOf(members.values());
   }
 
-  /// What each survivor starts with.
+  /// Returns the view of the cluster with which each survivor starts.
   public KnownCluster known() {
     return new KnownCluster(members(), ranges.parts().getFirst().next());
   }

@@ -6,7 +6,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.recovery.SurveyedReplica;
 import java.util.List;
 
-/// What a recovery needs to know of one surviving node.
+/// The state of one surviving node, from which a recovery is planned.
 ///
 /// @param format of its data directory
 /// @param wallMillis when it was surveyed

@@ -18,7 +18,7 @@ import io.massifdb.txnlayer.routing.RangeSender;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// What repairs need of their node.
+/// The services of a node that repairs use.
 ///
 /// @param status asks all nodes; blocks
 /// @param makeRoom clears dropped data at once, for a full disk; blocks

@@ -166,7 +166,7 @@ public final class Repairs implements MetricSource, AutoCloseable {
     return rounds.differences();
   }
 
-  /// What an operator should know although the node serves.
+  /// Returns warnings for the operator about problems that do not stop the node.
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
     if (!rounds.diverged().isEmpty()) {

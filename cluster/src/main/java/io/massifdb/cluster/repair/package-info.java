@@ -1,5 +1,5 @@
-/// What a running node does about replicas that differ, corrupt files and a full disk. [Repairs]
-/// holds the parts together.
+/// Handles diverged replicas, corrupt files and a full disk on a running node. Read [Repairs]
+/// first.
 @NullMarked
 package io.massifdb.cluster.repair;
 

@@ -62,7 +62,7 @@ final class Peer {
   /// Connections in a row on which the greeting got no answer.
   private int unansweredGreetings;
 
-  /// What was wrong with the last attempt to connect, where that is known.
+  /// The reason why the last attempt to connect failed, if known.
   private @Nullable String diagnosis;
 
   /// Announces a new active version before any later frame. The receiver marks its data directory

@@ -229,7 +229,7 @@ public final class ClusterVersion {
     return active.get();
   }
 
-  /// What each node speaks, as read last. Nodes of version 1 publish nothing.
+  /// Returns the versions that each node supports, as last read. Nodes of version 1 publish none.
   public Map<NodeId, VersionRange> published() {
     return published;
   }

@@ -16,9 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What this node knows of the catalog and who uses it: the newest version, the leases of running
-/// transactions with the tables that each has begun to use, and the fences around tables that are
-/// being changed. It does nothing by itself; `CatalogStore` talks to the other nodes.
+/// Tracks this node's use of the catalog: the newest version, the leases of running transactions
+/// with the tables that each has begun to use, and the fences around tables that are being changed.
+/// It is passive; `CatalogStore` talks to the other nodes.
 ///
 /// ```
 /// acquire   a transaction gets the newest version

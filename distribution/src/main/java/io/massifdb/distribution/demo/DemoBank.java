@@ -30,7 +30,7 @@ public final class DemoBank {
 
   private final Supplier<List<String>> hosts;
 
-  /// Of the latest start; the threads of an earlier one end by themselves.
+  /// The flag of the latest start; the threads of an earlier start end by themselves.
   private AtomicBoolean running = new AtomicBoolean();
 
   private @Nullable Long total;

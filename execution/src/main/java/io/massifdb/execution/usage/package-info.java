@@ -1,4 +1,4 @@
-/// What running plans report for the statistics views: scans, and rows read and written.
+/// The usage that running plans report to the statistics views: scans, and rows read and written.
 @NullMarked
 package io.massifdb.execution.usage;
 

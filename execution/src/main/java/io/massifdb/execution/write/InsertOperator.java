@@ -49,7 +49,7 @@ public final class InsertOperator extends WritingOperator {
   /// because each flush would make them be read again.
   private boolean checksEachBatch;
 
-  /// Of the input rows that were given to BEFORE triggers, how many were begun and finished.
+  /// These count the input rows whose BEFORE triggers have begun and finished.
   private int rowsBegun;
 
   private int rowsDone;

@@ -88,7 +88,7 @@ public record Function(
         FormatFeature.BASE);
   }
 
-  /// What a call site knows besides the values.
+  /// The context and the types of a call.
   ///
   /// @param arguments actual types
   /// @param rows the size of the batch for which the function is being called

@@ -1,5 +1,5 @@
-/// What MassifDB accepts for the sake of PostgreSQL's clients although it has no effect, and the
-/// notices that say so.
+/// Features that MassifDB accepts and ignores for the sake of PostgreSQL's clients, and the notices
+/// that say so.
 @NullMarked
 package io.massifdb.expression.ignored;
 

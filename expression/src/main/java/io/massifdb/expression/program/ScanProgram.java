@@ -19,8 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a scan does with each key and value at the range: decode the wanted columns, filter,
-/// project, and either send the rows up to a limit, or group and aggregate them.
+/// A program that a scan runs at the range on each key and value. It decodes the wanted columns,
+/// filters, projects, and either sends the rows up to a limit, or groups and aggregates them.
 ///
 /// @param keyColumns all columns of the index key
 /// @param layout columns of the row value

@@ -10,9 +10,9 @@ import io.massifdb.expression.tree.Expression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an UPDATE or DELETE by full key does with the row at its range: decode, filter, compute the
-/// new row, check it, encode it, and tell RETURNING's columns. All constants are bound; nothing in
-/// it needs a session.
+/// A program that runs an UPDATE or DELETE by full key at the row's range. It decodes and filters
+/// the row, computes, checks and encodes the new one, and returns the columns of RETURNING. All
+/// constants are bound, so it needs no session.
 ///
 /// A program does only what succeeds. Whatever fails (an overflow, a violated constraint) it leaves
 /// to the ordinary way, which reads the row and says what is wrong with PostgreSQL's words.

@@ -1,4 +1,4 @@
-/// What a range runs beside its data: a [ScanProgram] filters, projects and aggregates rows, and a
+/// Programs that run at a range: a [ScanProgram] filters, projects and aggregates rows, and a
 /// [WriteProgram] updates one.
 @NullMarked
 package io.massifdb.expression.program;

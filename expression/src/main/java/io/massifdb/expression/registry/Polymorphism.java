@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the polymorphic types of a signature stand for in one call: `anyelement` and `anyarray`
+/// The actual types of a signature's polymorphic types in one call: `anyelement` and `anyarray`
 /// share one element type exactly, `anycompatible` and `anycompatiblearray` the common type of the
 /// arguments.
 ///

@@ -4,7 +4,7 @@ import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 
-/// What [FunctionLibrary#resolve] found for a call.
+/// The function and the types that [FunctionLibrary#resolve] chose for a call.
 ///
 /// @param function the entry
 /// @param arguments the type that each actual argument must have; where it differs from the given

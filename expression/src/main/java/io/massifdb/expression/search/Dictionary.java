@@ -26,7 +26,7 @@ public sealed interface Dictionary {
     }
   }
 
-  /// Of the extension `unaccent`. It filters: the next dictionary gets what it gives.
+  /// The filtering dictionary of the extension `unaccent`: its output goes to the next dictionary.
   record Unaccenting(long oid, String name) implements Dictionary {
     @Override
     public @Nullable String lexize(String token) {

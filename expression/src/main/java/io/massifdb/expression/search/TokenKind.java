@@ -2,7 +2,7 @@ package io.massifdb.expression.search;
 
 import java.util.Locale;
 
-/// What PostgreSQL's default parser finds in a text, in the order of its numbers.
+/// The token types of PostgreSQL's default parser, in the order of their numbers.
 
 public enum TokenKind {
   ASCIIWORD("Word, all ASCII"),

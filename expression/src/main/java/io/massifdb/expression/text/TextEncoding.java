@@ -48,7 +48,7 @@ public enum TextEncoding {
   WIN1257(33, "windows-1257"),
   KOI8U(34, "KOI8-U");
 
-  /// What the JDK's lenient decoders put for bytes that they cannot read.
+  /// The JDK's lenient decoders substitute this character for invalid bytes.
   private static final char REPLACEMENT = '\uFFFD';
 
   private static final HexFormat BYTES = HexFormat.ofDelimiter(" ").withPrefix("0x");

@@ -15,7 +15,7 @@ public final class IntervalFields {
   private static final int MINUTE = 1 << 11;
   private static final int SECOND = 1 << 12;
 
-  /// What the type modifier has when no fields were given.
+  /// The field mask in a type modifier that names no fields.
   public static final int ALL_IN_MODIFIER = 0x7fff;
 
   private static final List<String> NAMES =

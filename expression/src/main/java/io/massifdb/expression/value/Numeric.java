@@ -30,7 +30,7 @@ public final class Numeric implements Comparable<Numeric> {
   /// A number of this many digits fits into a long.
   private static final int COMPACT_DIGITS = 18;
 
-  /// What a [BigDecimal] takes beside its digits.
+  /// The size of a [BigDecimal] without its digits.
   private static final int DECIMAL_BYTES = 64;
 
   private static final int LONG_DIGITS = 1000;

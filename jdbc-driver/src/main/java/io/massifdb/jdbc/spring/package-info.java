@@ -1,4 +1,4 @@
-/// What Spring Boot needs to know of a `jdbc:massif:` URL. Only Spring loads this package.
+/// Lets Spring Boot recognize a `jdbc:massif:` URL. Only Spring loads this package.
 @NullMarked
 package io.massifdb.jdbc.spring;
 

@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
 public interface StopSignal {
   StopSignal NEVER = () -> null;
 
-  /// What the next checkpoint throws; null while the work should go on.
+  /// Returns the exception for the next checkpoint to throw, or null if the work should go on.
   @Nullable RuntimeException reason();
 
-  /// What a checkpoint throws when the queue is full; null if the work must not be refused.
+  /// Returns the exception to throw when the queue is full, or null if the work must not be
+  /// refused.
   default @Nullable RuntimeException refusal(int waiting) {
     return null;
   }

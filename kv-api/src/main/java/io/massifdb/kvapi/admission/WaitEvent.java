@@ -1,7 +1,7 @@
 package io.massifdb.kvapi.admission;
 
-/// What a statement waits for, as far as its own node can tell. If several apply, the first is
-/// shown.
+/// The reason why a statement waits, as far as its own node can tell. If several apply, the first
+/// is shown.
 public enum WaitEvent {
   ADMISSION("IPC", "Admission"),
   ORACLE("IPC", "TimestampOracle"),

@@ -3,7 +3,7 @@ package io.massifdb.kvapi.admission;
 import io.massifdb.kvapi.trace.Span;
 import org.jspecify.annotations.Nullable;
 
-/// What one thread does for a statement, a request or a background job. The static methods find it
+/// One thread's work for a statement, a request or a background job. The static methods find it
 /// through the calling thread, and do nothing on a thread that runs no admitted work.
 ///
 /// Confined to its thread, except for what [SlotQueue] reads under its lock.

@@ -53,7 +53,7 @@ public final class ClusterSettings {
     return (T) (value != null ? value : own.getOrDefault(setting, setting.defaultValue()));
   }
 
-  /// What was set for the cluster, if anything.
+  /// Returns the value that was set for the cluster, if any.
   @SuppressWarnings("unchecked")
   public <T extends Comparable<T>> Optional<T> stored(ClusterSetting<T> setting) {
     return Optional.ofNullable((T) stored.get(setting));

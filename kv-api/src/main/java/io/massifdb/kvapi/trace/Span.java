@@ -102,7 +102,7 @@ public final class Span implements AutoCloseable {
     return recording != null;
   }
 
-  /// What another node needs to continue this span; null for [#NONE].
+  /// Returns the context in which another node continues this span; null for [#NONE].
   public @Nullable TraceParent context() {
     return recording == null ? null : recording.context();
   }

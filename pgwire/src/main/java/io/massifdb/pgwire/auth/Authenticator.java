@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What one connection needs to check a password. A port; the server implements it.
+/// Checks the password of one connection. The server implements this port.
 public interface Authenticator {
   /// The role's stored password: a SCRAM verifier or an MD5 hash.
   Optional<String> verifier(String user);

@@ -28,7 +28,7 @@ public final class ScramExchange {
   private String serverFirst = "";
   private String nonce = "";
 
-  /// What the attribute `c` of the client-final message must be.
+  /// The required value of the attribute `c` in the client-final message.
   private String expectedBinding = "";
 
   /// @param known false when the user does not exist or has no password

@@ -13,8 +13,8 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/// What is stored of a password (RFC 5802, RFC 7677): enough to check it, not enough to log in
-/// with. Text form as PostgreSQL's: `SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`, parts in
+/// The stored form of a password (RFC 5802, RFC 7677): enough to check it, but not to log in. Its
+/// text is as in PostgreSQL: `SCRAM-SHA-256$iterations:salt$StoredKey:ServerKey`, with the parts in
 /// base 64.
 public record ScramVerifier(int iterations, byte[] salt, byte[] storedKey, byte[] serverKey) {
   static final int ITERATIONS = 4096;

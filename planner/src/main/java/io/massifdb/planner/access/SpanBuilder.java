@@ -131,7 +131,7 @@ final class SpanBuilder {
     return fewest;
   }
 
-  /// Of several bounds on one side the first counts.
+  /// Uses the first bound if one side has several.
   private static ColumnSpan.Range range(List<ColumnFact> facts, Set<Expression> used) {
     ColumnSpan.Range low = ColumnSpan.Range.NOT_NULL;
     ColumnSpan.Range high = ColumnSpan.Range.NOT_NULL;

@@ -2,7 +2,7 @@ package io.massifdb.planner.algebra;
 
 import org.apache.calcite.rel.hint.RelHint;
 
-/// What a rule tells the translation about a node that it has made.
+/// Hints that a rule attaches to its nodes for the translation.
 public final class Hints {
   /// A hint for a left join: an outer row that has matches may also appear once unmatched.
   public static final RelHint MAY_REPEAT = RelHint.builder("MAY_REPEAT").build();

@@ -43,7 +43,7 @@ public final class JoinCosts {
 
   private JoinCosts() {}
 
-  /// What a scan of a whole table costs beyond its rows. At SERIALIZABLE it conflicts with every
+  /// Returns the cost of a full table scan beyond its rows. At SERIALIZABLE it conflicts with every
   /// writer of the table, so an index is worth a fraction of a millisecond more.
   public static double conflicts(IndexLayout index, SpanTemplate spans, double entries) {
     return spans.isAll() && index.condition() < 0 ? 9 * Math.min(entries, CONFLICTING_ROWS) : 0;

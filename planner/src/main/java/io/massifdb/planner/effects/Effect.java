@@ -3,7 +3,7 @@ package io.massifdb.planner.effects;
 import io.massifdb.expression.call.Function;
 import java.util.Set;
 
-/// What a call does besides computing its result, from the weakest effect to the strongest.
+/// The side effects of a call, from the weakest to the strongest.
 public enum Effect {
   /// The time of the call cannot be observed: `now()`, `random()`, `gen_random_uuid()`.
   NONE,

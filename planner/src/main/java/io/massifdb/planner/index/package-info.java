@@ -1,5 +1,4 @@
-/// What the entries of an index hold and deliver to a [TableRead]: columns, expressions and an
-/// order.
+/// Describes the columns, expressions and order that an index delivers to a [TableRead].
 @NullMarked
 package io.massifdb.planner.index;
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// What a plan assumes about the values of a run: the planner's questions with their answers. The
+/// A plan's assumptions about the values of a run: the planner's questions with their answers. The
 /// plan fits every run that gives the same answers.
 public record Guard(Map<Question, Integer> answers) {
   public static final Guard NONE = new Guard(Map.of());

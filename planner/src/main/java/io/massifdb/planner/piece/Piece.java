@@ -104,7 +104,7 @@ public record Piece(
     return new Piece(new Compute(plan.columns(), plan, condition, null), positions, left);
   }
 
-  /// What it costs to read the relation by itself.
+  /// Returns the cost of reading the relation by itself.
   public double scanCost() {
     return lookup == null ? rows : JoinCosts.scan(plan, lookup.scanCost());
   }

@@ -28,7 +28,7 @@ public record SystemAccess(@Nullable Lookup lookup, double rows, double cost) {
     }
   }
 
-  /// What EXPLAIN prints after the name of the table.
+  /// Returns the text that EXPLAIN prints after the name of the table.
   public String describe() {
     return lookup == null ? "" : " by " + lookup.key().column();
   }

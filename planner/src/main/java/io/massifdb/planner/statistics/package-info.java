@@ -1,5 +1,5 @@
-/// What is known of the data: [TableStatistics] of each table, made from a [StatisticsSample] of
-/// its rows, kept as bytes by [StatisticsCodec].
+/// Statistics for the planner: [TableStatistics] are made from a [StatisticsSample] of a table's
+/// rows, and [StatisticsCodec] encodes them.
 @NullMarked
 package io.massifdb.planner.statistics;
 

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a leader commits is durable at a majority at that moment.
+/// Checks that an entry is durable at a majority when a leader commits it.
 public final class CommitDurability {
   private final Durable durable;
   private final Map<Long, Seen> lastSeen = new HashMap<>();

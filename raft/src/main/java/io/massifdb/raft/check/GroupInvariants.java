@@ -51,7 +51,7 @@ public final class GroupInvariants {
     appliedAgreement.standsAt(node, appliedIndex);
   }
 
-  /// What was applied so far.
+  /// Returns the record of the entries applied so far.
   public AppliedAgreement appliedEntries() {
     return appliedAgreement;
   }

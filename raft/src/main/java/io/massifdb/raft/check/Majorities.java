@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 
-/// Who decides in a configuration, counted in the plainest way: what watches the core must not use
-/// the arithmetic of the core.
+/// Counts the majorities of a configuration naively, because the checks of the core must not use
+/// the core's arithmetic.
 final class Majorities {
   private Majorities() {}
 

@@ -8,7 +8,7 @@ import java.util.function.LongUnaryOperator;
 /// A set of voters that decides by majority. The empty set agrees with everything: so a joint
 /// quorum with one empty half behaves like the other half. Immutable.
 public final class MajorityQuorum {
-  /// What the empty set has committed: every index.
+  /// An empty set of voters counts as having committed every index.
   public static final long EVERY_INDEX = Long.MAX_VALUE;
 
   private final long[] voters;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// A position is a boundary between keys. Going forward, the keys at or above it are still to be
 /// read; in reverse, those below it. Confined to one thread.
 public final class DeadSpanTracker {
-  /// What a lookup and a seek cost, in iterator steps.
+  /// The cost of a lookup and a seek, in iterator steps.
   private static final int SEEK_STEPS = 8;
 
   private final DeadSpanCache cache;

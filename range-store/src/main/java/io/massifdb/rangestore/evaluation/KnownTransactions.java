@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// What one batch has learned about conflicting transactions, kept across its evaluations. Confined
-/// to the batch's thread.
+/// The outcomes of conflicting transactions that one batch has learned, kept across its
+/// evaluations. Confined to the batch's thread.
 public final class KnownTransactions {
   private static final int DOUBTED_MAX = 4;
 

@@ -51,7 +51,7 @@ public final class MvccScan {
     window = spec.spans();
   }
 
-  /// What to scan.
+  /// The parameters of a scan.
   ///
   /// @param own the transaction whose intents are read as values
   /// @param readSequence of its own intents, the newest value at or below this is read

@@ -35,7 +35,7 @@ abstract sealed class VersionCursor implements AutoCloseable permits ForwardCurs
   Key key = Key.MIN;
   byte[] value = {};
 
-  /// What a cursor reads.
+  /// The data that a cursor reads.
   ///
   /// @param isSnapshot the view of the engine is already fixed, so a new watch would be too late
   /// @param watch a watch that was opened before the snapshot was taken

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 public final class OfflineMachine {
   private OfflineMachine() {}
 
-  /// What a command would do to the range itself.
+  /// The change that a command would make to the range itself.
   ///
   /// @param members the descriptor after a membership change
   public record Change(boolean splits, boolean merges, Optional<RangeDescriptor> members) {}

@@ -14,7 +14,7 @@ import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.mvcc.RowCache;
 
-/// What all replicas of a store share.
+/// The services that all replicas of a store share.
 public record StoreServices(
     NodeId node,
     Engine engine,

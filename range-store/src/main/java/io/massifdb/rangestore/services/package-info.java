@@ -1,4 +1,4 @@
-/// What a store gives to each of its replicas: seams, ports, settings, and the tables that all
+/// The services that a store gives to its replicas: seams, ports, settings, and the tables that all
 /// ranges share. Read [StoreServices] first.
 @NullMarked
 package io.massifdb.rangestore.services;

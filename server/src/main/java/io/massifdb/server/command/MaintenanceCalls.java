@@ -17,7 +17,7 @@ import java.util.List;
 final class MaintenanceCalls {
   private static final Duration CALL = Duration.ofSeconds(60);
 
-  /// What a node of format version 4 answers to a request that it does not know.
+  /// A node of format version 4 answers an unknown request with this error.
   private static final String UNKNOWN_REQUEST = "empty cluster request";
 
   private MaintenanceCalls() {}

@@ -34,7 +34,7 @@ final class ApiRoutes {
   private final Node node;
   private final Shared shared;
 
-  /// What all requests share.
+  /// The state that all requests share.
   ///
   /// @param sqlTurns limits the SQL sessions, which count against no other limit
   record Shared(

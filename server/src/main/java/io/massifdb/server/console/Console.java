@@ -41,7 +41,7 @@ public final class Console implements AutoCloseable {
   private volatile NodeFailure failure = new NodeFailure();
   private boolean closed;
 
-  /// What there is to see once the node is a running member, and who may see it.
+  /// The running member that the console shows, and its access control.
   public record View(NodeDescriptor self, Node node, Logins logins, AuditLog audit) {}
 
   /// The login is null where none is needed.

@@ -2,10 +2,10 @@ package io.massifdb.server.console;
 
 import io.massifdb.server.node.Node;
 
-/// What the console can do in `massif demo`, and nowhere else. An action that makes no sense at the
-/// moment throws [IllegalStateException] with a reason for people.
+/// The actions that the console offers only in `massif demo`. An action that is not possible at the
+/// moment throws [IllegalStateException] with a message for the user.
 public interface DemoControls {
-  /// What can be done to a node. `RESTORE` undoes each of the others.
+  /// An action on a node. `RESTORE` undoes each of the others.
   enum NodeAction {
     KILL,
     PAUSE,

@@ -49,7 +49,7 @@ final class EmbeddedNode {
   private final Set<InProcessChannel> clients = ConcurrentHashMap.newKeySet();
   private final CompletableFuture<Void> failure = new CompletableFuture<>();
 
-  /// What to close, the last opened first.
+  /// The actions that close the node's parts, the last opened first.
   private final Deque<Runnable> opened = new ArrayDeque<>();
 
   private final Transport transport;

@@ -8,7 +8,7 @@ import io.massifdb.server.memory.NodeMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// What a member of an embedded cluster keeps from one run to the next.
+/// The state that a member of an embedded cluster keeps across restarts.
 record NodeSlot(Identity identity, NodeDescriptor self, NodeStorage storage, NodeMemory memory) {
   EmbeddedNode open(InProcessNetwork network) {
     try {

@@ -1,4 +1,4 @@
-/// Who gets a session: password checks, delays after failed logins, and connection limits.
+/// Admits clients to sessions: password checks, delays after failed logins, and connection limits.
 @NullMarked
 package io.massifdb.server.login;
 

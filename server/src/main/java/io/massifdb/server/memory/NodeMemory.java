@@ -17,7 +17,7 @@ public record NodeMemory(long heapBytes, long cacheBytes) {
   /// Bounds recovery time: after a crash, unflushed writes are replayed from the Raft log.
   private static final long WRITE_BUFFERS_MAX = 256 * MIB;
 
-  /// What all queries may hold before they spill or fail.
+  /// Returns the memory that all queries together may hold before they spill or fail.
   public long queryBytes() {
     return heapBytes / 4;
   }

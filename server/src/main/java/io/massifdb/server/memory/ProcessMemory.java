@@ -1,6 +1,6 @@
 package io.massifdb.server.memory;
 
-/// What all nodes of a process may take together.
+/// The memory budget of all nodes of a process together.
 ///
 /// @param cacheBytes RocksDB's block caches and write buffers, outside the heap
 public record ProcessMemory(long heapBytes, long cacheBytes) {

@@ -8,7 +8,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.rangestore.Store;
 import io.massifdb.server.placement.CatalogPlacements;
 
-/// What the last health check found, of the node and of its ranges.
+/// Exports the results of the last health check of the node and its ranges.
 public record HealthMetrics(
     NodeId self, HealthMonitor health, Store store, CatalogPlacements placements)
     implements MetricSource {

@@ -43,7 +43,7 @@ public final class LossReport {
   private final List<RangePlan.Part> doubtful;
   private final StringBuilder text = new StringBuilder();
 
-  /// What to run, by database.
+  /// The statements to run, by database.
   private final Map<String, Set<String>> statements = new TreeMap<>();
 
   private LossReport(RecoveryPlan plan) {

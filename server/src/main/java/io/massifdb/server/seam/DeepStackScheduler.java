@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 public final class DeepStackScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(DeepStackScheduler.class);
 
-  /// What the launcher gives with `-Xss`; only the part in use takes memory.
+  /// The size that the launcher sets with `-Xss`; only the part in use takes memory.
   private static final long STACK_BYTES = 8L << 20;
 
   private static final String IDLE = "massif-idle";

@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Who may do what on the RPC port: a node everything, an administrator the admin commands, any
-/// other client nothing. Admin commands and refusals go to the audit log.
+/// Authorizes calls on the RPC port: a node may make all, an administrator only admin commands, and
+/// other clients none. Admin commands and refusals go to the audit log.
 public final class RpcAccess implements CallerPolicy {
   private final @Nullable CertificateRoles roles;
   private final AuditLog audit;

@@ -1,4 +1,5 @@
-/// Who may use a node's RPC port, its HTTP port and its files. SQL logins are decided elsewhere.
+/// Access control for a node's RPC port, HTTP port and files. The package `login` handles SQL
+/// logins.
 @NullMarked
 package io.massifdb.server.security;
 

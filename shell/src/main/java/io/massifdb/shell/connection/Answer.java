@@ -3,7 +3,7 @@ package io.massifdb.shell.connection;
 import io.massifdb.shell.output.ResultTable;
 import org.jspecify.annotations.Nullable;
 
-/// What the server said to one statement.
+/// The server's response to one statement.
 ///
 /// @param rows null for a statement without a result
 /// @param tag such as `INSERT 0 1`

@@ -232,7 +232,7 @@ public final class ConnectionTarget {
     return properties;
   }
 
-  /// What a new session must be told because the driver overrides it at the start.
+  /// Returns statements that restore the settings which the driver overrides in a new session.
   List<String> firstStatements() {
     List<String> statements = new ArrayList<>();
     for (String setting : SET_BY_DRIVER.keySet()) {

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/// What the user has made of the session: the settings, which a new session is given again, and the
-/// things that it cannot be given.
+/// Tracks the user's changes to the session: the settings, which a new session gets again, and the
+/// state that cannot be restored.
 final class SessionHistory {
   private static final int SETTINGS_MAX = 1000;
   private static final String SOME_SETTINGS = "some settings";

@@ -4,7 +4,7 @@ import io.massifdb.shell.input.SqlToken;
 import java.util.List;
 import java.util.Set;
 
-/// What a text does to the transaction; it decides what a lost connection means.
+/// The effect of a text on the transaction, which decides what a lost connection means.
 public enum StatementEffect {
   /// May be sent a second time: a plain read, a SET or a BEGIN.
   REPEATABLE,

@@ -261,7 +261,7 @@ public final class CopyLoad {
         + data.position(linesBefore + Long.parseLong(context.group(1)));
   }
 
-  /// What the first line suggests as the cause of the server's error; empty when nothing.
+  /// Returns the cause of the server's error that the first line suggests, or an empty string.
   public String hint(SQLException error) {
     return firstLines != null && String.valueOf(error.getSQLState()).startsWith("22")
         ? firstLines.hint()

@@ -33,7 +33,7 @@ final class FirstLines {
     this.csv = copy.hasFormat("csv");
   }
 
-  /// What is certainly wrong with the line of this number, counted from 1; null when nothing is.
+  /// Returns a definite error in this line, or null. Line numbers start at 1.
   @Nullable String problem(String line, long number) {
     if (delimiter.isEmpty() || columns.isEmpty()) {
       return null;

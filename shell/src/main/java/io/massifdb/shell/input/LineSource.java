@@ -10,7 +10,7 @@ public interface LineSource {
   /// @throws IOException with a message for the user that names file, line and cause
   @Nullable String next() throws IOException;
 
-  /// What ended the last line. Inside of a literal it is part of the value.
+  /// Returns the terminator of the last line. Inside a literal it is part of the value.
   default String lineEnd() {
     return "\n";
   }

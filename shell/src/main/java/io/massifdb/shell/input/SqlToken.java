@@ -127,7 +127,7 @@ public record SqlToken(String text, int start) {
     return text.startsWith("\"") || (SqlLexer.isWord(text.charAt(0)) && !text.endsWith("'"));
   }
 
-  /// What a name or a plain literal stands for: without quotes, or folded to lower case.
+  /// Returns a name or a plain literal without its quotes, or folded to lower case.
   public String value() {
     String quote = text.substring(0, 1);
     if (!quote.equals("'") && !quote.equals("\"")) {

@@ -97,7 +97,7 @@ public final class Sink implements AutoCloseable {
     return broken && process == null;
   }
 
-  /// Of the program, once this is closed; 0 for a file.
+  /// Returns the program's exit code once this is closed; 0 for a file.
   public int exitCode() {
     return exitCode;
   }

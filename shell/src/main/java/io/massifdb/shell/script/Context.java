@@ -8,7 +8,7 @@ import io.massifdb.shell.system.Prompter;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 
-/// What all commands of one run of the shell share. Confined to the shell's thread.
+/// The state that all commands of one run of the shell share. Confined to the shell's thread.
 public final class Context {
   final Host host;
   final Variables variables;

@@ -3,7 +3,7 @@ package io.massifdb.shell.script;
 import io.massifdb.shell.output.Settings;
 import org.jspecify.annotations.Nullable;
 
-/// What is done with the result of a query.
+/// The destination of a query's result.
 sealed interface Delivery {
   /// It is printed.
   ///

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What `\?` and `\h` show.
+/// The texts of `\?` and `\h`.
 public final class HelpText {
   public static final String COMMANDS =
       """

@@ -400,7 +400,7 @@ public final class Interpreter {
     lexer.reset();
   }
 
-  /// What the prompt of the next line shows before `>`.
+  /// Returns the character before `>` in the prompt of the next line.
   public char promptCharacter() {
     if (!conditions.active()) {
       return '@';

@@ -123,7 +123,7 @@ public final class Host {
     return waitFor(start(program(command)));
   }
 
-  /// What a command prints, without the last line end.
+  /// Returns the output of a command, without the last line end.
   public String outputOf(String command) throws ShellException {
     Process process = start(program(command).redirectOutput(ProcessBuilder.Redirect.PIPE));
     try (InputStream printed = process.getInputStream()) {

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// and puts U+FFFD for each byte that does not fit, which under `LC_ALL=C` is all but ASCII. Linux
 /// keeps the bytes, and they are read again as UTF-8.
 public final class ProcessText {
-  /// What a decoder leaves in place of bytes that it could not read.
+  /// A decoder substitutes this character for invalid bytes.
   public static final char REPLACEMENT = '\uFFFD';
 
   static final Charset LOCALE =

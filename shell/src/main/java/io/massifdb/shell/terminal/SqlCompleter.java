@@ -51,7 +51,7 @@ final class SqlCompleter implements Completer {
     }
   }
 
-  /// What may stand for `word` and begins with it.
+  /// Returns the completions of `word`.
   Set<String> choices(String before, String word, String after) {
     Matcher command = COMMAND.matcher(before);
     Collection<String> all;

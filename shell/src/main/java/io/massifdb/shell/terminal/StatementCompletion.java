@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What can come next in a statement, judged by the words before the cursor and the tables named.
+/// Completes a statement from the words before the cursor and the tables that it names.
 final class StatementCompletion {
   private static final String READABLE = "rpvm";
   private static final String OBJECTS =

@@ -8,12 +8,12 @@ import java.util.WeakHashMap;
 
 /// Wrong answers that take more than a constant, for [Mutation.Redirects].
 public final class Mistakes {
-  /// Of each node: the last term in which it held the lease that it asked for.
+  /// The last term in which each node held the lease that it asked for.
   private static final Map<LeaseView, OptionalLong> SEEN = new WeakHashMap<>();
 
   private Mistakes() {}
 
-  /// Who had the lease once believes to have it still.
+  /// A node that once held the lease believes that it still does.
   public static OptionalLong leaseTerm(LeaseView lease, RangeId range) {
     OptionalLong present = lease.leaseTerm(range);
     if (present.isPresent()) {

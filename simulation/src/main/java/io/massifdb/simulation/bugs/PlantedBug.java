@@ -252,7 +252,7 @@ public enum PlantedBug {
       "a collector acts on the holds that it read before a new one was granted",
       yes("rangestore.changes.HoldFence", "admits"));
 
-  /// What sees most bugs at the least price.
+  /// The workloads that find the most bugs at the least cost.
   private static final List<WorkloadKind> USUAL =
       List.of(APPEND, BANK, REGISTER, RANGES, BANK_INDEX, SETS);
 
@@ -315,7 +315,7 @@ public enum PlantedBug {
     return able.get(n % able.size());
   }
 
-  /// What its seeds have for certain.
+  /// Returns the faults and limits that every seed for this bug must have.
   public Focus focus() {
     return switch (this) {
       case LEASE_FOREVER, ORACLE_WITHOUT_LEASE_CHECK ->

@@ -1,6 +1,6 @@
 package io.massifdb.simulation.fault;
 
-/// What the nemesis can do.
+/// The kinds of faults that the nemesis injects.
 public enum Fault {
   /// One machine loses its power.
   CRASH,

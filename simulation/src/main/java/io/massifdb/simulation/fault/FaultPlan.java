@@ -7,8 +7,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 
-/// What may go wrong in a run, and how often. Drawn anew for each seed, zero often: a run in which
-/// everything fails all the time explores less than many runs that each have their own trouble.
+/// The faults of a run and their rates. Each seed draws them anew, and many rates are zero: a run
+/// in which everything fails all the time explores less than many runs with a few faults each.
 ///
 /// @param link how links between nodes behave while there are faults
 /// @param weights of each fault among the nemesis' choices

@@ -3,9 +3,9 @@ package io.massifdb.simulation.fault;
 import java.util.EnumSet;
 import java.util.Set;
 
-/// What a run is to have for certain, though a seed by itself draws it only now and then. Nothing
-/// here is beyond what such a seed can be: a focus finds in few seeds what a campaign finds in
-/// many.
+/// The faults and limits that a run must have, although a seed alone draws them only now and then.
+/// A focus adds nothing that a seed could not draw; it only finds in few seeds what a campaign
+/// finds in many.
 ///
 /// @param faults strike often, and hardly any others do
 /// @param limits are small

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What clients were told, and whether what they read fits to it:
+/// Records the answers that clients got, and checks their reads against them:
 ///
 /// - each snapshot's balances follow from exactly the transfers in it, and the total is the first
 ///   one;
@@ -24,7 +24,7 @@ final class BankHistory {
   /// A row of the table of transfers.
   record Transfer(long id, int source, int target, long amount) {}
 
-  /// What one read-only transaction saw.
+  /// The rows that one read-only transaction saw.
   record Snapshot(Map<Integer, Long> balances, List<Transfer> transfers) {}
 
   BankHistory(int accounts, long firstBalance) {

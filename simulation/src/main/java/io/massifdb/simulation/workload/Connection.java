@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A client's connection to some node.
 public interface Connection extends AutoCloseable {
-  /// What a statement answered with: its tag and its rows as text.
+  /// The result of a statement: its tag and its rows as text.
   record Answer(String tag, List<List<@Nullable String>> rows) {}
 
   /// A statement with its parameters.

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What clients saw of one ascending sequence. Each `setval` goes to a band of values of its own,
-/// so a value tells which one it follows. Calls that overlap, or whose answer was lost, may take
-/// effect in any order, but only once: no value is given twice, the sequence never returns to a
-/// band that it has left, and within a band values rise with time.
+/// Checks the values that clients got from one ascending sequence. Each `setval` goes to its own
+/// band of values, so a value tells which one it follows. Calls that overlap, or whose answer was
+/// lost, may take effect in any order, but only once: no value is given twice, the sequence never
+/// returns to a band that it has left, and within a band values rise with time.
 final class SequenceHistory {
   private static final long BAND_WIDTH = 1_000_000;
 
@@ -40,7 +40,7 @@ final class SequenceHistory {
     }
   }
 
-  /// Of a sequence that starts at 1.
+  /// Creates the history of a sequence that starts at 1.
   SequenceHistory(String name) {
     this.name = name;
     bands.add(new Band(1, 0));

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class SequenceWorkload implements Workload {
   private static final String SERIAL = "tickets_id_seq";
 
-  /// Of several rows, a statement reserves more than it needs and returns the rest.
+  /// A statement of several rows reserves more values than it needs, and returns the rest.
   private static final List<String> QUERIES =
       List.of(
           "SELECT nextval('tickets_id_seq')",

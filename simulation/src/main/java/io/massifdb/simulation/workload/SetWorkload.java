@@ -40,13 +40,13 @@ final class SetWorkload implements Workload {
   private long lastElement;
   private int columns;
 
-  /// What the last change of the index wanted; whether it came about, nobody knows.
+  /// Whether the last change tried to create the index; its outcome may be unknown.
   private boolean indexed = true;
 
-  /// What was there when the running TRUNCATE was asked for and is not being removed otherwise.
+  /// The elements present when the running TRUNCATE was sent, except those already being removed.
   private final Set<Long> truncating = new TreeSet<>();
 
-  /// What counts as being removed because of it alone.
+  /// The elements that count as being removed only because of that TRUNCATE.
   private final Set<Long> candidates = new TreeSet<>();
 
   /// Whether what is inserted now may be taken away by a TRUNCATE that is not over.
@@ -55,7 +55,7 @@ final class SetWorkload implements Workload {
   /// A TRUNCATE of unknown fate was followed by another one before anybody saw an effect.
   private boolean mayAlwaysBeTruncated;
 
-  /// What one of the clients changes meanwhile.
+  /// The kinds of schema changes that one of the clients makes during the run.
   enum Changes {
     NONE,
     INDEXES,

@@ -3,13 +3,13 @@ package io.massifdb.simulation.workload;
 import io.massifdb.testkit.SeededRandom;
 import java.util.List;
 
-/// What clients do. One object serves all clients of a run; their calls alternate at every
-/// statement and never run at one time.
+/// The operations of the clients. One object serves all clients of a run; their calls alternate at
+/// every statement and never run at the same time.
 public interface Workload {
   /// Creates tables and rows; each statement is repeated until it succeeds.
   List<String> setup();
 
-  /// What must be done after [#setup] and before the faults, and is no statement.
+  /// Runs preparations other than statements, after [#setup] and before the faults.
   default void prepare(Actor actor) {}
 
   /// One thing that a client does: mostly a transaction.

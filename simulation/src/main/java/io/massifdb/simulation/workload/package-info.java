@@ -1,5 +1,5 @@
-/// What clients do in a simulation and what must hold of it. Everything goes through SQL; nothing
-/// here knows whether the database is simulated.
+/// The clients' workloads in a simulation, and their invariants. Everything goes through SQL;
+/// nothing here knows whether the database is simulated.
 @NullMarked
 package io.massifdb.simulation.workload;
 

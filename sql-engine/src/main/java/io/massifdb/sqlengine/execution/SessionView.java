@@ -6,7 +6,7 @@ import io.massifdb.systemcatalog.state.SystemContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a running plan may see of its session.
+/// The part of a session that a running plan may use.
 public interface SessionView {
   /// Returns the context in which one run of a statement evaluates its expressions.
   EvaluationContext evaluation(List<@Nullable Object> parameters);

@@ -1,5 +1,5 @@
-/// What the binder's output adds to Calcite's algebra: PostgreSQL's types as [ScalarType]s, the
-/// operators that Calcite lacks, and a few leaves.
+/// The binder's extensions of Calcite's algebra: PostgreSQL's types as [ScalarType]s, the operators
+/// that Calcite lacks, and a few leaves.
 ///
 /// Comparisons, `+ - * /`, AND, OR, NOT, IS …, CASE, COALESCE, CAST and ARRAY have Calcite's kinds,
 /// so that rules know them; every other function is a [ResolvedOperator]. Operands already have the

@@ -5,7 +5,7 @@ package io.massifdb.sqlfrontend.lexer;
 /// It is a cursor that allocates nothing, takes linear time and accepts any text. Callers decode
 /// what they need and decide what is an error: see [#isClosed] and [Kind#OTHER].
 public final class SqlScanner {
-  /// What stands between [#start] and [#end].
+  /// The kind of the token between [#start] and [#end].
   public enum Kind {
     END,
     COMMENT,

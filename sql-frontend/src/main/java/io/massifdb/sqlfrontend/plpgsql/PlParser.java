@@ -339,7 +339,7 @@ public final class PlParser {
     return new Command.EndTransaction(commit, chain);
   }
 
-  /// What the context of an error calls a command.
+  /// Returns the name of a command in the context of an error.
   ///
   /// @param word with which the command begins
   private static String kind(Command command, String word) {

@@ -95,7 +95,7 @@ public sealed interface Ddl extends Statement {
   /// @param position how many of the statement's own columns stand before it
   /// @param ofParent whether it stands for PARTITION OF, which takes ownership instead of SELECT
   record TableLike(SqlIdentifier source, int position, Set<Including> including, boolean ofParent) {
-    /// What is taken besides names, types and NOT NULL.
+    /// The properties that LIKE copies besides names, types and NOT NULL.
     public enum Including {
       COMMENTS,
       COMPRESSION,
@@ -492,7 +492,7 @@ public sealed interface Ddl extends Statement {
   record GrantByDefault(List<SqlIdentifier> roles, List<SqlIdentifier> schemas, Grant grant)
       implements Ddl {}
 
-  /// What sessions begin with: ALTER DATABASE … SET and ALTER ROLE … SET, and RESET.
+  /// ALTER DATABASE and ALTER ROLE with SET or RESET, which change the defaults of sessions.
   ///
   /// @param kind DATABASE or ROLE
   /// @param role null for every role (of the database)

@@ -2,7 +2,7 @@ package io.massifdb.sqlfrontend.tree;
 
 import io.massifdb.expression.type.SqlType;
 
-/// What ALTER TYPE does to a field of a composite type.
+/// A change of a composite type's field by ALTER TYPE.
 public sealed interface FieldChange {
   String field();
 

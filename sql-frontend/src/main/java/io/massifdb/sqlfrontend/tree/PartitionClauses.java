@@ -5,7 +5,7 @@ import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// What CREATE TABLE says of partitions.
+/// The PARTITION OF and PARTITION BY clauses of CREATE TABLE.
 ///
 /// @param of null without PARTITION OF
 /// @param by null without PARTITION BY

@@ -18,7 +18,7 @@ public record RowLock(Strength strength, Wait waiting) {
     UPDATE
   }
 
-  /// What to do if another transaction holds the lock, from most to least willing to wait.
+  /// The response to another transaction's lock, from most to least willing to wait.
   public enum Wait {
     BLOCK,
     SKIP_LOCKED,

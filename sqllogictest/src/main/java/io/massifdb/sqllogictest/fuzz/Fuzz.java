@@ -85,7 +85,7 @@ import picocli.CommandLine.Option;
 public final class Fuzz implements Callable<Integer> {
   private static final int CASES_PER_BATCH = 100;
 
-  /// Of the cases of a run without `--forms`, each so many-th is of a form.
+  /// In a run without `--forms`, one in this many cases is generated from a form.
   private static final int CASES_PER_FORM = 5;
 
   @Option(names = "--url", required = true, paramLabel = "JDBC-URL", description = "MassifDB.")

@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What [DatabaseView] has computed for one database of one catalog snapshot. The snapshot keeps
-/// it, and all sessions that see the snapshot share it.
+/// Caches the results of [DatabaseView] for one database of one catalog snapshot. The snapshot
+/// keeps it, and all sessions that see the snapshot share it.
 ///
 /// Entries exist only for objects of the database, so no client can make it outgrow the catalog.
 /// Thread-safe: threads that race may each compute an entry, and none waits for another.

@@ -1,4 +1,4 @@
-/// What the catalogs and their functions say of partitioned tables.
+/// The system tables and functions that describe partitioned tables.
 @NullMarked
 package io.massifdb.systemcatalog.partition;
 

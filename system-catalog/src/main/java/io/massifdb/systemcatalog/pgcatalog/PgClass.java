@@ -32,7 +32,7 @@ public final class PgClass extends CatalogTable {
   private static final long BTREE = 403;
   private static final int PAGE_BYTES = 8192;
 
-  /// What PostgreSQL's planner assumes for a value of variable length.
+  /// The width that PostgreSQL's planner assumes for a value of variable length.
   private static final int VARIABLE_BYTES = 32;
 
   public PgClass() {

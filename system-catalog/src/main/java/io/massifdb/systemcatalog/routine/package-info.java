@@ -1,4 +1,4 @@
-/// What the catalogs and their functions show of users' routines.
+/// The system tables and functions that describe users' routines.
 @NullMarked
 package io.massifdb.systemcatalog.routine;
 

@@ -1,7 +1,7 @@
 package io.massifdb.systemcatalog.state;
 
-/// What is counted for a database, a table or an index. Nodes send the [#number]s, so a new counter
-/// goes to the end.
+/// The counters of a database, a table or an index. Nodes send the [#number]s, so a new counter
+/// goes at the end.
 public enum Counter {
   /// For a table, its sequential scans; for an index, its index scans.
   SCANS,

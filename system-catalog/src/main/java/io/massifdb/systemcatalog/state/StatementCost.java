@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the statements of one normalized text have cost, for one role in one database.
+/// The total cost of the statements with one normalized text, for one role in one database.
 ///
 /// @param user the role's name when it first ran the statement
 /// @param execution of the runs that succeeded, without their planning

@@ -38,7 +38,7 @@ public interface SystemState {
   /// The last value that a sequence handed out, null if none yet.
   @Nullable Long lastSequenceValue(long sequenceId);
 
-  /// What `SELECT last_value, is_called` reads from a sequence.
+  /// Returns the position that `SELECT last_value, is_called` reads from a sequence.
   default SequencePosition sequencePosition(SequenceDescriptor sequence) {
     Long last = lastSequenceValue(sequence.id());
     return new SequencePosition(last == null ? sequence.start() : last, last != null);

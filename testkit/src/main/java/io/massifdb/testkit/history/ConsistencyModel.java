@@ -3,7 +3,7 @@ package io.massifdb.testkit.history;
 import io.massifdb.testkit.history.Anomaly.Kind;
 import io.massifdb.testkit.history.Anomaly.Order;
 
-/// What a history is held against: which anomalies it may not show.
+/// Defines the anomalies that a history must not show.
 public enum ConsistencyModel {
   READ_COMMITTED(Kind.G1C, Order.NONE),
   /// PostgreSQL's REPEATABLE READ: write skew is allowed.

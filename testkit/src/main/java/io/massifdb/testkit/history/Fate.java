@@ -1,6 +1,6 @@
 package io.massifdb.testkit.history;
 
-/// What a client knows of the end of its transaction.
+/// The outcome of a transaction as far as its client knows.
 public enum Fate {
   /// The commit was acknowledged.
   COMMITTED,

@@ -13,9 +13,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What a transaction saw of others and left to others: of each key the first read, less the
-/// transaction's own writes before it, and the writes. What it must have seen of itself is checked
-/// on the way.
+/// A transaction's external reads and its writes. For each key it has the first read, without the
+/// transaction's own earlier writes. Building it also checks that the transaction saw its own
+/// writes.
 final class Footprint {
   private final Map<Long, long[]> listsRead = new LinkedHashMap<>();
   private final Map<Long, RegisterRead> registersRead = new LinkedHashMap<>();
@@ -104,12 +104,12 @@ final class Footprint {
     return registersRead;
   }
 
-  /// What was appended to each list, in order.
+  /// Returns the values appended to each list, in order.
   Map<Long, List<Long>> appended() {
     return appended;
   }
 
-  /// What each register was set to, in order.
+  /// Returns the values written to each register, in order.
   Map<Long, List<Long>> written() {
     return written;
   }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// What is known of the order of one register's versions; a version is named by its writer.
+/// The known order of one register's versions; a version is named by its writer.
 final class RegisterVersions {
   /// The version before all writes.
   static final int START = -1;
@@ -99,7 +99,7 @@ final class RegisterVersions {
     return cycle();
   }
 
-  /// What remains when versions without successors are taken away again and again.
+  /// Returns the versions that remain after repeatedly removing those without successors.
   private List<Integer> cycle() {
     Map<Integer, Integer> incoming = new TreeMap<>();
     next.values()

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/// What a check found.
+/// The result of checking a history.
 ///
 /// @param model what the history was held against
 /// @param fates how many transactions ended how

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Who wrote which value of one key.
+/// Maps each value of one key to its writer.
 final class Writers {
   private final Map<Long, Writer> byValue = new HashMap<>();
 

@@ -1,5 +1,5 @@
-/// What a gateway does for a commit over several ranges after its commit point: it announces the
-/// commit to the leaseholders, and later turns its intents into versions.
+/// Finishes a commit over several ranges after its commit point: the gateway announces the commit
+/// to the leaseholders, and later resolves its intents.
 @NullMarked
 package io.massifdb.txnlayer.cleanup;
 

@@ -1,5 +1,5 @@
-/// What a transaction has read, locked and written, as data structures without I/O. Read
-/// [WriteBuffer] and [ReadSpans] first.
+/// The reads, locks and writes of a transaction, as data structures without I/O. Read [WriteBuffer]
+/// and [ReadSpans] first.
 @NullMarked
 package io.massifdb.txnlayer.footprint;
 

@@ -1,7 +1,6 @@
-/// What RESTORE does to a catalog and to rows, without I/O.
-/// [io.massifdb.backup.restore.catalog.Selection] chooses objects of a backup's catalog,
-/// [io.massifdb.backup.restore.catalog.IdAssignment] gives them ids in this cluster, and
-/// [io.massifdb.backup.restore.catalog.Restoration] adds them to its catalog.
+/// Adapts a backup's catalog and rows to this cluster, without I/O. [Selection] chooses objects of
+/// the catalog, [IdAssignment] gives them new ids, and [Restoration] adds them to this cluster's
+/// catalog.
 @NullMarked
 package io.massifdb.backup.restore.catalog;
 

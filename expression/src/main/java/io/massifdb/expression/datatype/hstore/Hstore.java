@@ -57,7 +57,7 @@ public final class Hstore {
     return out.toBytes();
   }
 
-  /// Of a repeated key the first value counts.
+  /// Adds a pair; the first value of a repeated key wins.
   static void add(
       Map<String, @Nullable String> pairs, @Nullable Object key, @Nullable Object value) {
     if (!(key instanceof String name)) {

@@ -10,7 +10,7 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.search.TsVector;
 import io.massifdb.expression.text.TextEncoding;
 
-/// What the text forms of vectors and queries share: words, bare or in quotes.
+/// Scans bare and quoted words in the text forms of vectors and queries.
 final class LexemeScanner {
   final String text;
   private final LongLoop loop = new LongLoop();

@@ -22,7 +22,7 @@ final class QueryRewrites {
 
   private QueryRewrites() {}
 
-  /// What an index can test: the query without its negations.
+  /// Returns the query without its negations, which an index cannot test.
   static TsQuery indexable(TsQuery query) {
     if (!(query instanceof Operation it)) {
       return query;

@@ -70,7 +70,7 @@ public final class XmlType implements DataType.Textual {
     return false;
   }
 
-  /// What is read depends on `xmloption`.
+  /// Parsing depends on `xmloption`.
   @Override
   public boolean hasStyledText() {
     return true;

@@ -12,7 +12,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
 
-/// What [DateTemplateParser] has read, and the point in time that it means.
+/// The fields that [DateTemplateParser] has read, and the point in time that they denote.
 final class DateFields {
   enum Field {
     YEAR,

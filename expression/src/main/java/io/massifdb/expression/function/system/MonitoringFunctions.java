@@ -14,8 +14,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
-/// What monitoring tools ask about PostgreSQL's write-ahead log and its maintenance commands.
-/// MassifDB has neither, so a standby's positions are NULL and lists are empty.
+/// The functions by which monitoring tools inspect PostgreSQL's write-ahead log and maintenance
+/// commands. MassifDB has neither, so a standby's positions are NULL and lists are empty.
 public final class MonitoringFunctions {
 
   private static final List<String> UNKNOWN =

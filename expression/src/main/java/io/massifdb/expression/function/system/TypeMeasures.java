@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// which PostgreSQL computes them from an oid and a modifier (`_pg_char_max_length` and its kin):
 /// code generators call these themselves. What a type does not have is NULL.
 public final class TypeMeasures {
-  /// What PostgreSQL gives for text without a limit.
+  /// The octet length that PostgreSQL reports for text without a limit.
   private static final int UNLIMITED_OCTETS = 1 << 30;
 
   private static final int BYTES_PER_CHARACTER = 4;

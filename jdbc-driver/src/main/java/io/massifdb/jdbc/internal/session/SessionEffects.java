@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What a text of any number of statements may do to the server's session. It tells only where to
-/// look: [SessionVariables] asks the server for the values.
+/// The possible effects of a text of statements on the server's session. It only names the
+/// settings: [SessionVariables] asks the server for their values.
 ///
 /// @param changesSettings a setting or the role may differ after the transaction
 /// @param names the settings that the text names, in lower case

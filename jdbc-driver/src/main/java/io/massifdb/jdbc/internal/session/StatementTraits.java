@@ -3,8 +3,8 @@ package io.massifdb.jdbc.internal.session;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// What the text of a statement tells about repeating it on another host. The guess is one-sided: a
-/// text that looks doubtful counts as not repeatable and as leaving state behind.
+/// Judges from a statement's text whether it can be repeated on another host. The guess is
+/// conservative: a doubtful text counts as not repeatable and as leaving state behind.
 ///
 /// @param sql the text; empty for a batch
 /// @param readOnly running it twice changes nothing, unless one of its [CalledFunctions] writes

@@ -5,7 +5,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// What this process knows of one node. Guarded by its [Topology].
+/// The state of one node as this process knows it. Guarded by its [Topology].
 public final class KnownNode {
   /// Nodes learn of a change at different times, so their reports must agree for this long.
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(1);

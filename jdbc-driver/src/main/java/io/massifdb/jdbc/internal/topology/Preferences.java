@@ -12,8 +12,8 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What a URL says about where its connections go. Connections with equal preferences share one
-/// [Topology].
+/// A URL's preferences for the nodes that its connections go to. Connections with equal preferences
+/// share one [Topology].
 ///
 /// @param zones the best first
 /// @param together see [Shares]; 0 for no balancing

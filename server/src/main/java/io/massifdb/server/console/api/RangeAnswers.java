@@ -63,7 +63,7 @@ public final class RangeAnswers {
       @Nullable Double writesPerSecond,
       String state) {}
 
-  /// What happened, oldest first.
+  /// Range events, oldest first.
   public record Events(long oldest, long newest, List<Event> events) {}
 
   /// A mark on the time slider.

@@ -1,4 +1,4 @@
-/// What the console remembers, in bounded memory and without a quorum: `ClusterWatch` samples the
+/// The console's history, kept in bounded memory and without a quorum: `ClusterWatch` samples the
 /// members, `ChartHistory` keeps their counters, and `RangeHistory` the map of ranges with its
 /// events.
 @NullMarked

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public interface RowSink {
   RowSink NONE = (_, _) -> true;
 
-  /// What the sink may run between two rows.
+  /// The kinds of statements that the sink may run between two rows.
   enum Pause {
     NOTHING,
     STATEMENTS,

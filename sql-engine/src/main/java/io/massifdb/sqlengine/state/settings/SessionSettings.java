@@ -34,7 +34,7 @@ public final class SessionSettings {
   private TextStyle textStyle = TextStyle.DEFAULT;
   private long textStyleVersion;
 
-  /// What to restore if the transaction rolls back, and what if it commits (SET LOCAL).
+  /// The values to restore at rollback, and those to restore at commit (SET LOCAL).
   private final Map<String, @Nullable String> onRollback = new LinkedHashMap<>();
 
   private final Map<String, @Nullable String> onCommit = new LinkedHashMap<>();

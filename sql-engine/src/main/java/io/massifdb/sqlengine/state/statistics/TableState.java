@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/// What a node knows of one table: its last analysis, and the rows that this node's sessions have
+/// A node's statistics of one table: its last analysis, and the rows that this node's sessions have
 /// written since. Thread-safe.
 final class TableState {
   private static final long CHANGES_MIN = 500;

@@ -11,7 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement is bound against.
+/// The environment in which a statement's names are resolved.
 ///
 /// @param searchPath schemas in the order of the session's search_path, `$user` already replaced;
 ///   pg_catalog comes first unless it is named

@@ -1,5 +1,5 @@
-/// What a statement is bound against: catalog, search path, system tables, and the variables and
-/// bodies of routines.
+/// The environment in which a statement is bound: catalog, search path, system tables, and the
+/// variables and bodies of routines.
 @NullMarked
 package io.massifdb.sqlfrontend.bind.context;
 

@@ -44,8 +44,8 @@ import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement changes: a table, perhaps through simple views. A view whose INSTEAD OF trigger
-/// does the work stands for the table.
+/// The table that a statement changes, perhaps through simple views. A view whose INSTEAD OF
+/// trigger does the work stands for the table.
 final class DmlTarget {
   /// One row of the table as the statement sees it.
   ///
@@ -337,7 +337,8 @@ final class DmlTarget {
     return present;
   }
 
-  /// What `SET c = DEFAULT` writes. Unlike INSERT, it does not look below the view that it names.
+  /// Returns the value of `SET c = DEFAULT`. Unlike INSERT, it ignores defaults below the named
+  /// view.
   ///
   /// @param shown the column of the named relation
   /// @param column the table's column behind it

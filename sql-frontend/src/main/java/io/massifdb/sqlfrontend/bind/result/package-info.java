@@ -1,4 +1,4 @@
-/// What the binder returns: the algebra of a statement, its columns, and the privileges it needs.
+/// The binder's result: the algebra of a statement, its columns, and the privileges it needs.
 @NullMarked
 package io.massifdb.sqlfrontend.bind.result;
 

@@ -8,17 +8,17 @@ public sealed interface Tree {
   /// Text as it stands.
   record Word(String text) implements Tree {}
 
-  /// What another node of its sort may stand for: an expression of a type, a query of a width.
+  /// A subtree that another of its sort can replace: an expression of a type, a query of a width.
   record Node(String sort, List<Tree> parts) implements Tree {
     public Node {
       parts = List.copyOf(parts);
     }
   }
 
-  /// What may be left out.
+  /// A subtree that may be left out.
   record Option(Tree content) implements Tree {}
 
-  /// What may be made shorter, down to `atLeast` items.
+  /// A list that may be shortened to `atLeast` items.
   record Listed(String separator, List<Tree> items, int atLeast) implements Tree {
     public Listed {
       items = List.copyOf(items);

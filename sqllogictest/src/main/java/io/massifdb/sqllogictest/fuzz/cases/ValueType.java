@@ -77,7 +77,7 @@ public enum ValueType {
     return sql;
   }
 
-  /// Of the expressions of this type.
+  /// Returns the sort of this type's expressions in a tree.
   public String sort() {
     return "value " + sql;
   }

@@ -2,7 +2,7 @@ package io.massifdb.sqllogictest.fuzz.compare;
 
 import java.util.List;
 
-/// What a server said to a statement.
+/// A server's response to a statement.
 public sealed interface Outcome {
   /// @param columns the type of each, with its modifier
   record Rows(List<String> columns, List<List<String>> rows) implements Outcome {}

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class Server implements AutoCloseable {
   private static final String SCHEMA = "fuzz";
 
-  /// Of a result; the rest is not read.
+  /// Rows of a result beyond this limit are not read.
   static final int ROWS_MAX = 20_000;
 
   private final String url;

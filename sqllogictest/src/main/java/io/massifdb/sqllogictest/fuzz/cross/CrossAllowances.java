@@ -45,7 +45,7 @@ final class CrossAllowances {
               "55000",
               "does not have a replica identity"));
 
-  /// What a statement leaves behind if MassifDB accepts it and PostgreSQL does not.
+  /// The state that a statement leaves behind if MassifDB accepts it and PostgreSQL does not.
   enum Effect {
     NONE,
     /// The case ends, unless it can roll the statement back.

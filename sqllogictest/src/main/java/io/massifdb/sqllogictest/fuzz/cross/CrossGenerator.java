@@ -26,7 +26,7 @@ final class CrossGenerator {
   private final CrossMigrations migrations;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
-  /// What a case compares besides answers and rows.
+  /// The kind of copy that a case compares besides answers and rows.
   enum Copy {
     NONE,
     DUMP,

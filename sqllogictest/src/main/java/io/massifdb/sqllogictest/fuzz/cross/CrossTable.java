@@ -3,8 +3,8 @@ package io.massifdb.sqllogictest.fuzz.cross;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What the generator remembers of a table. All tables have the columns of [#COLUMNS], with
-/// different types, defaults and constraints, so that any statement fits any table.
+/// The generator's model of a table. All tables have the columns of [#COLUMNS], with different
+/// types, defaults and constraints, so that any statement fits any table.
 final class CrossTable {
   /// The columns that statements assign.
   static final List<String> COLUMNS =

@@ -26,7 +26,7 @@ public final class DmlComparison {
   private final Map<String, Integer> counts = new TreeMap<>();
   private boolean different;
 
-  /// What the two servers said; `what` names the comparison that failed.
+  /// The differing answers of the two servers; `what` names the comparison that failed.
   private record Difference(String what, String expected, String actual) {}
 
   public DmlComparison(Server expected, Server actual, long seed, PrintStream out) {

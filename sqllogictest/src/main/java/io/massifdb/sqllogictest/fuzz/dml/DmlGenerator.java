@@ -34,7 +34,7 @@ final class DmlGenerator {
   /// A statement and the name of its kind.
   record Generated(String kind, String sql) {}
 
-  /// What the source rows of an upsert or MERGE and its actions may do with unique keys.
+  /// The ways in which the source rows and actions of an upsert or MERGE may use unique keys.
   private enum Keys {
     /// One source row, so anything.
     ANY,

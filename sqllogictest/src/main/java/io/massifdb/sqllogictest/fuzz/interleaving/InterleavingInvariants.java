@@ -9,7 +9,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// What must hold after an interleaving at every isolation level, whoever waited or was aborted.
+/// The invariants of an interleaving at every isolation level, whichever transactions waited or
+/// aborted.
 final class InterleavingInvariants {
   static final String INCREMENT = "UPDATE counter SET n = n + 1 WHERE id = 1";
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What a server made of an interleaving.
+/// The events and final rows of an interleaving on one server.
 ///
 /// @param events in the order in which their steps were sent
 /// @param rows the final rows, each with the name of its relation

@@ -19,7 +19,7 @@ final class MeteredPair implements AutoCloseable {
   private final Server massif;
   private final boolean countsRows;
 
-  /// What one server did. `rowsRead` is 0 after a failure, and when rows are not counted.
+  /// The result on one server. `rowsRead` is 0 after a failure, and when rows are not counted.
   record Run(Outcome outcome, long rowsRead) {}
 
   record Result(Run expected, Run actual, Verdict verdict) {

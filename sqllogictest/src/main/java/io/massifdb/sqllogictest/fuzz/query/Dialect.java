@@ -1,6 +1,6 @@
 package io.massifdb.sqllogictest.fuzz.query;
 
-/// What statements are made of.
+/// The operators and aggregates from which statements are generated.
 ///
 /// @param missing whether they use what MassifDB has not yet
 public record Dialect(Grammar operators, Grammar aggregates, boolean missing) {

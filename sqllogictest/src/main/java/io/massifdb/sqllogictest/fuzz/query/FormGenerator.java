@@ -107,7 +107,7 @@ public final class FormGenerator {
     };
   }
 
-  /// Of few rows, in a certain order.
+  /// Generates a call that returns few rows in a defined order.
   private Tree call(Scope scope) {
     return switch (choices.below(4)) {
       case 0 -> sql("generate_series(1, ", scalar(ValueType.INT4, scope), " % 4)");

@@ -63,7 +63,7 @@ final class FromGenerator {
     return joined(Tree.node("from", left.tree(), kind, right.tree(), condition), left, right);
   }
 
-  /// What `USING` may merge: names that each side has once, with one type.
+  /// Returns the columns that `USING` may merge: names that each side has once, with one type.
   private static List<Column> commonColumns(From left, From right) {
     return left.columns().stream()
         .filter(column -> column.type() != ValueType.JSONB)

@@ -68,7 +68,7 @@ public final class Pair implements AutoCloseable {
     }
   }
 
-  /// What is made small may lose its order.
+  /// Shrinking a query may remove its ORDER BY.
   private static boolean isOrdered(String sql) {
     return sql.lastIndexOf(" ORDER BY 1") > sql.lastIndexOf(')');
   }

@@ -56,7 +56,8 @@ public final class QueryGenerator implements ExpressionGenerator.Queries {
     return Case.query(Tree.node("query", head, body, tail), ordered, twins, mayFail);
   }
 
-  /// What [Metamorphosis] makes its questions of: results, FROM and a condition.
+  /// Generates the parts from which [Metamorphosis] builds its queries: results, FROM and a
+  /// condition.
   public Case parts() {
     From from = sources.from(List.of(), 2);
     Scope scope = Scope.of(from.columns(), List.of());

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an expression may name.
+/// The columns that an expression may refer to.
 ///
 /// @param columns of the query itself, or what it is grouped by
 /// @param outer of the queries around it
@@ -25,7 +25,7 @@ record Scope(List<Column> columns, List<Column> outer, @Nullable Scope grouped) 
     return new Scope(List.copyOf(columns), List.copyOf(outer), null);
   }
 
-  /// What a query inside may name of this one.
+  /// Returns the columns that a subquery may refer to.
   List<Column> seenFromInside() {
     List<Column> seen = new ArrayList<>(outer);
     columns.stream().filter(Column::plain).forEach(seen::add);

@@ -66,7 +66,7 @@ public final class SelfComparison implements AutoCloseable {
     return smallest(parts.statements().items().getFirst(), tree -> compare(way, parts, tree));
   }
 
-  /// What a comparison finds, with the smallest tree for which it finds the same.
+  /// Returns a comparison's finding, with the smallest tree that still produces it.
   private static Optional<Finding> smallest(
       Tree tree, Function<Tree, Optional<Finding>> comparison) {
     return comparison
