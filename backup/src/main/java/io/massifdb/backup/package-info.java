@@ -6,7 +6,7 @@
 /// - `restore`: RESTORE and its job.
 /// - `schedule`: schedules and retention.
 ///
-/// Sessions come in through [BackupCommands].
+/// Sessions call it through [BackupCommands].
 @NullMarked
 package io.massifdb.backup;
 

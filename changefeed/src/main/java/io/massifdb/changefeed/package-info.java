@@ -7,7 +7,7 @@
 /// - `decode`: turns the feed into transactions of published rows.
 /// - `protocol`: the commands and functions of clients, and the stream.
 ///
-/// Sessions come in through [NodeStreams].
+/// Sessions call it through [NodeStreams].
 @NullMarked
 package io.massifdb.changefeed;
 

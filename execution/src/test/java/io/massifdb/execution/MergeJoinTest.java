@@ -18,7 +18,7 @@ class MergeJoinTest {
   private static final PlannerSettings HASHES =
       PlannerSettings.without(Technique.MERGE_JOIN, Technique.LOOKUP_JOIN);
 
-  /// Runs of equal keys are longer than a batch, so that they cross its borders.
+  /// Runs of equal keys are longer than a batch, so that they cross its boundaries.
   @BeforeAll
   static void createTables() {
     DATABASE.run("CREATE TABLE head (id int PRIMARY KEY, part int, name text)");

@@ -49,7 +49,7 @@ final class Dialer {
       }
     }
     if (DriverOption.ASK_FATE.isTrue(url.properties())) {
-      turnOn(properties, CommitFate.REPORT);
+      turnOn(properties, CommitOutcome.REPORT);
     }
     if (askForNodes) {
       turnOn(properties, "massif.report_nodes");

@@ -337,10 +337,11 @@ final class PhysicalLink {
         refreshVariables();
         throw e;
       }
-      String token = askFate ? CommitFate.token(physical) : null;
+      String token = askFate ? CommitOutcome.token(physical) : null;
       dropPhysical();
-      CommitFate fate = token == null ? CommitFate.UNKNOWN : CommitFate.ask(cluster, token, e);
-      switch (fate) {
+      CommitOutcome outcome =
+          token == null ? CommitOutcome.UNKNOWN : CommitOutcome.ask(cluster, token, e);
+      switch (outcome) {
         case COMMITTED -> state.variables.mayHaveCommitted();
         case ABORTED -> throw lost(e);
         case UNKNOWN -> {

@@ -171,13 +171,13 @@ public sealed interface Request {
   ///
   /// @param readAt the S at which the row was read, if it was. The put is refused if another
   ///   transaction wrote a newer version
-  /// @param fate what happened to the committed row, if the value belongs to a different row
+  /// @param outcome what happened to the committed row, if the value belongs to a different row
   record Put(
       Key key,
       byte[] value,
       int sequence,
       @Nullable Timestamp readAt,
-      @Nullable RowOutcome fate,
+      @Nullable RowOutcome outcome,
       @Nullable Timestamp lockedSince)
       implements Request {
     public Put(Key key, byte[] value, int sequence, @Nullable Timestamp readAt) {
@@ -202,7 +202,7 @@ public sealed interface Request {
       Key key,
       int sequence,
       @Nullable Timestamp readAt,
-      @Nullable RowOutcome fate,
+      @Nullable RowOutcome outcome,
       @Nullable Timestamp lockedSince)
       implements Request {
     public Delete(Key key, int sequence, @Nullable Timestamp readAt) {

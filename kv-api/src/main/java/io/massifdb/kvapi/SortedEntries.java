@@ -60,10 +60,10 @@ public record SortedEntries(KeySpan span, byte[] packed) {
   }
 
   /// The entries below the key and those from it on; a part without entries is left out.
-  public List<SortedEntries> splitAt(Key border) {
+  public List<SortedEntries> splitAt(Key splitPoint) {
     Builder left = new Builder();
     Builder right = new Builder();
-    forEach((key, value) -> (key.compareTo(border) < 0 ? left : right).add(key, value));
+    forEach((key, value) -> (key.compareTo(splitPoint) < 0 ? left : right).add(key, value));
     List<SortedEntries> parts = new ArrayList<>(2);
     for (Builder part : List.of(left, right)) {
       if (part.count() > 0) {

@@ -120,7 +120,7 @@ public sealed interface Message {
   /// The leader hands over: start an election at once.
   record TimeoutNow(long from, long to, long term) implements RoleMessage {}
 
-  /// A follower passes on the wish that `from` becomes leader.
+  /// A follower passes on the request that `from` becomes leader.
   record TransferLeadership(long from, long to, long term) implements RoleMessage {}
 
   /// A proposal on its way to the leader. Terms and indexes of the entries have no meaning yet.

@@ -121,13 +121,13 @@ public final class RaftNode {
         || message instanceof ReadIndexResponse;
   }
 
-  /// Wishes bytes to be appended to the replicated log.
+  /// Proposes to append bytes to the replicated log.
   public ProposalAnswer propose(byte[] data) {
     return consensus.behaviour().propose(id(), List.of(Entry.normal(0, 0, data)));
   }
 
-  /// Wishes a change of the members. It takes effect where it is applied, and at most one is under
-  /// way; whether the resulting set of voters makes sense is the caller's responsibility.
+  /// Proposes a change of the members. It takes effect where it is applied, and at most one is
+  /// under way; whether the resulting set of voters makes sense is the caller's responsibility.
   public ProposalAnswer proposeConfigurationChange(ConfigurationChange change) {
     Entry entry = new Entry(0, 0, EntryType.CONFIGURATION_CHANGE, change.encode());
     return consensus.behaviour().propose(id(), List.of(entry));
@@ -156,8 +156,8 @@ public final class RaftNode {
     consensus.elections().start();
   }
 
-  /// Wishes another voter to lead. Until it does, or an election timeout has passed, a leader drops
-  /// proposals. Followers pass the wish on.
+  /// Asks another voter to lead. Until it does, or an election timeout has passed, a leader drops
+  /// proposals. Followers forward the request.
   public void transferLeadership(long peer) {
     consensus.behaviour().transferLeadership(peer);
   }

@@ -157,7 +157,7 @@ class ChecklistTest {
     assertThat(node.raft.role()).isEqualTo(Role.FOLLOWER);
   }
 
-  /// Wishes for a transfer, one after the other, put the check of the quorum off for ever.
+  /// Requests for a transfer, one after the other, put the check of the quorum off for ever.
   @Test
   void item4TransfersDoNotPostponeTheCheckOfTheQuorum() {
     OneNode node = new OneNode(OneNode::production).leadAndCommit();

@@ -281,7 +281,7 @@ class ThesisTest {
     assertThat(node.drain()).hasSize(2).allMatch(m -> m instanceof VoteRequest v && v.transfer());
   }
 
-  /// Thesis 3.10: the wish to lead may come from a follower.
+  /// Thesis 3.10: the request to lead may come from a follower.
   @Test
   void aFollowerMayAskForTheLeadership() {
     OneNode node = new OneNode(OneNode::plain).leadAndCommit();

@@ -109,10 +109,10 @@ final class CrossedBoundaries {
     return fits(ofLeft.plus(ofRight)) ? new KeySpan(start, end) : null;
   }
 
-  private static boolean isRarelyCrossed(Key border, Neighbours pair) {
+  private static boolean isRarelyCrossed(Key boundary, Neighbours pair) {
     return Stream.of(pair.left(), pair.right())
         .map(Replica::sampledCommits)
-        .allMatch(it -> it.crossing(border).size() * CROSSING_PART <= it.spans().size());
+        .allMatch(it -> it.crossing(boundary).size() * CROSSING_PART <= it.spans().size());
   }
 
   private boolean fits(RangeStatistics range) {

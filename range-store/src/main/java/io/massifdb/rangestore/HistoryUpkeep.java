@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /// nothing is due sends no message. Thread-safe.
 final class HistoryUpkeep {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryUpkeep.class);
-  private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
+  private static final Duration ORACLE_BUDGET = Duration.ofSeconds(2);
   private static final int ROUNDS_PER_AGE = 4;
 
   /// A flush causes a compaction, which is too costly to repeat after every move.
@@ -74,7 +74,7 @@ final class HistoryUpkeep {
 
   private void move(Replica replica) throws InterruptedException {
     Timestamp horizon =
-        services.timestamps().allocate(DRAW_BUDGET).minusMillis(settings.age().toMillis());
+        services.timestamps().allocate(ORACLE_BUDGET).minusMillis(settings.age().toMillis());
     long moved = replica.historyMove().run(horizon, settings.versionsPerCommand());
     LOG.debug("old versions moved: range={} versions={}", replica.range(), moved);
   }

@@ -40,11 +40,11 @@ final class MergeQueue {
 
   private final StoreServices services;
   private final Supplier<Collection<Replica>> replicas;
-  private final CrossedBoundaries crossedBorders;
+  private final CrossedBoundaries crossedBoundaries;
   private final boolean merges;
   private final PeriodicTask recovery;
   private final PeriodicTask merging;
-  private volatile Predicate<Key> isBorder = _ -> false;
+  private volatile Predicate<Key> isBoundary = _ -> false;
 
   /// @param merges if false, the queue only rolls back unfinished merges
   MergeQueue(
@@ -69,11 +69,11 @@ final class MergeQueue {
             () -> interval,
             this::mergeAll,
             e -> LOG.warn("merge check failed and will be retried", e));
-    crossedBorders = new CrossedBoundaries(services.settings(), services.clock());
+    crossedBoundaries = new CrossedBoundaries(services.settings(), services.clock());
   }
 
-  void keepBoundaries(Predicate<Key> borders) {
-    isBorder = borders;
+  void keepBoundaries(Predicate<Key> boundaries) {
+    isBoundary = boundaries;
   }
 
   void start() {
@@ -126,7 +126,7 @@ final class MergeQueue {
         && !pair.left().isMerging()
         && !pair.right().isMerging()
         && !pair.right().hasManualSplitPoint()
-        && !isBorder.test(pair.boundary());
+        && !isBoundary.test(pair.boundary());
   }
 
   private void consider(Neighbours pair) throws InterruptedException {
@@ -134,7 +134,7 @@ final class MergeQueue {
       merge(pair);
       return;
     }
-    KeySpan wanted = crossedBorders.spanToJoin(pair);
+    KeySpan wanted = crossedBoundaries.spanToJoin(pair);
     if (wanted != null) {
       join(pair, wanted);
     }

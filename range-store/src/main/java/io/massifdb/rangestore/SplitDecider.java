@@ -72,14 +72,17 @@ final class SplitDecider {
         if (before > bytes - side) {
           break;
         }
-        Key border = tableBoundary(previous, row);
+        Key boundary = tableBoundary(previous, row);
         long step = before * STEPS / bytes;
-        if (before >= side && (border != null || step > consideredStep)) {
+        if (before >= side && (boundary != null || step > consideredStep)) {
           consideredStep = step;
-          Key key = border == null ? row : border;
+          Key key = boundary == null ? row : boundary;
           candidates.add(
               new Candidate(
-                  key, commits.crossing(key).size(), border == null, Math.abs(before - bytes / 2)));
+                  key,
+                  commits.crossing(key).size(),
+                  boundary == null,
+                  Math.abs(before - bytes / 2)));
         }
       }
       previous = row;

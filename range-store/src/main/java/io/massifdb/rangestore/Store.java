@@ -136,8 +136,8 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   }
 
   /// Prevents merges across the keys that match the predicate. Call it before [#start].
-  public void keepBoundaries(Predicate<Key> borders) {
-    merges.keepBoundaries(borders);
+  public void keepBoundaries(Predicate<Key> boundaries) {
+    merges.keepBoundaries(boundaries);
   }
 
   public void start() {
@@ -351,16 +351,17 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     loop.declineLeases(declines);
   }
 
-  /// Tries to transfer every lease held here to a node that `heirs` accepts, within the budget.
+  /// Tries to transfer every lease held here to a node that `targets` accepts, within the budget.
   /// Returns the number of transfers attempted.
-  public int handOverLeases(Duration budget, Predicate<NodeId> heirs) throws InterruptedException {
+  public int handOverLeases(Duration budget, Predicate<NodeId> targets)
+      throws InterruptedException {
     long until = services.clock().monotonicNanos() + budget.toNanos();
     // Half the budget is for waiting on busy ranges one by one, and half for the transfers.
     long latchesUntil = until - budget.toNanos() / 2;
     List<CompletableFuture<Boolean>> moves = new ArrayList<>();
     for (Replica replica : present()) {
       long left = Math.max(0, latchesUntil - services.clock().monotonicNanos());
-      replica.handOver(Duration.ofNanos(left), heirs).ifPresent(moves::add);
+      replica.handOver(Duration.ofNanos(left), targets).ifPresent(moves::add);
     }
     for (CompletableFuture<Boolean> move : moves) {
       long left = Math.max(0, until - services.clock().monotonicNanos());

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 /// written. In the ranges whose leases it holds, it collects garbage and moves old versions.
 /// Thread-safe.
 final class StoreUpkeep {
-  private static final Duration DRAW_BUDGET = Duration.ofSeconds(2);
+  private static final Duration ORACLE_BUDGET = Duration.ofSeconds(2);
 
   private static final Logger LOG = LoggerFactory.getLogger(StoreUpkeep.class);
   private static final int STEPS_PER_TTL = 4;
@@ -80,7 +80,7 @@ final class StoreUpkeep {
 
   private void advanceTarget() {
     try {
-      services.closing().advance(DRAW_BUDGET);
+      services.closing().advance(ORACLE_BUDGET);
     } catch (TimestampUnavailableException _) {
       // Closed timestamps stall meanwhile, and followers redirect readers to the leaseholders.
     }
@@ -114,15 +114,17 @@ final class StoreUpkeep {
             .toList();
     // A restarted node does not know yet whether the cluster's TTL is longer than its own flag.
     Timestamp oldest =
-        own.isEmpty() || !services.settings().isLoaded() ? null : horizon.oldestNeeded(DRAW_BUDGET);
+        own.isEmpty() || !services.settings().isLoaded()
+            ? null
+            : horizon.oldestNeeded(ORACLE_BUDGET);
     if (oldest == null) {
       return;
     }
     // Allocated after the horizon query, so that later transactions begin above it.
-    Timestamp now = services.timestamps().allocate(DRAW_BUDGET);
+    Timestamp now = services.timestamps().allocate(ORACLE_BUDGET);
     // Strictly below: a transaction that began at the threshold cannot commit.
     Timestamp unneeded = new Timestamp(oldest.value() - 1);
-    KeptHistory kept = services.history().keepers().kept(now, DRAW_BUDGET);
+    KeptHistory kept = services.history().keepers().kept(now, ORACLE_BUDGET);
     if (kept == null) {
       return;
     }
@@ -131,7 +133,7 @@ final class StoreUpkeep {
         return;
       }
       KeySpan span = replica.descriptor().orElseThrow().span();
-      GcThresholds wishes =
+      GcThresholds thresholds =
           new GcThresholds(
               Timestamp.min(unneeded, kept.oldest(span, gcTtl())),
               Timestamp.min(unneeded, now.minusMillis(settings.recordTtl().toMillis())),
@@ -139,7 +141,7 @@ final class StoreUpkeep {
               kept.ttl(span, gcTtl()).toMillis() / STEPS_PER_TTL,
               span,
               now);
-      long deleted = replica.collectGarbage(wishes);
+      long deleted = replica.collectGarbage(thresholds);
       if (deleted > 0) {
         LOG.info("garbage collected: range={} versions={}", replica.range(), deleted);
       }

@@ -4,7 +4,7 @@
 /// through [Store#execute] from any thread. The store knows keys and timestamps, but no SQL: a
 /// scan's program runs through a port.
 ///
-/// ## The way of a write
+/// ## The path of a write
 ///
 /// 1. `replica` checks the lease, and `concurrency` takes latches and waits for locks.
 /// 2. `evaluation` runs the requests against `mvcc`. The result is a command of plain effects.

@@ -191,7 +191,7 @@ class MergeCrashTest {
   }
 
   @Test
-  void smallNeighboursAreMergedByThemselvesButNotOverABorderByHand() {
+  void smallNeighboursAreMergedByThemselvesButNotOverAManualSplitPoint() {
     StoreWorld world = new StoreWorld(9);
     world.merges = true;
     world.cluster(3);

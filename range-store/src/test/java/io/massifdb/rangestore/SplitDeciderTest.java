@@ -40,7 +40,7 @@ class SplitDeciderTest {
   }
 
   @Test
-  void theTableBorderNearestToTheMiddleIsTaken() {
+  void theTableBoundaryNearestToTheMiddleIsTaken() {
     fill(100, 25);
     fill(101, 20);
     fill(102, 35);
@@ -48,7 +48,7 @@ class SplitDeciderTest {
   }
 
   @Test
-  void aTableBorderFarFromTheMiddleIsNot() {
+  void aTableBoundaryFarFromTheMiddleIsNot() {
     fill(100, 3);
     fill(101, 74);
     fill(102, 3);
@@ -56,7 +56,7 @@ class SplitDeciderTest {
   }
 
   @Test
-  void bordersThatCommitsCrossAreAvoided() {
+  void boundariesThatCommitsCrossAreAvoided() {
     fill(100, 25);
     fill(101, 20);
     fill(102, 35);

@@ -74,7 +74,7 @@ class LostNodeTest {
   }
 
   @Test
-  void theFateOfALostCommitIsAskedFor() throws IOException {
+  void theOutcomeOfALostCommitIsAskedFor() throws IOException {
     TestServer.Run committed =
         cut("commit;", true, "begin;\ninsert into ledger values (1);\ncommit;\n", "-A");
     assertThat(committed.errors()).contains("The transaction was committed.");

@@ -89,7 +89,7 @@ final class PlacementCheck {
       RangeDescriptor range = lease.descriptor();
       if (!range.span().start().equals(covered)
           || !placements.boundariesIn(range.span()).isEmpty()) {
-        return range.id() + " has the wrong borders, or the range before it no lease";
+        return range.id() + " has the wrong boundaries, or the range before it no lease";
       }
       Placement placement = placements.at(covered);
       List<Locality> places =

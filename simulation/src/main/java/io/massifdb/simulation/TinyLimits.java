@@ -29,7 +29,7 @@ final class TinyLimits {
 
   /// Where versions go after seconds, so does what is known of a commit: whoever seeks it for long
   /// holds its locks in vain.
-  private static final Duration FATE_SOUGHT = Duration.ofSeconds(2);
+  private static final Duration OUTCOME_BUDGET = Duration.ofSeconds(2);
 
   private TinyLimits() {}
 
@@ -61,7 +61,7 @@ final class TinyLimits {
               .withTransactions(
                   settings
                       .transactions()
-                      .withBudgets(settings.transactions().requestBudget(), FATE_SOUGHT));
+                      .withBudgets(settings.transactions().requestBudget(), OUTCOME_BUDGET));
     }
     SeededRandom intents = random.split("intents");
     if (intents.chance(0.5) || wanted.contains(TinyLimit.WRITE_BUFFER)) {

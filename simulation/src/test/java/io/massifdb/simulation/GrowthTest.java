@@ -107,7 +107,7 @@ class GrowthTest {
     softly.assertThat(of(Channel.RAFT)).isBetween(1.0, 7.0);
     softly.assertThat(others(Channel.KV, Channel.ORACLE, Channel.RAFT)).isLessThan(0.5);
 
-    // Sessions draw for their scans, ranges for reads by key: both share the node's requests.
+    // Sessions allocate for their scans, ranges for reads by key: both share the node's requests.
     List<SimulatedClient> crowd = connect(cluster, 24);
     count(size, "read, 24 clients a node", 24.0 * 5 * size, () -> run(crowd, READ, 5));
     softly.assertThat(of(Channel.ORACLE)).isLessThan(0.35);

@@ -22,9 +22,9 @@ class MovedSystemRangeTest {
     world.play(() -> {
       List<SimulatedMachine> machines = world.cluster().machines();
       world.connect(machines.getLast(), "first").query("CREATE TABLE t AS SELECT 7 AS n");
-      for (SimulatedMachine heir : machines.subList(3, 5)) {
+      for (SimulatedMachine target : machines.subList(3, 5)) {
         for (int round = 0; round < 3; round++) {
-          machines.forEach(machine -> replaceAFollower(machine, heir.id()));
+          machines.forEach(machine -> replaceAFollower(machine, target.id()));
           world.sleep(Duration.ofSeconds(3));
         }
       }
@@ -38,18 +38,18 @@ class MovedSystemRangeTest {
     });
   }
 
-  private static void replaceAFollower(SimulatedMachine leaseholder, NodeId heir) {
+  private static void replaceAFollower(SimulatedMachine leaseholder, NodeId target) {
     for (var status : leaseholder.replicas()) {
       List<NodeId> present =
           status.descriptor().replicas().stream().map(ReplicaDescriptor::node).toList();
-      if (status.isLeaseholder() && !present.contains(heir)) {
+      if (status.isLeaseholder() && !present.contains(target)) {
         List<NodeId> wanted = new ArrayList<>(present);
         wanted.remove(
             present.stream()
                 .filter(node -> node.value() <= 3 && !node.equals(leaseholder.id()))
                 .findFirst()
                 .orElseThrow());
-        wanted.add(heir);
+        wanted.add(target);
         leaseholder.changeVoters(status.descriptor(), present, wanted);
       }
     }

@@ -232,7 +232,7 @@ public interface Transaction {
   void delete(Key key, @Nullable Timestamp readAt);
 
   /// Declares that the row which the running statement deleted at the key has moved elsewhere.
-  void moved(Key from, RowOutcome fate);
+  void moved(Key from, RowOutcome outcome);
 
   /// Declares that an update left the locked row unchanged. Other transactions wait for it as for a
   /// written row.

@@ -5,11 +5,10 @@
 /// caller rolls back and runs its work again in a new one. After a [CommitAmbiguousException]
 /// nobody knows the outcome yet, and the caller must not run the work again.
 ///
-/// ## The way of a transaction
+/// ## The life of a transaction
 ///
 /// 1. Reads see the snapshot of the begin timestamp. `ReadSpans` remembers what they covered.
-/// 2. Writes stay in the `WriteBuffer`. When that is full, `WriteThrough` lays them down as
-///    intents.
+/// 2. Writes stay in the `WriteBuffer`. When that is full, `WriteThrough` writes them as intents.
 /// 3. When the timestamp has to move, `Refresher` checks that no read has changed in between.
 /// 4. `Committer` commits in one round where it can; its comment lists the forms.
 /// 5. `Cleanup` frees the locks and turns the intents into versions, while the client goes on.

@@ -123,7 +123,7 @@ public final class RestoreRunner implements JobRunner {
   }
 
   private static Optional<Key> splitPoint(RestoreTask task) {
-    return Optional.ofNullable(task.load()).map(RestoreTask.Load::border);
+    return Optional.ofNullable(task.load()).map(RestoreTask.Load::splitPoint);
   }
 
   /// Removes the restore's split points. They were made as manual splits, so that the empty ranges

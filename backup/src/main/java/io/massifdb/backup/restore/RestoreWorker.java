@@ -91,7 +91,7 @@ final class RestoreWorker {
     try {
       Timestamp snapshot = holder.readTimestamp();
       requireRunning(task.jobId());
-      Optional.ofNullable(load.border()).ifPresent(restore.scatter()::pull);
+      Optional.ofNullable(load.splitPoint()).ifPresent(restore.scatter()::pull);
       BulkServices bulk =
           new BulkServices(
               services.transactions(),

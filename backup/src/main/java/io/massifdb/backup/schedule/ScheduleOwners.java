@@ -28,12 +28,13 @@ public final class ScheduleOwners {
       SchemaChange change,
       SessionTransaction transaction) {
     if (statement instanceof Ddl.Owned owned && owned.newOwner() != null) {
-      String heir = context.roleName(owned.newOwner());
+      String newOwner = context.roleName(owned.newOwner());
       // Handing a database's tables to an application's role must not stop the backups.
-      if (context.rights().isUnrestricted() && context.rights().ofRole(heir).isUnrestricted()) {
+      if (context.rights().isUnrestricted() && context.rights().ofRole(newOwner).isUnrestricted()) {
         owned
             .roles()
-            .forEach(it -> ScheduleStore.reassign(context.roleName(it), heir, transaction.open()));
+            .forEach(
+                it -> ScheduleStore.reassign(context.roleName(it), newOwner, transaction.open()));
       }
     }
     SchemaChange result = change;

@@ -56,7 +56,7 @@ public final class TellerLoad implements Load {
         id -> "(" + id + ", 0, '')");
   }
 
-  /// Puts a border before each table but the history, which was created first.
+  /// Puts a boundary before each table but the history, which was created first.
   public static void split(Statement statement, String prefix) throws SQLException {
     try (ResultSet version = statement.executeQuery("SELECT version()")) {
       if (!version.next() || !version.getString(1).contains("MassifDB")) {

@@ -48,7 +48,7 @@ public final class Allocator implements AutoCloseable {
   private final LeaderTask rounds;
   private final SilenceTracker silences;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
-  private final Supplier<IssuedTimestamps> drawn;
+  private final Supplier<IssuedTimestamps> issued;
   private final AllocatorInputs surroundings;
   private final Survey survey;
   private final OracleDemand demand = new OracleDemand();
@@ -65,12 +65,12 @@ public final class Allocator implements AutoCloseable {
 
   /// @param status polls all nodes, which is costly and blocks
   /// @param standings the node standings as this node last read them
-  /// @param drawn the timestamps that this node's oracle has issued
+  /// @param issued the timestamps that this node's oracle has issued
   public Allocator(
       AllocatorSettings settings,
       Supplier<StatusReport> status,
       Supplier<Map<NodeId, NodeStanding>> standings,
-      Supplier<IssuedTimestamps> drawn,
+      Supplier<IssuedTimestamps> issued,
       AllocatorInputs surroundings,
       KvSender sender,
       LeaseView lease,
@@ -79,7 +79,7 @@ public final class Allocator implements AutoCloseable {
     this.settings = settings;
     this.status = status;
     this.standings = standings;
-    this.drawn = drawn;
+    this.issued = issued;
     this.surroundings = surroundings;
     this.survey = new Survey(surroundings);
     this.sender = sender;
@@ -113,7 +113,7 @@ public final class Allocator implements AutoCloseable {
 
   private void round() {
     long now = clock.monotonicNanos();
-    NodeId drawsMost = demand.sample(drawn.get(), now);
+    NodeId oracleTarget = demand.sample(issued.get(), now);
     SpanPlacements placements = surroundings.placements().get();
     if (placements == null) {
       return;
@@ -122,7 +122,7 @@ public final class Allocator implements AutoCloseable {
     long pauseNanos = Math.min(quietPause.toNanos(), deadAfter.toNanos() / LOOKS_PER_DEATH);
     if (quiet
         && placements.equals(lookedAtPlacements)
-        && drawsMost == null
+        && oracleTarget == null
         && !demand.isInUse()
         && now - lookedNanos < pauseNanos
         && standings.get().equals(lookedAtStandings)) {
@@ -144,7 +144,7 @@ public final class Allocator implements AutoCloseable {
             placements,
             node ->
                 surroundings.settings().isLoaded() && silences.of(node).compareTo(deadAfter) > 0,
-            drawsMost,
+            oracleTarget,
             lookedNanos);
     double homeLoad =
         Thresholds.homeLoad(

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// The cluster as the allocator sees it in one round. The view may be stale, so each change is
 /// validated again where it is applied.
 ///
-/// @param drawsMost the node that needs timestamps much more often than the oracle's node
+/// @param oracleTarget the node that needs timestamps much more often than the oracle's node
 /// @param overloaded nodes that have been overloaded long enough to act on
 /// @param homes home nodes by range id
 record ClusterView(
     Map<NodeId, Health> nodes,
     Map<NodeId, Site> sites,
     List<Range> ranges,
-    @Nullable NodeId drawsMost,
+    @Nullable NodeId oracleTarget,
     Set<NodeId> overloaded,
     Thresholds thresholds,
     Map<Long, Homes.Home> homes) {
@@ -63,7 +63,7 @@ record ClusterView(
 
   /// @param leaseholder null if unknown, in which case the range cannot be changed
   /// @param wantedBy the gateway that sends nearly all requests of a busy range
-  /// @param borders placement boundaries inside the range; `placement` applies at its start
+  /// @param boundaries placement boundaries inside the range; `placement` applies at its start
   /// @param load requests per second
   /// @param splitKey divides the load; null if no key does, or the range is not hot
   record Range(
@@ -75,7 +75,7 @@ record ClusterView(
       @Nullable NodeId wantedBy,
       long bytes,
       Placement placement,
-      List<Key> borders,
+      List<Key> boundaries,
       double load,
       @Nullable Key splitKey) {
     Range {
@@ -104,11 +104,11 @@ record ClusterView(
   }
 
   ClusterView withOverloaded(Set<NodeId> lasting) {
-    return new ClusterView(nodes, sites, ranges, drawsMost, lasting, thresholds, homes);
+    return new ClusterView(nodes, sites, ranges, oracleTarget, lasting, thresholds, homes);
   }
 
   ClusterView withHomes(Map<Long, Homes.Home> decided) {
-    return new ClusterView(nodes, sites, ranges, drawsMost, overloaded, thresholds, decided);
+    return new ClusterView(nodes, sites, ranges, oracleTarget, overloaded, thresholds, decided);
   }
 
   boolean isHome(NodeId node, Range range) {
@@ -121,7 +121,7 @@ record ClusterView(
     if (home != null) {
       return home.node();
     }
-    return range.id == RangeId.SYSTEM.value() ? drawsMost : range.wantedBy;
+    return range.id == RangeId.SYSTEM.value() ? oracleTarget : range.wantedBy;
   }
 
   /// Whether the range's zone configuration ranks the node at least as high as the leaseholder.

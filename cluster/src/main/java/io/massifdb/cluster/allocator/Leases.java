@@ -33,11 +33,11 @@ final class Leases {
                 draft,
                 range,
                 node -> leaves || draft.leaseRank(node, range) < draft.leaseRank(holder, range))
-            .ifPresent(heir ->
+            .ifPresent(target ->
                 transfer(
                     draft,
                     range,
-                    heir,
+                    target,
                     leaves
                         ? holder + " is " + health.name().toLowerCase(Locale.ROOT)
                         : "the lease preferences"));
@@ -98,9 +98,10 @@ final class Leases {
                 draft,
                 range,
                 node -> draft.mayLead(node, range) && draft.loads().hasRoom(node, range))
-            .filter(heir -> counts.getOrDefault(holder, 0) - counts.getOrDefault(heir, 0) > slack)
-            .ifPresent(
-                heir -> transfer(draft, range, heir, holder + " has more leases than " + heir));
+            .filter(
+                target -> counts.getOrDefault(holder, 0) - counts.getOrDefault(target, 0) > slack)
+            .ifPresent(target ->
+                transfer(draft, range, target, holder + " has more leases than " + target));
       }
     }
   }

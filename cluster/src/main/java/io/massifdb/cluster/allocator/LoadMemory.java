@@ -19,7 +19,7 @@ final class LoadMemory {
 
   private record MainGateway(NodeId gateway, long nanos) {}
 
-  private final Map<Long, MainGateway> wishes = new HashMap<>();
+  private final Map<Long, MainGateway> mainGateways = new HashMap<>();
   private final Map<NodeId, Long> overloadedSince = new TreeMap<>();
 
   /// Returns the range's main gateway. If it has none now, returns the leaseholder if that recently
@@ -27,14 +27,14 @@ final class LoadMemory {
   @Nullable NodeId wantedBy(RangeReport range, long nowNanos) {
     NodeId gateway = range.wantedBy();
     if (gateway != null) {
-      wishes.put(range.id(), new MainGateway(gateway, nowNanos));
+      mainGateways.put(range.id(), new MainGateway(gateway, nowNanos));
       return gateway;
     }
-    MainGateway wish = wishes.get(range.id());
-    return wish != null
-            && wish.gateway.equals(range.leaseholder())
-            && !isOutnumbered(wish.gateway, range.load())
-        ? wish.gateway
+    MainGateway main = mainGateways.get(range.id());
+    return main != null
+            && main.gateway.equals(range.leaseholder())
+            && !isOutnumbered(main.gateway, range.load())
+        ? main.gateway
         : null;
   }
 
@@ -46,7 +46,7 @@ final class LoadMemory {
 
   /// Returns the nodes that have been overloaded in every round for at least `patience`.
   Set<NodeId> round(List<NodeId> overloaded, Duration patience, long nowNanos) {
-    wishes.values().removeIf(wish -> nowNanos - wish.nanos > WANTED_NANOS);
+    mainGateways.values().removeIf(main -> nowNanos - main.nanos > WANTED_NANOS);
     overloadedSince.keySet().retainAll(overloaded);
     Set<NodeId> lasting = new TreeSet<>();
     for (NodeId node : overloaded) {

@@ -32,27 +32,27 @@ final class OracleDemand {
 
   /// Returns the node that the oracle should move to, or null if it should stay.
   ///
-  /// @param drawn totals since the node started
-  @Nullable NodeId sample(IssuedTimestamps drawn, long nowNanos) {
+  /// @param issued totals since the node started
+  @Nullable NodeId sample(IssuedTimestamps issued, long nowNanos) {
     long seconds = Math.max(1, (nowNanos - beforeNanos) / 1_000_000_000);
-    Map<NodeId, Long> draws = new TreeMap<>();
-    drawn
+    Map<NodeId, Long> counts = new TreeMap<>();
+    issued
         .elsewhere()
         .forEach(
-            (node, count) -> draws.put(node, count - before.elsewhere().getOrDefault(node, 0L)));
+            (node, count) -> counts.put(node, count - before.elsewhere().getOrDefault(node, 0L)));
     double enough =
-        Math.max(TIMES_MORE * (drawn.here() - before.here()), (double) PER_SECOND_MIN * seconds);
+        Math.max(TIMES_MORE * (issued.here() - before.here()), (double) PER_SECOND_MIN * seconds);
     NodeId most =
-        draws.entrySet().stream()
+        counts.entrySet().stream()
             .filter(entry -> entry.getValue() > enough)
             .max(Comparator.comparingLong(Map.Entry::getValue))
             .map(Map.Entry::getKey)
             .orElse(null);
     isInUse =
-        drawn.here() - before.here() + draws.values().stream().mapToLong(Long::longValue).sum()
+        issued.here() - before.here() + counts.values().stream().mapToLong(Long::longValue).sum()
             > IN_USE_PER_SECOND * seconds;
     boolean again = most != null && most.equals(seen);
-    before = drawn;
+    before = issued;
     beforeNanos = nowNanos;
     seen = most;
     return again ? most : null;

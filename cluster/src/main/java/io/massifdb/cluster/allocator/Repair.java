@@ -55,9 +55,10 @@ final class Repair {
       draft.add(change(range, range.voters(), "a learner was left behind"));
       return;
     }
-    if (!range.borders().isEmpty()) {
+    if (!range.boundaries().isEmpty()) {
       draft.add(
-          new Move.Split(range.id(), range.start(), range.borders(), "zone configurations differ"));
+          new Move.Split(
+              range.id(), range.start(), range.boundaries(), "zone configurations differ"));
       return;
     }
     Shape shape = shape(range);

@@ -40,7 +40,7 @@ final class Survey {
       StatusReport report,
       SpanPlacements placements,
       Predicate<NodeId> isDead,
-      @Nullable NodeId drawsMost,
+      @Nullable NodeId oracleTarget,
       long nowNanos) {
     Map<NodeId, Health> nodes = new TreeMap<>();
     Map<NodeId, ClusterView.Site> sites = new TreeMap<>();
@@ -61,7 +61,7 @@ final class Survey {
             nodes,
             sites,
             report.ranges().stream().map(range -> range(range, placements, nowNanos)).toList(),
-            drawsMost,
+            oracleTarget,
             Set.of(),
             Thresholds.of(surroundings.settings(), surroundings.hosts().getAsInt()),
             Map.of());

@@ -57,8 +57,8 @@ record FullDiskPlan(List<KeySpan> closed, Set<RangeId> paused, List<Request.Tran
       if (voters.contains(self) && 2 * roomy.size() <= voters.size()) {
         closed.add(new KeySpan(range.start(), range.end()));
       } else if (self.equals(range.leaseholder())) {
-        NodeId heir = roomy.get((int) (range.id() % roomy.size()));
-        leases.add(new Request.TransferLease(range.start(), heir));
+        NodeId target = roomy.get((int) (range.id() % roomy.size()));
+        leases.add(new Request.TransferLease(range.start(), target));
       } else if (!isWorthFollowing(range, own.get(range.id()), sizes)) {
         paused.add(new RangeId(range.id()));
       }

@@ -34,7 +34,7 @@ final class RangeCheck {
 
   private final RepairParts node;
   private final RandomSource random;
-  private final ReentrantLock drawing = new ReentrantLock();
+  private final ReentrantLock markerLock = new ReentrantLock();
   private final AtomicLong differences = new AtomicLong();
 
   record Result(CheckOutcome outcome, String detail) {}
@@ -131,11 +131,11 @@ final class RangeCheck {
   }
 
   private long newMarker() {
-    drawing.lock();
+    markerLock.lock();
     try {
       return random.nextLong();
     } finally {
-      drawing.unlock();
+      markerLock.unlock();
     }
   }
 

@@ -198,7 +198,7 @@ public final class StoreRepair {
     RepairParts node = repairs.parts();
     repairs.setDamaged();
     Set<NodeId> down = node.health().liveness().down();
-    var _ = node.store().handOverLeases(HAND_OVER, heir -> !down.contains(heir));
+    var _ = node.store().handOverLeases(HAND_OVER, target -> !down.contains(target));
     if (wantsRestart()) {
       // Each node reports its damage before it asks, so of two damaged nodes at least one sees the
       // other.

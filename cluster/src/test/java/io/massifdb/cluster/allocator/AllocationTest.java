@@ -31,7 +31,7 @@ class AllocationTest {
   private final Map<NodeId, Health> nodes = new TreeMap<>();
   private final List<Range> ranges = new ArrayList<>();
   private final Map<Long, Move> underWay = new TreeMap<>();
-  private @Nullable NodeId drawsMost;
+  private @Nullable NodeId oracleTarget;
   private @Nullable NodeId wantedBy;
 
   private void nodes(Health health, int... numbers) {
@@ -68,7 +68,7 @@ class AllocationTest {
         health,
         Map.of(),
         ranges,
-        drawsMost,
+        oracleTarget,
         Set.of(),
         Thresholds.of(ClusterSettings.standalone(), 2),
         Map.of());
@@ -241,11 +241,11 @@ class AllocationTest {
   }
 
   @Test
-  void theOracleGoesWhereMostTimestampsAreDrawn() {
+  void theOracleGoesWhereMostTimestampsAreAllocated() {
     nodes(Health.LIVE, 1, 2, 3);
     range(1, 1, 2, 3);
     range(2, 1, 2, 3);
-    drawsMost = new NodeId(2);
+    oracleTarget = new NodeId(2);
     assertThat(decide())
         .singleElement()
         .isInstanceOfSatisfying(
@@ -256,7 +256,7 @@ class AllocationTest {
             });
     nodes(Health.SILENT, 2);
     assertThat(decide()).isEmpty();
-    drawsMost = new NodeId(4); // no voter
+    oracleTarget = new NodeId(4); // no voter
     nodes(Health.LIVE, 2, 4);
     assertThat(decide()).isEmpty();
   }
@@ -382,7 +382,7 @@ class AllocationTest {
     nodes(Health.LIVE, 1, 2);
     nodes(Health.STALLED, 3);
     wantedBy = new NodeId(3);
-    drawsMost = new NodeId(3);
+    oracleTarget = new NodeId(3);
     for (int id = 1; id <= 20; id++) {
       range(id, 1 + id % 2, 2 - id % 2, 3);
     }

@@ -19,17 +19,17 @@ class OracleDemandTest {
   private long here;
   private long seconds;
 
-  /// Three seconds pass in which so many are drawn.
-  private @Nullable NodeId after(long drawnHere, long bySecond, long byThird) {
+  /// Three seconds pass in which so many are allocated.
+  private @Nullable NodeId after(long issuedHere, long bySecond, long byThird) {
     seconds += 3;
-    here += drawnHere;
+    here += issuedHere;
     elsewhere.merge(SECOND, bySecond, Long::sum);
     elsewhere.merge(THIRD, byThird, Long::sum);
     return demand.sample(new IssuedTimestamps(here, elsewhere), seconds * 1_000_000_000);
   }
 
   @Test
-  void whoDrawsClearlyMoreTwiceInARow() {
+  void aNodeIsChosenIfItAllocatesClearlyMoreTwiceInARow() {
     assertThat(after(1_000, 5_000, 0)).isNull();
     assertThat(after(1_000, 5_000, 100)).isEqualTo(SECOND);
   }
@@ -43,7 +43,7 @@ class OracleDemandTest {
   }
 
   @Test
-  void fewDrawsAreNotWorthAMove() {
+  void fewAllocationsAreNotWorthAMove() {
     assertThat(after(0, 290, 0)).isNull();
     assertThat(after(0, 290, 0)).isNull();
     assertThat(after(0, 310, 0)).isNull();

@@ -1,4 +1,4 @@
-/// Gives back the space of dropped tables and indexes, and of loads that never committed.
+/// Reclaims the space of dropped tables and indexes, and of loads that never committed.
 @NullMarked
 package io.massifdb.ddl.gc;
 

@@ -39,12 +39,13 @@ public final class OwnerGrants {
           && !owner(old).byId(before).equals(owner(now).byId(after))) {
         Set<Long> owners = new HashSet<>();
         owner(old).role(before).ifPresent(it -> owners.add(it.id()));
-        RoleDescriptor heir = owner(now).role(after).orElse(null);
-        if (heir != null) {
-          owners.add(heir.id());
+        RoleDescriptor newOwner = owner(now).role(after).orElse(null);
+        if (newOwner != null) {
+          owners.add(newOwner.id());
         }
         result =
-            result.with(new DescriptorChange(now, changed(now, held -> moved(held, owners, heir))));
+            result.with(
+                new DescriptorChange(now, changed(now, held -> moved(held, owners, newOwner))));
       }
     }
     return result;
@@ -52,14 +53,14 @@ public final class OwnerGrants {
 
   /// @param owners the ids of the former and the new owner
   private static List<Privilege> moved(
-      List<Privilege> held, Set<Long> owners, @Nullable RoleDescriptor heir) {
+      List<Privilege> held, Set<Long> owners, @Nullable RoleDescriptor newOwner) {
     List<Privilege> moved = List.of();
     List<Privilege> regained = new ArrayList<>();
     for (Privilege it : held) {
       long grantor = owners.contains(it.grantorId()) ? Privilege.PUBLIC : it.grantorId();
       long grantee = it.roleId();
       if (owners.contains(grantee)) {
-        if (heir == null) {
+        if (newOwner == null) {
           continue;
         }
         if (grantor == Privilege.PUBLIC && it.columnId() == 0) {
@@ -68,7 +69,7 @@ public final class OwnerGrants {
             continue; // ownership covers it
           }
         }
-        grantee = heir.id();
+        grantee = newOwner.id();
       }
       moved =
           Privilege.with(

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 final class Acquisition {
   private final LockServices services;
   private final LockManager manager;
-  private final LocalClaims tickets;
+  private final LocalClaims localClaims;
   private final OwnerLocks holder;
   private final NodeLease lease;
   private final long sinceNanos;
@@ -26,7 +26,7 @@ final class Acquisition {
   Acquisition(LockManager manager, OwnerLocks holder, NodeLease lease) {
     this.services = manager.services;
     this.manager = manager;
-    this.tickets = manager.tickets;
+    this.localClaims = manager.localClaims;
     this.holder = holder;
     this.lease = lease;
     this.sinceNanos = services.nanos();
@@ -35,53 +35,56 @@ final class Acquisition {
   /// Enqueues the claims in one command, and returns how many leading ones are granted at once.
   int enter(List<LocalClaim> batch, boolean waits) {
     List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));
-    await(tickets.writer().submit(entries));
+    await(localClaims.writer().submit(entries));
     List<LocalClaim> strong = new ArrayList<>();
     for (int i = 0; i < batch.size(); i++) {
-      LocalClaim ticket = batch.get(i);
+      LocalClaim localClaim = batch.get(i);
       LockQueue queue = entries.get(i).done().join();
-      if (queue.find(ticket.claim.id()) == null) {
-        if (removeDead(ticket.name(), queue.claims())) {
+      if (queue.find(localClaim.claim.id()) == null) {
+        if (removeDead(localClaim.name(), queue.claims())) {
           return enter(batch, waits);
         }
         break;
       }
-      if (!ticket.granted.isDone() && queue.blockers(ticket.claim).findAny().isPresent()) {
+      if (!localClaim.granted.isDone() && queue.blockers(localClaim.claim).findAny().isPresent()) {
         break;
       }
-      if (ticket.request.needsBarrier()) {
-        strong.add(ticket);
+      if (localClaim.request.needsBarrier()) {
+        strong.add(localClaim);
       }
     }
     if (!strong.isEmpty()) {
       Drain drain = Drain.of(strong, manager.gateways, services.waits());
       var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
       await(
-          tickets.change(
+          localClaims.change(
               strong.subList(0, Math.min(strong.size(), drain.clearEntries())),
               LockQueue::drained));
     }
     return (int) batch.stream().takeWhile(it -> it.granted.isDone()).count();
   }
 
-  private QueueWriter.Change entry(LocalClaim ticket, boolean waits) {
-    Set<LockMode> held = holder.modes(ticket.name());
+  private QueueWriter.Change entry(LocalClaim localClaim, boolean waits) {
+    Set<LockMode> held = holder.modes(localClaim.name());
     return new QueueWriter.Change(
-        ticket.name(),
-        queue -> waits ? queue.with(ticket.claim, held) : queue.withIfFree(ticket.claim, held));
+        localClaim.name(),
+        queue ->
+            waits ? queue.with(localClaim.claim, held) : queue.withIfFree(localClaim.claim, held));
   }
 
   /// Waits for the grant. Returns false if this owner must give up to break a deadlock.
-  boolean awaitGrant(LocalClaim ticket, boolean givesWay) {
-    List<LocalClaim> one = List.of(ticket);
+  boolean awaitGrant(LocalClaim localClaim, boolean givesWay) {
+    List<LocalClaim> one = List.of(localClaim);
     Drain drain =
-        ticket.request.needsBarrier() ? Drain.of(one, manager.gateways, services.waits()) : null;
+        localClaim.request.needsBarrier()
+            ? Drain.of(one, manager.gateways, services.waits())
+            : null;
     if (drain != null) {
       // Barriers are raised first, so that once this wait is visible, later requests queue behind
       // it.
       var _ = drain.ask(Duration.ZERO, this::checkBeforeWait);
     }
-    try (LockWait wait = new LockWait(services, holder, ticket.request, ticket)) {
+    try (LockWait wait = new LockWait(services, holder, localClaim.request, localClaim)) {
       Runnable check =
           () -> {
             check();
@@ -90,24 +93,25 @@ final class Acquisition {
       while (true) {
         if (drain != null && drain.ask(wait.nextRound(), check)) {
           drain = null;
-          await(tickets.change(one, LockQueue::drained));
+          await(localClaims.change(one, LockQueue::drained));
         }
-        if (drain == null && services.waits().await(ticket.granted, wait.nextRound())) {
+        if (drain == null && services.waits().await(localClaim.granted, wait.nextRound())) {
           return true;
         }
         check.run();
-        await(tickets.change(one, (queue, _) -> queue));
-        if (ticket.granted.isDone()) {
+        await(localClaims.change(one, (queue, _) -> queue));
+        if (localClaim.granted.isDone()) {
           return true;
         }
-        if (removeDead(ticket.name(), ticket.blockers())) {
+        if (removeDead(localClaim.name(), localClaim.blockers())) {
           continue;
         }
-        switch (report(ticket, wait, drain == null ? List.of() : drain.owners(), givesWay, check)) {
+        switch (report(
+            localClaim, wait, drain == null ? List.of() : drain.owners(), givesWay, check)) {
           case WAIT -> {}
-          case PASS -> await(tickets.change(one, LockQueue::withFirst));
+          case PASS -> await(localClaims.change(one, LockQueue::withFirst));
           case GIVE_UP -> {
-            return ticket.granted.isDone();
+            return localClaim.granted.isDone();
           }
         }
       }
@@ -115,16 +119,16 @@ final class Acquisition {
   }
 
   private LockWait.Verdict report(
-      LocalClaim ticket,
+      LocalClaim localClaim,
       LockWait wait,
       List<LockAnswer.Owner> onFastPath,
       boolean givesWay,
       Runnable check) {
     Map<NodeId, List<Claim>> blockers = new TreeMap<>();
-    for (Claim claim : ticket.blockers()) {
+    for (Claim claim : localClaim.blockers()) {
       // A waiter in the same mode has the same blockers, and edges to all of a long queue would be
       // too many.
-      if (claim.isGranted() || claim.mode() != ticket.claim.mode()) {
+      if (claim.isGranted() || claim.mode() != localClaim.claim.mode()) {
         blockers.computeIfAbsent(claim.node(), _ -> new ArrayList<>()).add(claim);
       }
     }
@@ -134,7 +138,7 @@ final class Acquisition {
         .gateways
         .ask(
             blockers.keySet(),
-            node -> identify(ticket.name(), requireNonNull(blockers.get(node))),
+            node -> identify(localClaim.name(), requireNonNull(blockers.get(node))),
             check)
         .forEach((node, answer) -> {
           List<Claim> claims = requireNonNull(blockers.get(node));
@@ -151,7 +155,7 @@ final class Acquisition {
 
   private boolean removeDead(LockName name, List<Claim> claims) {
     List<Claim> dead = manager.gateways.dead(claims);
-    await(tickets.remove(name, dead));
+    await(localClaims.remove(name, dead));
     return !dead.isEmpty();
   }
 
@@ -170,7 +174,7 @@ final class Acquisition {
 
   void check() {
     holder.client.checkCancelled();
-    if (tickets.writer().isClosed()) {
+    if (localClaims.writer().isClosed()) {
       throw Waits.stopping();
     }
     lease.requireUsable(services.nanos());

@@ -30,15 +30,16 @@ final class Drain {
   }
 
   /// Creates a drain whose calls raise the barriers of the claims.
-  static Drain of(List<LocalClaim> tickets, Gateways gateways, Waits waits) {
+  static Drain of(List<LocalClaim> localClaims, Gateways gateways, Waits waits) {
     Drain drain =
         new Drain(
             gateways,
             waits,
             patience ->
                 new LockCall.Raise(
-                    Each.map(tickets, it -> new LockCall.Named(it.name(), it.claim)), patience));
-    tickets.forEach(it -> it.barred.addAll(drain.open));
+                    Each.map(localClaims, it -> new LockCall.Named(it.name(), it.claim)),
+                    patience));
+    localClaims.forEach(it -> it.barred.addAll(drain.open));
     return drain;
   }
 

@@ -86,13 +86,13 @@ final class Gateways {
 
   /// Lifts the claims' barriers. A node that misses the call takes its weak locks through the queue
   /// until its next sweep.
-  void lift(List<LocalClaim> tickets) {
+  void lift(List<LocalClaim> localClaims) {
     Map<NodeId, List<LockCall.Named>> lifts = new TreeMap<>();
-    for (LocalClaim ticket : tickets) {
-      ticket.barred.forEach(node ->
+    for (LocalClaim localClaim : localClaims) {
+      localClaim.barred.forEach(node ->
           lifts
               .computeIfAbsent(node, _ -> new ArrayList<>())
-              .add(new LockCall.Named(ticket.name(), ticket.claim)));
+              .add(new LockCall.Named(localClaim.name(), localClaim.claim)));
     }
     lifts.forEach((node, lift) -> {
       LockCall call = new LockCall.Lift(lift, services.catalog().version());

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 /// A lock that an owner holds.
 ///
 /// @param catalogVersion the version under which the owner began to use the object
-/// @param ticket null for a fast-path lock
+/// @param localClaim null for a fast-path lock
 record GrantedLock(
-    LockRequest request, NodeLease lease, long catalogVersion, @Nullable LocalClaim ticket) {
-  static List<LocalClaim> tickets(List<GrantedLock> holds) {
-    return holds.stream().flatMap(it -> Stream.ofNullable(it.ticket())).toList();
+    LockRequest request, NodeLease lease, long catalogVersion, @Nullable LocalClaim localClaim) {
+  static List<LocalClaim> localClaims(List<GrantedLock> holds) {
+    return holds.stream().flatMap(it -> Stream.ofNullable(it.localClaim())).toList();
   }
 }

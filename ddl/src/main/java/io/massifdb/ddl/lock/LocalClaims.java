@@ -29,8 +29,8 @@ final class LocalClaims {
             services.sender(), services.scheduler(), services.waits(), this::newId, this::applied);
   }
 
-  void start(Timestamp drawn) {
-    incarnation = drawn.value();
+  void start(Timestamp allocated) {
+    incarnation = allocated.value();
   }
 
   long incarnation() {
@@ -63,21 +63,21 @@ final class LocalClaims {
             owner,
             request.mode(),
             request.needsBarrier() ? Claim.State.DRAINING : Claim.State.WAITING);
-    LocalClaim ticket = new LocalClaim(request, claim, lease);
-    live.put(claim.id(), ticket);
-    return ticket;
+    LocalClaim localClaim = new LocalClaim(request, claim, lease);
+    live.put(claim.id(), localClaim);
+    return localClaim;
   }
 
   boolean isLive(Claim claim) {
-    LocalClaim ticket = live.get(claim.id());
-    return ticket != null && !ticket.lease.hasEnded();
+    LocalClaim localClaim = live.get(claim.id());
+    return localClaim != null && !localClaim.lease.hasEnded();
   }
 
   CompletableFuture<Void> change(
-      List<LocalClaim> tickets, BiFunction<LockQueue, Claim.Id, LockQueue> function) {
+      List<LocalClaim> localClaims, BiFunction<LockQueue, Claim.Id, LockQueue> function) {
     return writer.submit(
         Each.map(
-            tickets,
+            localClaims,
             it ->
                 new QueueWriter.Change(it.name(), queue -> function.apply(queue, it.claim.id()))));
   }
@@ -87,10 +87,10 @@ final class LocalClaims {
         Each.map(claims, it -> new QueueWriter.Change(name, queue -> queue.without(it.id()))));
   }
 
-  CompletableFuture<Void> withdraw(List<LocalClaim> tickets) {
-    tickets.forEach(it -> live.remove(it.claim.id()));
-    gateways.lift(tickets);
-    return change(tickets, LockQueue::without);
+  CompletableFuture<Void> withdraw(List<LocalClaim> localClaims) {
+    localClaims.forEach(it -> live.remove(it.claim.id()));
+    gateways.lift(localClaims);
+    return change(localClaims, LockQueue::without);
   }
 
   private void applied(QueueWriter.Step step) {
@@ -115,11 +115,11 @@ final class LocalClaims {
   /// A stale queue is harmless, since a grant is never revoked from a live node.
   private void see(LockQueue queue) {
     for (Claim claim : queue.claims()) {
-      LocalClaim ticket = live.get(claim.id());
-      if (ticket != null) {
-        ticket.queue = queue;
+      LocalClaim localClaim = live.get(claim.id());
+      if (localClaim != null) {
+        localClaim.queue = queue;
         if (claim.isGranted()) {
-          ticket.granted.complete(null);
+          localClaim.granted.complete(null);
         }
       }
     }

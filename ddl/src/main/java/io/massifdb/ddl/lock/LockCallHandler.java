@@ -41,7 +41,7 @@ record LockCallHandler(LockManager manager) {
             yield List.of();
           }
           case LockCall.Granted(var name, var queue) -> {
-            manager.tickets.granted(name, queue);
+            manager.localClaims.granted(name, queue);
             yield List.of();
           }
         };
@@ -61,7 +61,7 @@ record LockCallHandler(LockManager manager) {
   }
 
   private List<OwnerLocks> ownerOf(Claim claim) {
-    if (manager.tickets.isLive(claim)) {
+    if (manager.localClaims.isLive(claim)) {
       return manager.local.numbered(claim.owner());
     }
     manager.sweeper.sweepLater();

@@ -31,7 +31,7 @@ public final class LockManager implements AutoCloseable {
   final LockServices services;
   final LocalLocks local;
   final Gateways gateways;
-  final LocalClaims tickets;
+  final LocalClaims localClaims;
   final LockSweeper sweeper;
 
   /// Sessions use their process ids as owner numbers. Other owners get negative numbers from this
@@ -45,7 +45,7 @@ public final class LockManager implements AutoCloseable {
     this.services = services;
     this.local = new LocalLocks(services.self());
     this.gateways = new Gateways(services, this::answer);
-    this.tickets = new LocalClaims(services, gateways);
+    this.localClaims = new LocalClaims(services, gateways);
     this.sweeper = new LockSweeper(this);
   }
 
@@ -68,7 +68,7 @@ public final class LockManager implements AutoCloseable {
   }
 
   void requireRoom(LockRequest request) {
-    if (request.name().isAdvisory() && tickets.size() >= ADVISORY_MAX) {
+    if (request.name().isAdvisory() && localClaims.size() >= ADVISORY_MAX) {
       throw new SqlException(SqlState.OUT_OF_MEMORY, "too many advisory locks")
           .withDetail("The sessions of a node may hold " + ADVISORY_MAX + " locks.");
     }
@@ -80,8 +80,8 @@ public final class LockManager implements AutoCloseable {
     if (withdrawn.isEmpty()) {
       return;
     }
-    CompletableFuture<Void> done = tickets.withdraw(withdrawn);
-    if (!tickets.writer().isClosed()
+    CompletableFuture<Void> done = localClaims.withdraw(withdrawn);
+    if (!localClaims.writer().isClosed()
         && Each.any(
             withdrawn,
             it ->
@@ -98,17 +98,17 @@ public final class LockManager implements AutoCloseable {
   // ---- the node's lease
 
   public boolean hasClaims() {
-    return tickets.size() > 0;
+    return localClaims.size() > 0;
   }
 
   public boolean isStarted() {
-    return tickets.incarnation() != 0;
+    return localClaims.incarnation() != 0;
   }
 
   /// Must be called before the process writes its first lease.
-  public void start(Timestamp drawn, Timestamp earlierLeaseEnd) {
+  public void start(Timestamp allocated, Timestamp earlierLeaseEnd) {
     sweeper.start(earlierLeaseEnd);
-    tickets.start(drawn);
+    localClaims.start(allocated);
   }
 
   /// Declares that no message of this node's previous process can be in flight, because it has no
@@ -149,7 +149,7 @@ public final class LockManager implements AutoCloseable {
     long started = services.nanos();
     try {
       sweeper.sweep();
-      if (tickets.size() > MANY) {
+      if (localClaims.size() > MANY) {
         var _ =
             services
                 .waits()
@@ -180,7 +180,7 @@ public final class LockManager implements AutoCloseable {
   @Override
   public void close() {
     lapse.cancel();
-    tickets.writer().close();
+    localClaims.writer().close();
   }
 
   // ---- calls of other gateways

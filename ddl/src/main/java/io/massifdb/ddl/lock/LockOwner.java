@@ -120,7 +120,7 @@ public final class LockOwner implements AutoCloseable {
     Acquisition acquisition = new Acquisition(manager, holder, lease.node());
     Deque<LocalClaim> open =
         new ArrayDeque<>(
-            Each.map(batch, it -> manager.tickets.issue(it, holder.number, lease.node())));
+            Each.map(batch, it -> manager.localClaims.issue(it, holder.number, lease.node())));
     try {
       for (int granted = acquisition.enter(List.copyOf(open), waits); granted > 0; granted--) {
         keep(open.removeFirst(), lease, ofSession);
@@ -147,14 +147,14 @@ public final class LockOwner implements AutoCloseable {
     }
   }
 
-  private void keep(LocalClaim ticket, CatalogLease lease, boolean ofSession) {
-    local.add(holder, hold(ticket.request, lease, ticket), ofSession);
+  private void keep(LocalClaim localClaim, CatalogLease lease, boolean ofSession) {
+    local.add(holder, hold(localClaim.request, lease, localClaim), ofSession);
     if (ofSession && sessionLease == null) {
-      sessionLease = ticket.lease;
+      sessionLease = localClaim.lease;
     }
     queued++;
     queuedInAll++;
-    if (ticket.name().isAdvisory() && !ticket.lease.isUsable(manager.services.nanos())) {
+    if (localClaim.name().isAdvisory() && !localClaim.lease.isUsable(manager.services.nanos())) {
       // The node may have notified its holders of the lost lease before this lock was added.
       holder.client.lostLocks();
       holder.client.checkCancelled();
@@ -162,8 +162,8 @@ public final class LockOwner implements AutoCloseable {
   }
 
   private static GrantedLock hold(
-      LockRequest request, CatalogLease lease, @Nullable LocalClaim ticket) {
-    return new GrantedLock(request, lease.node(), lease.snapshot().version(), ticket);
+      LockRequest request, CatalogLease lease, @Nullable LocalClaim localClaim) {
+    return new GrantedLock(request, lease.node(), lease.snapshot().version(), localClaim);
   }
 
   /// Returns a position for [#releaseTo].
@@ -218,13 +218,13 @@ public final class LockOwner implements AutoCloseable {
       Map<LockRequest, GrantedLock> holds, List<LockRequest> requests) {
     List<GrantedLock> removed = new ArrayList<>();
     local.release(() -> requests.forEach(it -> removed.add(requireNonNull(holds.remove(it)))));
-    queued -= GrantedLock.tickets(removed).size();
+    queued -= GrantedLock.localClaims(removed).size();
     return removed;
   }
 
   private void giveBack(List<GrantedLock> holds, Timestamp notBefore) {
     if (manager.sweeper.hasPassed(notBefore)) {
-      manager.withdraw(GrantedLock.tickets(holds));
+      manager.withdraw(GrantedLock.localClaims(holds));
     } else {
       manager.sweeper.keepUntil(holds, notBefore);
     }

@@ -32,7 +32,7 @@ final class LockSweeper {
 
   private long seenActivity;
 
-  private record Kept(OwnerLocks holder, List<LocalClaim> tickets, Timestamp until) {}
+  private record Kept(OwnerLocks holder, List<LocalClaim> localClaims, Timestamp until) {}
 
   LockSweeper(LockManager manager) {
     this.manager = manager;
@@ -69,7 +69,7 @@ final class LockSweeper {
   /// A restarted node reuses owner numbers, so an old claim must not appear to belong to a new
   /// owner.
   private Claim foreignIfEarlier(Claim claim) {
-    return claim.id().incarnation() == manager.tickets.incarnation()
+    return claim.id().incarnation() == manager.localClaims.incarnation()
         ? claim
         : new Claim(claim.id(), claim.node(), Integer.MIN_VALUE, claim.mode(), claim.state());
   }
@@ -90,7 +90,7 @@ final class LockSweeper {
   void keepUntil(List<GrantedLock> holds, Timestamp until) {
     OwnerLocks holder = new OwnerLocks(manager.newOwnerNumber(), () -> {});
     holds.forEach(it -> manager.local.add(holder, it, false));
-    kept.add(new Kept(holder, GrantedLock.tickets(holds), until));
+    kept.add(new Kept(holder, GrantedLock.localClaims(holds), until));
   }
 
   /// Only one thread may call this at a time. A node that takes no strong or advisory locks sends
@@ -100,11 +100,11 @@ final class LockSweeper {
       if (hasPassed(each.until())) {
         kept.remove(each);
         manager.local.deregister(each.holder());
-        var _ = manager.tickets.withdraw(each.tickets());
+        var _ = manager.localClaims.withdraw(each.localClaims());
       }
     }
-    if (seenActivity != manager.tickets.activity()) {
-      seenActivity = manager.tickets.activity();
+    if (seenActivity != manager.localClaims.activity()) {
+      seenActivity = manager.localClaims.activity();
       sweepsLeft.set(SWEEPS_AFTER_WRITE);
     }
     // A claim is stored before its barrier is raised, so a barrier whose claim the scan misses is
@@ -119,9 +119,9 @@ final class LockSweeper {
         (name, queue) -> {
           queue.claims().forEach(it -> stale.remove(it.id()));
           var _ =
-              manager.tickets.remove(
+              manager.localClaims.remove(
                   name, Each.filter(queue.claims(), it -> isOrphan(it, earlierHasEnded)));
-          var _ = manager.tickets.remove(name, manager.gateways.dead(queue.claims()));
+          var _ = manager.localClaims.remove(name, manager.gateways.dead(queue.claims()));
         });
     if (!stale.isEmpty()) {
       var _ = manager.services.catalog().loadNewest();
@@ -134,8 +134,8 @@ final class LockSweeper {
 
   private boolean isOrphan(Claim claim, boolean earlierHasEnded) {
     return claim.node().equals(manager.services.self())
-        && (claim.id().incarnation() == manager.tickets.incarnation()
-            ? !manager.tickets.isLive(claim)
+        && (claim.id().incarnation() == manager.localClaims.incarnation()
+            ? !manager.localClaims.isLive(claim)
             : earlierHasEnded);
   }
 

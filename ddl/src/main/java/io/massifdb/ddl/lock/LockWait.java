@@ -26,7 +26,7 @@ final class LockWait implements AutoCloseable {
   private final LockServices services;
   private final OwnerLocks holder;
   private final LockRequest request;
-  private final @Nullable LocalClaim ticket;
+  private final @Nullable LocalClaim localClaim;
   private final long sinceMillis;
   private final long sinceNanos;
   private final Work.Scope shown;
@@ -41,13 +41,16 @@ final class LockWait implements AutoCloseable {
     GIVE_UP
   }
 
-  /// @param ticket null for a wait for the older users of a table
+  /// @param localClaim null for a wait for the older users of a table
   LockWait(
-      LockServices services, OwnerLocks holder, LockRequest request, @Nullable LocalClaim ticket) {
+      LockServices services,
+      OwnerLocks holder,
+      LockRequest request,
+      @Nullable LocalClaim localClaim) {
     this.services = services;
     this.holder = holder;
     this.request = request;
-    this.ticket = ticket;
+    this.localClaim = localClaim;
     this.sinceMillis = services.waits().clock().wallMillis();
     this.sinceNanos = services.nanos();
     this.shown = holder.client.waitsFor(request);
@@ -134,14 +137,14 @@ final class LockWait implements AutoCloseable {
   }
 
   LockReport.Wait shown() {
-    if (ticket == null) {
+    if (localClaim == null) {
       return new LockReport.Wait(request, sinceMillis, true, olderUsers);
     }
     return new LockReport.Wait(
         request,
         sinceMillis,
         false,
-        ticket.granted.isDone() ? List.of() : Each.map(ticket.blockers(), Claim::owner));
+        localClaim.granted.isDone() ? List.of() : Each.map(localClaim.blockers(), Claim::owner));
   }
 
   @Override

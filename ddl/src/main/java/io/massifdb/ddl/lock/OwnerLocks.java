@@ -64,7 +64,7 @@ final class OwnerLocks {
 
   boolean blocks(LockName name, Claim claim) {
     return hasWeak(
-        name, it -> it.ticket() == null && it.request().mode().conflictsWith(claim.mode()));
+        name, it -> it.localClaim() == null && it.request().mode().conflictsWith(claim.mode()));
   }
 
   /// Returns the owner's id in the waits-for graph.

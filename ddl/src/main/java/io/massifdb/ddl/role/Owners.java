@@ -33,11 +33,12 @@ public final class Owners {
 
   /// Implements REASSIGN OWNED for the role's objects in this database, and for the databases that
   /// it owns.
-  public static CatalogSnapshot handedOver(RoleDescriptor role, String heir, DdlContext context) {
-    long heirId = context.ownerId(heir);
-    LongUnaryOperator owner = id -> id == role.id() ? heirId : id;
+  public static CatalogSnapshot handedOver(
+      RoleDescriptor role, String newOwner, DdlContext context) {
+    long newOwnerId = context.ownerId(newOwner);
+    LongUnaryOperator owner = id -> id == role.id() ? newOwnerId : id;
     CatalogSnapshot catalog =
-        reassigned(role, Owner.named(heir), context.databaseId(), context.catalog());
+        reassigned(role, Owner.named(newOwner), context.databaseId(), context.catalog());
     catalog = withInstallations(context.databaseId(), it -> it.withOwnerIds(owner), catalog);
     for (SchemaDescriptor schema : catalog.schemas(context.databaseId())) {
       if (hasCollationOf(role, schema)) {
@@ -51,7 +52,7 @@ public final class Owners {
     // PostgreSQL reassigns nothing of the bootstrap role, which owns databases of other users too.
     for (DatabaseDescriptor database : catalog.databases()) {
       if (database.owner().is(role) && !role.isBootstrap()) {
-        catalog = catalog.with(database.withOwner(Owner.named(heir)));
+        catalog = catalog.with(database.withOwner(Owner.named(newOwner)));
       }
     }
     return catalog;
@@ -72,8 +73,8 @@ public final class Owners {
 
   /// Changes the owner of the role's objects in a database, but not that of the database itself.
   private static CatalogSnapshot reassigned(
-      RoleDescriptor role, Owner heir, long databaseId, CatalogSnapshot catalog) {
-    UnaryOperator<Owner> change = it -> it.is(role) ? heir : it;
+      RoleDescriptor role, Owner newOwner, long databaseId, CatalogSnapshot catalog) {
+    UnaryOperator<Owner> change = it -> it.is(role) ? newOwner : it;
     CatalogSnapshot result = Ownership.replaced(catalog, catalog.schemas(databaseId), change);
     result =
         Ownership.replaced(

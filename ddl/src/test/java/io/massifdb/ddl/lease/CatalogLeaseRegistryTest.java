@@ -171,7 +171,7 @@ class CatalogLeaseRegistryTest {
   }
 
   @Test
-  void anUnknownFateCountsUntilTheLeaseHasEnded() throws InterruptedException {
+  void anUnknownOutcomeCountsUntilTheLeaseHasEnded() throws InterruptedException {
     CatalogLease user = lease();
     book.touch(user, TABLES);
     user.abandon();

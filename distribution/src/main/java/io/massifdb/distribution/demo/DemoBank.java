@@ -119,7 +119,7 @@ public final class DemoBank {
 
   /// Balances that are there stay as they are.
   private static void open(Connection connection) throws SQLException {
-    String borders =
+    String splitPoints =
         IntStream.range(1, RANGES)
             .mapToObj(range -> "(" + range * ACCOUNTS / RANGES + ")")
             .collect(Collectors.joining(", "));
@@ -129,7 +129,7 @@ public final class DemoBank {
       statement.execute(
           "INSERT INTO demo_bank SELECT generate_series(1, %d), %d ON CONFLICT DO NOTHING"
               .formatted(ACCOUNTS, BALANCE));
-      statement.execute("ALTER TABLE demo_bank SPLIT AT VALUES " + borders);
+      statement.execute("ALTER TABLE demo_bank SPLIT AT VALUES " + splitPoints);
     }
   }
 

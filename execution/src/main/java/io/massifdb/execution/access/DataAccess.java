@@ -163,7 +163,7 @@ public interface DataAccess {
   void delete(Key key);
 
   /// See [Transaction#moved]. An access that wraps another must pass it on.
-  default void moved(Key from, RowOutcome fate) {}
+  default void moved(Key from, RowOutcome outcome) {}
 
   /// See [Transaction#touched].
   default void touched(Key key) {}

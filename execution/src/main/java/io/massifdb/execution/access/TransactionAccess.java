@@ -258,8 +258,8 @@ public record TransactionAccess(
   }
 
   @Override
-  public void moved(Key from, RowOutcome fate) {
-    transaction.moved(from, fate);
+  public void moved(Key from, RowOutcome outcome) {
+    transaction.moved(from, outcome);
   }
 
   @Override

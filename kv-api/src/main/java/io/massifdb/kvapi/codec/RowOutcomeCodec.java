@@ -11,9 +11,9 @@ import io.massifdb.kvapi.proto.KvProto;
 final class RowOutcomeCodec {
   private RowOutcomeCodec() {}
 
-  static KvProto.RowFate.Builder outcome(RowOutcome fate) {
+  static KvProto.RowFate.Builder outcome(RowOutcome outcome) {
     KvProto.RowFate.Builder builder = KvProto.RowFate.newBuilder();
-    return switch (fate) {
+    return switch (outcome) {
       case RowOutcome.Moved(Key to) -> builder.setMovedTo(PartsCodec.bytes(to));
       case RowOutcome.Gone.DELETED -> builder.setDeleted(KvProto.Empty.getDefaultInstance());
       case RowOutcome.Gone.TO_OTHER_PARTITION ->
@@ -22,9 +22,9 @@ final class RowOutcomeCodec {
     };
   }
 
-  static RowOutcome outcome(KvProto.RowFate fate) {
-    return switch (fate.getKindCase()) {
-      case MOVED_TO -> new RowOutcome.Moved(PartsCodec.key(fate.getMovedTo()));
+  static RowOutcome outcome(KvProto.RowFate outcome) {
+    return switch (outcome.getKindCase()) {
+      case MOVED_TO -> new RowOutcome.Moved(PartsCodec.key(outcome.getMovedTo()));
       case DELETED -> RowOutcome.Gone.DELETED;
       case TO_OTHER_PARTITION -> RowOutcome.Gone.TO_OTHER_PARTITION;
       case KIND_NOT_SET -> RowOutcome.Gone.UNKNOWN;
@@ -39,7 +39,7 @@ final class RowOutcomeCodec {
           KvProto.Departure.newBuilder()
               .setKey(PartsCodec.bytes(departure.key()))
               .setAt(departure.at().value())
-              .setFate(outcome(departure.fate())));
+              .setFate(outcome(departure.outcome())));
     }
     return answer.resume() == null ? builder : builder.setResume(PartsCodec.bytes(answer.resume()));
   }

@@ -18,7 +18,9 @@ final class WriteCodec {
             .setSequence(put.sequence());
     set(put.readAt(), builder::setReadAt);
     set(put.lockedSince(), builder::setLockedSince);
-    return put.fate() == null ? builder : builder.setFate(RowOutcomeCodec.outcome(put.fate()));
+    return put.outcome() == null
+        ? builder
+        : builder.setFate(RowOutcomeCodec.outcome(put.outcome()));
   }
 
   static Request.Put put(KvProto.Put put) {
@@ -38,9 +40,9 @@ final class WriteCodec {
             .setSequence(delete.sequence());
     set(delete.readAt(), builder::setReadAt);
     set(delete.lockedSince(), builder::setLockedSince);
-    return delete.fate() == null
+    return delete.outcome() == null
         ? builder
-        : builder.setFate(RowOutcomeCodec.outcome(delete.fate()));
+        : builder.setFate(RowOutcomeCodec.outcome(delete.outcome()));
   }
 
   static Request.Delete delete(KvProto.Delete delete) {

@@ -48,8 +48,8 @@ public final class SpanPlacements {
   /// Returns the longest retention of any key in the span. `usual` applies where none is set.
   public Duration gcTtl(KeySpan span, Duration usual) {
     Duration longest = Objects.requireNonNullElse(at(span.start()).gcTtl(), usual);
-    for (Key border : boundariesIn(span)) {
-      Duration ttl = Objects.requireNonNullElse(at(border).gcTtl(), usual);
+    for (Key boundary : boundariesIn(span)) {
+      Duration ttl = Objects.requireNonNullElse(at(boundary).gcTtl(), usual);
       longest = ttl.compareTo(longest) > 0 ? ttl : longest;
     }
     return longest;

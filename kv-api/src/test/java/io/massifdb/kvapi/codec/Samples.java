@@ -153,7 +153,7 @@ final class Samples {
               bytes(),
               sequence,
               maybeTimestamp(),
-              random.nextBoolean() ? null : fate(),
+              random.nextBoolean() ? null : outcome(),
               maybeTimestamp());
       case 4 -> new Request.ConditionalPut(key(), bytes(), sequence);
       case 5 ->
@@ -163,7 +163,7 @@ final class Samples {
                   key(),
                   sequence,
                   maybeTimestamp(),
-                  random.nextBoolean() ? null : fate(),
+                  random.nextBoolean() ? null : outcome(),
                   maybeTimestamp());
       case 6 -> new Request.EndTransaction(key(), form());
       case 7 ->
@@ -284,7 +284,7 @@ final class Samples {
               ? new Answer.Done()
               : random.nextBoolean()
                   ? new Answer.Partial(key())
-                  : new Answer.Outdated(new DepartedRow(key(), timestamp(), fate()));
+                  : new Answer.Outdated(new DepartedRow(key(), timestamp(), outcome()));
       case 16 -> new Answer.MetaConflict(maybeBytes());
       case 18 ->
           new Answer.Changes(
@@ -349,7 +349,7 @@ final class Samples {
     };
   }
 
-  private RowOutcome fate() {
+  private RowOutcome outcome() {
     return random.nextBoolean()
         ? new RowOutcome.Moved(key())
         : oneOf(List.of(RowOutcome.Gone.values()));

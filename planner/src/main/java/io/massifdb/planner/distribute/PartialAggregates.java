@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits an aggregation over a scan into two phases: a partial aggregation at the ranges, and a
 /// merge of its results. This is done if the ranges then send at most half of the rows and the
-/// result is exactly the same ([io.massifdb.expression.function.Function.Flag#MERGEABLE]). If there
-/// are many groups they are shuffled, so that each node finishes a share of them.
+/// result is exactly the same ([io.massifdb.expression.call.Function.Flag#MERGEABLE]). If there are
+/// many groups they are shuffled, so that each node finishes a share of them.
 public final class PartialAggregates {
   private static final double GAIN_MIN = 2;
 

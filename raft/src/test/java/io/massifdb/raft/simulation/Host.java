@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// its disk and be started again.
 final class Host {
   /// What became of the member.
-  enum Fate {
+  enum Lifecycle {
     RUNNING,
     /// Crashed; may be started again.
     DOWN,
@@ -44,7 +44,7 @@ final class Host {
   private final Deque<Consumer<RaftNode>> inbox = new ArrayDeque<>();
   private final Deque<Message.StorageAppend> appendWork = new ArrayDeque<>();
   private final Deque<Message.StorageApply> applyWork = new ArrayDeque<>();
-  private Fate fate = Fate.DOWN;
+  private Lifecycle lifecycle = Lifecycle.DOWN;
   private @Nullable RaftNode raft;
   private MemoryLogStorage log = new MemoryLogStorage();
   private long incarnation;
@@ -72,8 +72,8 @@ final class Host {
     }
   }
 
-  Fate fate() {
-    return fate;
+  Lifecycle lifecycle() {
+    return lifecycle;
   }
 
   /// Null while it does not run.
@@ -106,7 +106,7 @@ final class Host {
   // Life
 
   void start() {
-    if (fate != Fate.DOWN) {
+    if (lifecycle != Lifecycle.DOWN) {
       return;
     }
     incarnation++;
@@ -115,10 +115,10 @@ final class Host {
         log = disk.recover(world.coverage);
       } catch (LogDisk.Corruption _) {
         world.coverage.hit("corrupt log refused");
-        fate = Fate.GONE;
+        lifecycle = Lifecycle.GONE;
         return;
       }
-      fate = Fate.RUNNING;
+      lifecycle = Lifecycle.RUNNING;
       Snapshot state = machine.state();
       if (state.index() > log.lastIndex() || log.term(state.index()) != state.term()) {
         restartLogAt(state);
@@ -150,11 +150,11 @@ final class Host {
   }
 
   void crash() {
-    if (fate != Fate.RUNNING) {
+    if (lifecycle != Lifecycle.RUNNING) {
       return;
     }
     incarnation++;
-    fate = Fate.DOWN;
+    lifecycle = Lifecycle.DOWN;
     raft = null;
     paused = false;
     missedTicks = 0;
@@ -173,7 +173,7 @@ final class Host {
   /// For good.
   void destroy() {
     crash();
-    fate = Fate.GONE;
+    lifecycle = Lifecycle.GONE;
   }
 
   /// Its disk is empty from now on: it may not come back as the member it was.
@@ -181,7 +181,7 @@ final class Host {
     crash();
     disk.wipe();
     machine.wipe();
-    fate = Fate.GONE;
+    lifecycle = Lifecycle.GONE;
   }
 
   void pause() {
@@ -271,7 +271,7 @@ final class Host {
       action.run();
     } catch (DiskCalls.Crash e) {
       world.coverage.hit("crash at " + e.getMessage());
-      fate = Fate.RUNNING; // it may happen at the start
+      lifecycle = Lifecycle.RUNNING; // it may happen at the start
       crash();
       world.scheduleStart(this);
     }

@@ -105,13 +105,13 @@ final class MembershipNemesis {
   }
 
   private List<Host> usable() {
-    return world.hosts().stream().filter(host -> host.fate() != Host.Fate.GONE).toList();
+    return world.hosts().stream().filter(host -> host.lifecycle() != Host.Lifecycle.GONE).toList();
   }
 
   private List<Step> steps(ConfigurationState now) {
     List<Step> steps = new ArrayList<>();
     for (Host host : world.hosts()) {
-      if (host.fate() == Host.Fate.GONE && now.contains(host.id)) {
+      if (host.lifecycle() == Host.Lifecycle.GONE && now.contains(host.id)) {
         steps.add(remove(host.id)); // what is broken goes first
       }
     }
@@ -150,7 +150,7 @@ final class MembershipNemesis {
     int sound = 0;
     for (long voter : voters) {
       Host host = world.host(voter);
-      if (host != null && host.fate() != Host.Fate.GONE) {
+      if (host != null && host.lifecycle() != Host.Lifecycle.GONE) {
         sound++;
       }
     }
@@ -195,7 +195,7 @@ final class MembershipNemesis {
 
   private boolean isSpare(long id) {
     for (Host host : world.hosts()) {
-      if (host.fate() == Host.Fate.GONE) {
+      if (host.lifecycle() == Host.Lifecycle.GONE) {
         continue;
       }
       ConfigurationState members =
@@ -217,7 +217,7 @@ final class MembershipNemesis {
   private boolean allButOneSound(List<Long> voters, long victim) {
     for (long voter : voters) {
       Host host = world.host(voter);
-      if (voter != victim && (host == null || host.fate() == Host.Fate.GONE)) {
+      if (voter != victim && (host == null || host.lifecycle() == Host.Lifecycle.GONE)) {
         return false;
       }
     }

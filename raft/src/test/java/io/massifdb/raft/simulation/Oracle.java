@@ -86,7 +86,7 @@ final class Oracle {
 
   private boolean isDurable(long member, long index, long term) {
     Host host = world.host(member);
-    return host == null || host.fate() == Host.Fate.GONE || host.disk.holds(index, term);
+    return host == null || host.lifecycle() == Host.Lifecycle.GONE || host.disk.holds(index, term);
   }
 
   // State machines

@@ -75,7 +75,7 @@ final class Recovery {
 
   private List<Host> sound() {
     return new ArrayList<>(
-        world.hosts().stream().filter(host -> host.fate() != Host.Fate.GONE).toList());
+        world.hosts().stream().filter(host -> host.lifecycle() != Host.Lifecycle.GONE).toList());
   }
 
   /// Returns false if not even all sound members can be trusted to get on.

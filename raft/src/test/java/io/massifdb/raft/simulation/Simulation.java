@@ -92,7 +92,7 @@ final class Simulation {
   }
 
   private void tick(Host host, long period) {
-    if (host.fate() != Host.Fate.GONE) {
+    if (host.lifecycle() != Host.Lifecycle.GONE) {
       host.tick();
       timeline.after(untilNextTick(period), () -> tick(host, period));
     }
@@ -201,7 +201,7 @@ final class Simulation {
   public String toString() {
     StringBuilder out = new StringBuilder(weather + "\n");
     for (Host host : hosts.values()) {
-      out.append(host.id).append(": ").append(host.fate());
+      out.append(host.id).append(": ").append(host.lifecycle());
       RaftNode raft = host.raft();
       if (raft != null) {
         out.append(

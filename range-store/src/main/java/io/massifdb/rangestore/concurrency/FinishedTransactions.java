@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// is removed and it may be cached as aborted, while a lagging follower still has the intents.
 /// Thread-safe.
 public final class FinishedTransactions {
-  private final Map<TransactionId, Outcome> fates = new ConcurrentHashMap<>();
+  private final Map<TransactionId, Outcome> outcomes = new ConcurrentHashMap<>();
   private final Queue<TransactionId> oldestFirst = new ConcurrentLinkedQueue<>();
   private final int entriesMax;
 
@@ -26,19 +26,19 @@ public final class FinishedTransactions {
     this.entriesMax = entriesMax;
   }
 
-  public void add(TransactionId transaction, Outcome fate) {
-    if (fates.putIfAbsent(transaction, fate) != null) {
+  public void add(TransactionId transaction, Outcome outcome) {
+    if (outcomes.putIfAbsent(transaction, outcome) != null) {
       return;
     }
     oldestFirst.add(transaction);
-    TransactionId oldest = fates.size() > entriesMax ? oldestFirst.poll() : null;
+    TransactionId oldest = outcomes.size() > entriesMax ? oldestFirst.poll() : null;
     if (oldest != null) {
-      fates.remove(oldest);
+      outcomes.remove(oldest);
     }
   }
 
   /// Null if the transaction is alive or this store does not know.
   public @Nullable Outcome find(TransactionId transaction) {
-    return fates.get(transaction);
+    return outcomes.get(transaction);
   }
 }

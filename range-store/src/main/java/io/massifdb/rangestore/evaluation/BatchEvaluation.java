@@ -31,13 +31,13 @@ import org.jspecify.annotations.Nullable;
 public final class BatchEvaluation {
   final BatchRequest batch;
   final KnownTransactions attempt;
-  final LeaseState tenure;
+  final LeaseState lease;
   final MvccReader reader;
   public final MvccWriter writer;
   final PageBudget page;
   final FreshTimestamp fresh;
   final BiPredicate<Key, LockStrength> lockedByOthers;
-  public final List<WantedLock> wishes = new ArrayList<>();
+  public final List<WantedLock> wantedLocks = new ArrayList<>();
 
   /// The changed row that caused the batch's refusal.
   public @Nullable Contention changed;
@@ -55,7 +55,7 @@ public final class BatchEvaluation {
   public BatchEvaluation(
       BatchRequest batch,
       KnownTransactions attempt,
-      LeaseState tenure,
+      LeaseState lease,
       MvccReader reader,
       Supplier<RangeState> state,
       FreshTimestamp fresh,
@@ -68,7 +68,7 @@ public final class BatchEvaluation {
     this.closed = closed;
     this.batch = batch;
     this.attempt = attempt;
-    this.tenure = tenure;
+    this.lease = lease;
     this.reader = reader;
     this.writer = new MvccWriter(reader);
     this.page = new PageBudget(reader.intents().limits());
@@ -104,13 +104,13 @@ public final class BatchEvaluation {
   /// @param intents in scan order; empty if a lock blocks a write program
   /// @param pushTo how far their transactions must be pushed; ZERO if they must end
   /// @param claim the strength with which to queue; NONE for a reader
-  /// @param wish the kind of access that is blocked
+  /// @param access the kind of access that is blocked
   public record Conflict(
       Map<Key, Intent> intents,
       Timestamp pushTo,
       WaitPolicy waitPolicy,
       LockStrength claim,
-      AccessKind wish) {
+      AccessKind access) {
     static Conflict ofRead(Map<Key, Intent> intents, Timestamp at, WaitPolicy waitPolicy) {
       return new Conflict(intents, at, waitPolicy, LockStrength.NONE, AccessKind.READ);
     }

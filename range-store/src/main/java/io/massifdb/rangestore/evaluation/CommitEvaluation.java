@@ -21,28 +21,29 @@ import org.jspecify.annotations.Nullable;
 /// An instance serves one evaluation. The batch's writes are planned but not yet written when it is
 /// called.
 final class CommitEvaluation {
-  private final BatchEvaluation turn;
+  private final BatchEvaluation evaluation;
   private final Key anchor;
   private final Key recordKey;
   private final List<PlannedWrite> writes;
   private final Answer[] answers;
 
-  CommitEvaluation(BatchEvaluation turn, Key anchor, List<PlannedWrite> writes, Answer[] answers) {
-    this.turn = turn;
+  CommitEvaluation(
+      BatchEvaluation evaluation, Key anchor, List<PlannedWrite> writes, Answer[] answers) {
+    this.evaluation = evaluation;
     this.anchor = anchor;
     this.writes = writes;
     this.answers = answers;
-    recordKey = LocalKeys.record(anchor, turn.own());
+    recordKey = LocalKeys.record(anchor, evaluation.own());
   }
 
   /// Returns null if a conflict was recorded.
   @Nullable Answer end(CommitForm form) {
-    TransactionRecord record = turn.reader.record(anchor, turn.own());
+    TransactionRecord record = evaluation.reader.record(anchor, evaluation.own());
     Answer settled = settled(record, form);
     if (settled != null) {
       return settled;
     }
-    turn.tenure.liveness().heard(recordKey);
+    evaluation.lease.liveness().heard(recordKey);
     return switch (form) {
       case CommitForm.OnePhase onePhase -> onePhase(record, onePhase);
       case CommitForm.Stage stage -> stage(record, stage);
@@ -57,32 +58,32 @@ final class CommitEvaluation {
   private @Nullable Answer settled(@Nullable TransactionRecord record, CommitForm form) {
     return switch (record) {
       case TransactionRecord.Committed committed ->
-          turn.discard(new Answer.AlreadyCommitted(committed.at()));
-      case TransactionRecord.Aborted _ -> turn.discard(new Answer.Aborted());
+          evaluation.discard(new Answer.AlreadyCommitted(committed.at()));
+      case TransactionRecord.Aborted _ -> evaluation.discard(new Answer.Aborted());
       case null -> withoutRecord(form);
       case TransactionRecord.Pending _, TransactionRecord.Staging _ -> null;
     };
   }
 
   private @Nullable Answer withoutRecord(CommitForm form) {
-    TransactionId own = turn.own();
+    TransactionId own = evaluation.own();
     boolean searched = writes.stream().anyMatch(write -> write.key().equals(anchor));
-    Timestamp committed = searched ? null : turn.reader.ownVersion(anchor, own);
+    Timestamp committed = searched ? null : evaluation.reader.ownVersion(anchor, own);
     if (committed != null) {
-      return turn.discard(new Answer.AlreadyCommitted(committed));
+      return evaluation.discard(new Answer.AlreadyCommitted(committed));
     }
-    Timestamp threshold = turn.state().traceThreshold();
+    Timestamp threshold = evaluation.state().traceThreshold();
     if (threshold.equals(Timestamp.ZERO) || own.begin().isAfter(threshold)) {
       return null;
     }
-    if (own.begin().compareTo(turn.state().gcThreshold()) <= 0) {
+    if (own.begin().compareTo(evaluation.state().gcThreshold()) <= 0) {
       // It may have committed, and its version may have been collected since.
-      return turn.discard(
+      return evaluation.discard(
           new Answer.Unknown("transaction is below the garbage collection threshold"));
     }
     return form instanceof CommitForm.Abort
-        ? turn.discard(new Answer.Aborted())
-        : turn.refuse(Answer.Reason.ABORTED, "transaction is below the record threshold");
+        ? evaluation.discard(new Answer.Aborted())
+        : evaluation.refuse(Answer.Reason.ABORTED, "transaction is below the record threshold");
   }
 
   private @Nullable Answer onePhase(@Nullable TransactionRecord record, CommitForm.OnePhase form) {
@@ -101,47 +102,48 @@ final class CommitEvaluation {
     if (writes.stream().anyMatch(write -> !write.needsWrite())) {
       return invalid("one-phase commit of a transaction that has written intents");
     }
-    Timestamp at = turn.readTimestamp();
+    Timestamp at = evaluation.readTimestamp();
     if (fits(at)) {
       return expired(at, form.expiry()) ? refuseExpired() : commitInPlace(at);
     }
-    Timestamp fresh = turn.fresh.get();
+    Timestamp fresh = evaluation.fresh.get();
     if (expired(fresh, form.expiry())) {
       return refuseExpired();
     }
     // A split may have moved some of the read spans to another range.
     boolean readsElsewhere =
-        form.readsElsewhere() || !form.reads().stream().allMatch(turn.state().span()::contains);
+        form.readsElsewhere()
+            || !form.reads().stream().allMatch(evaluation.state().span()::contains);
     if (readsElsewhere || !fitOnePage(form.reads())) {
       return push(fresh);
     }
     for (KeySpan span : form.reads()) {
-      Answer refused = ReadEvaluation.validate(turn, span, at, fresh);
-      if (refused != null || turn.conflict() != null) {
+      Answer refused = ReadEvaluation.validate(evaluation, span, at, fresh);
+      if (refused != null || evaluation.conflict() != null) {
         return refused;
       }
     }
-    form.reads().forEach(span -> turn.tenure.cache().add(span, fresh, turn.own()));
+    form.reads().forEach(span -> evaluation.lease.cache().add(span, fresh, evaluation.own()));
     return commitInPlace(fresh);
   }
 
   /// Larger reads are left to the gateway, which refreshes them page by page.
   private boolean fitOnePage(List<KeySpan> reads) {
     return reads.stream()
-        .allMatch(span -> span.equals(turn.page.spendOnRefresh(turn.reader, span)));
+        .allMatch(span -> span.equals(evaluation.page.spendOnRefresh(evaluation.reader, span)));
   }
 
   private Answer commitInPlace(Timestamp at) {
-    WriteEvaluation.commit(turn, writes, at);
+    WriteEvaluation.commit(evaluation, writes, at);
     for (PlannedWrite write : writes) {
       answers[write.index()] = write.answer(at);
     }
-    turn.tenure.liveness().forget(recordKey);
+    evaluation.lease.liveness().forget(recordKey);
     return new Answer.Committed(at);
   }
 
   private Answer stage(@Nullable TransactionRecord record, CommitForm.Stage form) {
-    Timestamp at = turn.readTimestamp();
+    Timestamp at = evaluation.readTimestamp();
     switch (record) {
       case TransactionRecord.Pending pending when pending.finishing() -> {
         writeIntents();
@@ -167,7 +169,7 @@ final class CommitEvaluation {
       writeIntents();
       return new Answer.Staged();
     }
-    Timestamp fresh = turn.fresh.get();
+    Timestamp fresh = evaluation.fresh.get();
     return expired(fresh, form.expiry()) ? refuseExpired() : push(fresh);
   }
 
@@ -176,7 +178,7 @@ final class CommitEvaluation {
       return invalid("the transaction is staged");
     }
     if (record == null) {
-      put(new TransactionRecord.Pending(false, turn.readTimestamp()));
+      put(new TransactionRecord.Pending(false, evaluation.readTimestamp()));
     }
     writeIntents();
     return new Answer.Done();
@@ -198,7 +200,7 @@ final class CommitEvaluation {
       case TransactionRecord.Pending pending when pending.finishing() ->
           at.isBefore(pending.at()) ? new Answer.Pushed(pending.at()) : committed(form);
       case TransactionRecord.Pending _ when at.isAfter(floor()) -> committed(form);
-      case TransactionRecord.Pending _ -> push(turn.fresh.get());
+      case TransactionRecord.Pending _ -> push(evaluation.fresh.get());
       case TransactionRecord.Committed _, TransactionRecord.Aborted _ ->
           throw new AssertionError("settled before");
     };
@@ -206,7 +208,7 @@ final class CommitEvaluation {
 
   private Answer committed(CommitForm.Commit form) {
     put(new TransactionRecord.Committed(form.at(), form.writes()));
-    turn.tenure.liveness().forget(recordKey);
+    evaluation.lease.liveness().forget(recordKey);
     return new Answer.Committed(form.at());
   }
 
@@ -222,7 +224,7 @@ final class CommitEvaluation {
 
   private Answer abort() {
     put(new TransactionRecord.Aborted());
-    turn.tenure.liveness().forget(recordKey);
+    evaluation.lease.liveness().forget(recordKey);
     return new Answer.Aborted();
   }
 
@@ -233,7 +235,7 @@ final class CommitEvaluation {
   /// The transaction must commit above this, because readers were allowed to ignore its intents up
   /// to it.
   private Timestamp floor() {
-    return turn.tenure.cache().floor(recordKey);
+    return evaluation.lease.cache().floor(recordKey);
   }
 
   private Answer push(Timestamp fresh) {
@@ -243,11 +245,11 @@ final class CommitEvaluation {
   }
 
   private void put(TransactionRecord record) {
-    turn.writer.record(anchor, turn.own(), record);
+    evaluation.writer.record(anchor, evaluation.own(), record);
   }
 
   private void writeIntents() {
-    WriteEvaluation.writeIntents(turn, writes, anchor, answers);
+    WriteEvaluation.writeIntents(evaluation, writes, anchor, answers);
   }
 
   private static boolean expired(Timestamp at, Timestamp expiry) {
@@ -255,11 +257,11 @@ final class CommitEvaluation {
   }
 
   private Answer refuseExpired() {
-    return turn.refuse(
+    return evaluation.refuse(
         Answer.Reason.DESCRIPTOR_EXPIRED, "the commit would outlive a descriptor lease");
   }
 
   private Answer invalid(String message) {
-    return turn.refuse(Answer.Reason.INVALID, message);
+    return evaluation.refuse(Answer.Reason.INVALID, message);
   }
 }

@@ -38,21 +38,21 @@ public final class Evaluator {
   }
 
   /// Returns the answers, or null if the batch hit a [BatchEvaluation#conflict].
-  public @Nullable List<Answer> evaluate(BatchEvaluation turn) {
-    List<Request> requests = turn.batch.requests();
+  public @Nullable List<Answer> evaluate(BatchEvaluation evaluation) {
+    List<Request> requests = evaluation.batch.requests();
     KeySpan hull = requests.getFirst().span();
     if (requests.size() < PROBED_MIN && hull.isPoint()) {
-      return evaluate(turn, requests);
+      return evaluate(evaluation, requests);
     }
     for (Request request : requests) {
       hull = hull.hull(request.span());
     }
-    try (var _ = turn.reader.probe(hull)) {
-      return evaluate(turn, requests);
+    try (var _ = evaluation.reader.probe(hull)) {
+      return evaluate(evaluation, requests);
     }
   }
 
-  private @Nullable List<Answer> evaluate(BatchEvaluation turn, List<Request> requests) {
+  private @Nullable List<Answer> evaluate(BatchEvaluation evaluation, List<Request> requests) {
     Answer[] answers = new Answer[requests.size()];
     List<PlannedWrite> planned = new ArrayList<>();
     Request.EndTransaction end = null;
@@ -62,15 +62,15 @@ public final class Evaluator {
     for (int i = 0; i < answers.length; i++) {
       Request request = requests.get(i);
       if (request instanceof Request.PointWrite write) {
-        Answer answer = pointWrites.plan(turn, write, i, planned);
-        if (turn.conflict() != null) {
+        Answer answer = pointWrites.plan(evaluation, write, i, planned);
+        if (evaluation.conflict() != null) {
           return null;
         }
         if (answer != null) {
           answers[i] = answer;
         }
       } else if (WriteEvaluation.isWrite(request)) {
-        PlannedWrite write = writes.plan(turn, request, i);
+        PlannedWrite write = writes.plan(evaluation, request, i);
         if (write == null) {
           return null;
         }
@@ -78,17 +78,17 @@ public final class Evaluator {
         Intent own = write.ownIntent();
         rewrittenBytes += own == null ? 0 : own.valueBytes();
         if (rewrittenBytes > REWRITTEN_BYTES_MAX) {
-          return Collections.nCopies(answers.length, tooLarge(turn));
+          return Collections.nCopies(answers.length, tooLarge(evaluation));
         }
       } else if (request instanceof Request.EndTransaction endTransaction) {
         end = endTransaction;
         endIndex = i;
       } else if ((request instanceof Request.Get || request instanceof Request.Scan)
           && page.isFull()
-          && turn.batch.isReadOnly()) {
+          && evaluation.batch.isReadOnly()) {
         answers[i] = new Answer.Partial(request.span().start());
       } else {
-        Answer answer = other(turn, request, i);
+        Answer answer = other(evaluation, request, i);
         if (answer == null) {
           return null;
         }
@@ -96,35 +96,36 @@ public final class Evaluator {
         answers[i] = answer;
       }
     }
-    if (turn.isDiscarded()) {
+    if (evaluation.isDiscarded()) {
       notDone(planned, answers, endIndex);
     } else if (end != null) {
-      Answer answer = new CommitEvaluation(turn, end.anchor(), planned, answers).end(end.form());
+      Answer answer =
+          new CommitEvaluation(evaluation, end.anchor(), planned, answers).end(end.form());
       if (answer == null) {
         return null;
       }
       answers[endIndex] = answer;
-      if (turn.isDiscarded()) {
+      if (evaluation.isDiscarded()) {
         notDone(planned, answers, endIndex);
       }
     } else if (!planned.isEmpty()) {
-      WriteEvaluation.writeIntents(turn, planned, anchor(turn), answers);
+      WriteEvaluation.writeIntents(evaluation, planned, anchor(evaluation), answers);
     }
     return List.copyOf(Arrays.asList(answers));
   }
 
-  private static Answer tooLarge(BatchEvaluation turn) {
-    return turn.refuse(
+  private static Answer tooLarge(BatchEvaluation evaluation) {
+    return evaluation.refuse(
         Answer.Reason.TOO_LARGE,
         "the versions of a row that the transaction keeps for its savepoints and cursors exceed "
             + REWRITTEN_BYTES_MAX
             + " bytes");
   }
 
-  private static Key anchor(BatchEvaluation turn) {
-    Key anchor = turn.header().anchor();
+  private static Key anchor(BatchEvaluation evaluation) {
+    Key anchor = evaluation.header().anchor();
     if (anchor == null) {
-      throw new AssertionError("write without an anchor: " + turn.own());
+      throw new AssertionError("write without an anchor: " + evaluation.own());
     }
     return anchor;
   }
@@ -174,21 +175,21 @@ public final class Evaluator {
         Answer.Reason.CANCELLED, "not done: another request of the batch was refused");
   }
 
-  private @Nullable Answer other(BatchEvaluation turn, Request request, int index) {
+  private @Nullable Answer other(BatchEvaluation evaluation, Request request, int index) {
     return switch (request) {
-      case Request.Get get -> reads.get(turn, get, index);
-      case Request.Scan scan -> reads.scan(turn, scan, index);
-      case Request.Refresh refresh -> reads.refresh(turn, refresh);
-      case Request.QueryIntent query -> reads.queryIntent(turn, query);
-      case Request.MetaGet get -> reads.metaGet(turn, get);
-      case Request.MetaScan scan -> reads.metaScan(turn, scan);
-      case Request.MetaPut put -> metaPut(turn, put);
-      case Request.PushTransaction push -> records.push(turn, push);
-      case Request.RecoverTransaction recover -> records.recover(turn, recover);
-      case Request.HeartbeatTransaction heartbeat -> records.heartbeat(turn, heartbeat);
-      case Request.RemoveRecord remove -> records.remove(turn, remove);
-      case Request.ResolveIntent resolve -> IntentEvaluation.resolve(turn, resolve);
-      case Request.TrimIntents trim -> IntentEvaluation.trim(turn, trim);
+      case Request.Get get -> reads.get(evaluation, get, index);
+      case Request.Scan scan -> reads.scan(evaluation, scan, index);
+      case Request.Refresh refresh -> reads.refresh(evaluation, refresh);
+      case Request.QueryIntent query -> reads.queryIntent(evaluation, query);
+      case Request.MetaGet get -> reads.metaGet(evaluation, get);
+      case Request.MetaScan scan -> reads.metaScan(evaluation, scan);
+      case Request.MetaPut put -> metaPut(evaluation, put);
+      case Request.PushTransaction push -> records.push(evaluation, push);
+      case Request.RecoverTransaction recover -> records.recover(evaluation, recover);
+      case Request.HeartbeatTransaction heartbeat -> records.heartbeat(evaluation, heartbeat);
+      case Request.RemoveRecord remove -> records.remove(evaluation, remove);
+      case Request.ResolveIntent resolve -> IntentEvaluation.resolve(evaluation, resolve);
+      case Request.TrimIntents trim -> IntentEvaluation.trim(evaluation, trim);
       // The locks are dropped by the replica when the batch is done.
       case Request.ReleaseLocks _ -> new Answer.Done();
       case Request.Put _,
@@ -205,18 +206,18 @@ public final class Evaluator {
     };
   }
 
-  private static Answer metaPut(BatchEvaluation turn, Request.MetaPut put) {
-    byte[] present = turn.reader.meta(put.key());
+  private static Answer metaPut(BatchEvaluation evaluation, Request.MetaPut put) {
+    byte[] present = evaluation.reader.meta(put.key());
     if (!Arrays.equals(present, put.expected())) {
       MetaCounter counter = put.counter();
       byte[] moved = counter == null || present == null ? null : counter.apply(put, present);
       if (moved == null) {
-        return turn.discard(new Answer.MetaConflict(present));
+        return evaluation.discard(new Answer.MetaConflict(present));
       }
-      turn.writer.meta(put.key(), moved);
+      evaluation.writer.meta(put.key(), moved);
       return new Answer.Value(present, Timestamp.ZERO);
     }
-    turn.writer.meta(put.key(), put.value());
+    evaluation.writer.meta(put.key(), put.value());
     return new Answer.Done();
   }
 }

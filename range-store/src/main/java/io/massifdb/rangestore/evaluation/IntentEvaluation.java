@@ -19,46 +19,47 @@ import org.jspecify.annotations.Nullable;
 public final class IntentEvaluation {
   private IntentEvaluation() {}
 
-  public static Answer resolve(BatchEvaluation turn, Request.ResolveIntent resolve) {
+  public static Answer resolve(BatchEvaluation evaluation, Request.ResolveIntent resolve) {
     BiConsumer<Key, Intent> resolution =
         (key, intent) ->
-            turn.writer.resolve(
+            evaluation.writer.resolve(
                 key,
                 intent,
                 resolve.committedAt(),
-                () -> turn.reader.newestAtOrBelow(key, intent.timestamp()));
+                () -> evaluation.reader.newestAtOrBelow(key, intent.timestamp()));
     if (!resolve.span().isPoint()) {
-      turn.attempt.finished(resolve.transaction(), new Outcome(resolve.committedAt()));
-      return forEachIntent(turn, resolve.span(), resolve.transaction(), resolution);
+      evaluation.attempt.finished(resolve.transaction(), new Outcome(resolve.committedAt()));
+      return forEachIntent(evaluation, resolve.span(), resolve.transaction(), resolution);
     }
     Key key = resolve.span().start();
-    if (isPageFull(turn)) {
+    if (isPageFull(evaluation)) {
       return new Answer.Partial(key);
     }
-    Intent intent = turn.reader.intent(key);
+    Intent intent = evaluation.reader.intent(key);
     if (intent == null || !intent.isOf(resolve.transaction())) {
-      return removeReceipt(turn, resolve);
+      return removeReceipt(evaluation, resolve);
     }
-    turn.page.spend(key.length() + intent.valueBytes());
+    evaluation.page.spend(key.length() + intent.valueBytes());
     resolution.accept(key, intent);
     return new Answer.Done();
   }
 
-  private static boolean isPageFull(BatchEvaluation turn) {
-    return turn.page.isSpent() || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
+  private static boolean isPageFull(BatchEvaluation evaluation) {
+    return evaluation.page.isSpent()
+        || evaluation.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES;
   }
 
-  public static boolean hasIntent(BatchEvaluation turn, Request.ResolveIntent resolve) {
-    Intent intent = turn.reader.intent(resolve.span().start());
+  public static boolean hasIntent(BatchEvaluation evaluation, Request.ResolveIntent resolve) {
+    Intent intent = evaluation.reader.intent(resolve.span().start());
     return intent != null && intent.isOf(resolve.transaction());
   }
 
   /// Resolution is requested only after the record was seen COMMITTED, so no recovery needs the
   /// receipt any more.
-  public static Answer removeReceipt(BatchEvaluation turn, Request.ResolveIntent resolve) {
+  public static Answer removeReceipt(BatchEvaluation evaluation, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
-    if (turn.reader.hasReceipt(key, resolve.transaction())) {
-      turn.writer.removeRecord(key, resolve.transaction());
+    if (evaluation.reader.hasReceipt(key, resolve.transaction())) {
+      evaluation.writer.removeRecord(key, resolve.transaction());
     }
     return new Answer.Done();
   }
@@ -66,53 +67,56 @@ public final class IntentEvaluation {
   /// Before a write, resolves a foreign intent whose commit was announced, in the writer's own
   /// command. Returns the new version, or null if the intent stays.
   static @Nullable Version resolveAnnounced(
-      BatchEvaluation turn, Key key, @Nullable Intent intent) {
+      BatchEvaluation evaluation, Key key, @Nullable Intent intent) {
     if (intent == null
-        || intent.isOf(turn.own())
-        || turn.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
+        || intent.isOf(evaluation.own())
+        || evaluation.writer.batch().sizeBytes() > IntentLimits.PAGE_BYTES) {
       return null;
     }
-    Version version = turn.attempt.announcedVersion(intent);
+    Version version = evaluation.attempt.announcedVersion(intent);
     if (version != null) {
-      turn.writer.resolve(key, intent, version.timestamp(), () -> null);
-      keepProof(turn, key, intent);
+      evaluation.writer.resolve(key, intent, version.timestamp(), () -> null);
+      keepProof(evaluation, key, intent);
     }
     return version;
   }
 
   /// Leaves proof of the write, because the record may still say STAGING and garbage collection may
   /// remove the version. A recovery would then miss the write, and abort an acknowledged commit.
-  private static void keepProof(BatchEvaluation turn, Key key, Intent intent) {
+  private static void keepProof(BatchEvaluation evaluation, Key key, Intent intent) {
     if (!key.equals(intent.anchor())) {
-      turn.writer.receipt(key, intent.transaction());
-    } else if (turn.reader.record(key, intent.transaction())
+      evaluation.writer.receipt(key, intent.transaction());
+    } else if (evaluation.reader.record(key, intent.transaction())
         instanceof TransactionRecord.Staging staging) {
       // The record needs no latch: others can only write the same, and it is not removed while this
       // intent is there.
-      turn.writer.record(key, intent.transaction(), CommitEvaluation.committed(staging));
+      evaluation.writer.record(key, intent.transaction(), CommitEvaluation.committed(staging));
     }
   }
 
-  static Answer trim(BatchEvaluation turn, Request.TrimIntents trim) {
+  static Answer trim(BatchEvaluation evaluation, Request.TrimIntents trim) {
     return forEachIntent(
-        turn,
+        evaluation,
         trim.span(),
-        turn.own(),
+        evaluation.own(),
         (key, intent) -> {
           if (intent.floor() < trim.upTo()) {
-            turn.writer.intent(key, intent.trimmed(trim.above(), trim.upTo()));
+            evaluation.writer.intent(key, intent.trimmed(trim.above(), trim.upTo()));
           }
         });
   }
 
   private static Answer forEachIntent(
-      BatchEvaluation turn, KeySpan span, TransactionId owner, BiConsumer<Key, Intent> action) {
-    try (IntentCursor cursor = turn.reader.intentsIn(span)) {
+      BatchEvaluation evaluation,
+      KeySpan span,
+      TransactionId owner,
+      BiConsumer<Key, Intent> action) {
+    try (IntentCursor cursor = evaluation.reader.intentsIn(span)) {
       while (cursor.advance()) {
-        if (isPageFull(turn)) {
+        if (isPageFull(evaluation)) {
           return new Answer.Partial(cursor.key());
         }
-        turn.page.spend(cursor.bytes());
+        evaluation.page.spend(cursor.bytes());
         Intent intent = cursor.intent();
         if (intent.isOf(owner)) {
           action.accept(cursor.key(), intent);

@@ -28,7 +28,7 @@ public final class KnownTransactions {
   private final Set<Key> awaited = new HashSet<>();
 
   /// A local copy, since the store's cache may evict an outcome between two checks of one intent.
-  private final Map<TransactionId, Outcome> fates = new HashMap<>();
+  private final Map<TransactionId, Outcome> outcomes = new HashMap<>();
 
   /// The announced commit timestamps as this evaluation first saw them; ZERO for none.
   private final Map<TransactionId, Timestamp> announced = new HashMap<>();
@@ -46,14 +46,14 @@ public final class KnownTransactions {
   }
 
   /// Records the transaction's outcome, also in the store's cache.
-  public void finished(TransactionId transaction, Outcome fate) {
-    fates.putIfAbsent(transaction, fate);
-    store.finished().add(transaction, fate);
+  public void finished(TransactionId transaction, Outcome outcome) {
+    outcomes.putIfAbsent(transaction, outcome);
+    store.finished().add(transaction, outcome);
   }
 
   /// Null while the transaction is not known to have ended.
   public @Nullable Outcome outcome(TransactionId transaction) {
-    return fates.computeIfAbsent(transaction, store.finished()::find);
+    return outcomes.computeIfAbsent(transaction, store.finished()::find);
   }
 
   /// Returns the commit timestamp that the intent's gateway has announced, or null. The result is
@@ -64,8 +64,8 @@ public final class KnownTransactions {
   }
 
   private Timestamp lookUpAnnouncement(TransactionId transaction) {
-    Outcome fate = store.announced().find(transaction);
-    return fate == null ? Timestamp.ZERO : Objects.requireNonNull(fate.committedAt());
+    Outcome outcome = store.announced().find(transaction);
+    return outcome == null ? Timestamp.ZERO : Objects.requireNonNull(outcome.committedAt());
   }
 
   /// Whether the commit was announced after this evaluation had looked.
@@ -88,7 +88,7 @@ public final class KnownTransactions {
   }
 
   public RowOutcomes rowOutcomes() {
-    return store.rowFates();
+    return store.rowOutcomes();
   }
 
   public void awaits(Key key) {
@@ -139,8 +139,8 @@ public final class KnownTransactions {
   /// Returns the timestamp of the version that resolving the intent will write. Returns null if it
   /// will write none, or if [#isLive] has not found its transaction finished.
   @Nullable Timestamp committedAt(Intent intent) {
-    Outcome fate = fates.get(intent.transaction());
-    Timestamp at = fate == null ? announcedAt(intent) : fate.committedAt();
+    Outcome outcome = outcomes.get(intent.transaction());
+    Timestamp at = outcome == null ? announcedAt(intent) : outcome.committedAt();
     return at == null || intent.timestamp().isAfter(at) ? null : at;
   }
 
@@ -155,9 +155,9 @@ public final class KnownTransactions {
   /// intents.
   public void settlePassed(BiConsumer<TransactionId, @Nullable Timestamp> settler) {
     passed.forEach((transaction, intents) -> {
-      Outcome fate = fates.get(transaction);
-      if (fate != null && intents > store.limits().many()) {
-        settler.accept(transaction, fate.committedAt());
+      Outcome outcome = outcomes.get(transaction);
+      if (outcome != null && intents > store.limits().many()) {
+        settler.accept(transaction, outcome.committedAt());
       }
     });
   }

@@ -41,35 +41,35 @@ final class PointWriteEvaluation {
   /// Adds the write, or its refusal, to `planned`. Returns the answer if the row stays unchanged,
   /// and null after a conflict or if something was planned.
   @Nullable Answer plan(
-      BatchEvaluation turn, Request.PointWrite write, int index, List<PlannedWrite> planned) {
+      BatchEvaluation evaluation, Request.PointWrite write, int index, List<PlannedWrite> planned) {
     Key key = write.key();
-    Intent intent = turn.reader.intent(key);
+    Intent intent = evaluation.reader.intent(key);
     if (write.ofSnapshot()) {
-      Answer missed = missed(turn, write, intent);
-      if (missed != null && turn.isDiscarded()) {
+      Answer missed = missed(evaluation, write, intent);
+      if (missed != null && evaluation.isDiscarded()) {
         planned.add(
             new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(missed)));
         return null;
       }
-      if (missed != null || turn.conflict() != null) {
+      if (missed != null || evaluation.conflict() != null) {
         return missed;
       }
     }
-    Version resolved = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    Version resolved = IntentEvaluation.resolveAnnounced(evaluation, key, intent);
     if (resolved != null) {
       intent = null;
-    } else if (intent != null && !intent.isOf(turn.own())) {
-      return turn.conflict(BatchEvaluation.Conflict.ofWrite(key, intent));
+    } else if (intent != null && !intent.isOf(evaluation.own())) {
+      return evaluation.conflict(BatchEvaluation.Conflict.ofWrite(key, intent));
     }
-    if (write.ofSnapshot() && turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
-      return turn.conflict(BatchEvaluation.Conflict.ofWrite(Map.of()));
+    if (write.ofSnapshot() && evaluation.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+      return evaluation.conflict(BatchEvaluation.Conflict.ofWrite(Map.of()));
     }
-    Version newest = resolved != null ? resolved : turn.reader.newest(key);
-    turn.writer.foundNewest(key, newest);
+    Version newest = resolved != null ? resolved : evaluation.reader.newest(key);
+    evaluation.writer.foundNewest(key, newest);
     Answer ended =
         intent != null
-            ? turn.refuse(Answer.Reason.INVALID, "a write program over an own intent")
-            : ended(turn, write, newest);
+            ? evaluation.refuse(Answer.Reason.INVALID, "a write program over an own intent")
+            : ended(evaluation, write, newest);
     if (ended != null) {
       planned.add(new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(ended)));
       return null;
@@ -78,18 +78,18 @@ final class PointWriteEvaluation {
     try {
       change = run(write, newest);
     } catch (ScanEvaluator.ProgramFailure failure) {
-      noteRead(turn, key, newest);
-      Answer failed = turn.discard(new Answer.ProgramFailed(failure.error()));
+      noteRead(evaluation, key, newest);
+      Answer failed = evaluation.discard(new Answer.ProgramFailed(failure.error()));
       planned.add(
           new PlannedWrite(index, key, write.sequence(), null, new Placement.Ended(failed)));
       return null;
     }
     if (!change.writes()) {
-      return new Answer.Rewritten(noteRead(turn, key, newest), 0, change.output());
+      return new Answer.Rewritten(noteRead(evaluation, key, newest), 0, change.output());
     }
     if (change.value() == null) {
-      turn.deletedByProgram = key;
-      turn.attempt.rowOutcomes().note(key, turn.own(), RowOutcome.Gone.DELETED);
+      evaluation.deletedByProgram = key;
+      evaluation.attempt.rowOutcomes().note(key, evaluation.own(), RowOutcome.Gone.DELETED);
     }
     planned.add(
         new PlannedWrite(
@@ -97,7 +97,7 @@ final class PointWriteEvaluation {
             key,
             write.sequence(),
             change.value(),
-            WriteEvaluation.place(turn, key, null, newest),
+            WriteEvaluation.place(evaluation, key, null, newest),
             change.output()));
     return null;
   }
@@ -105,41 +105,44 @@ final class PointWriteEvaluation {
   /// Returns the answer if other transactions are changing the key but the snapshot has no row left
   /// to change, and otherwise null.
   private @Nullable Answer missed(
-      BatchEvaluation turn, Request.PointWrite write, @Nullable Intent intent) {
+      BatchEvaluation evaluation, Request.PointWrite write, @Nullable Intent intent) {
     Key key = write.key();
-    Timestamp at = turn.readTimestamp();
-    Version newest = turn.reader.newest(key);
+    Timestamp at = evaluation.readTimestamp();
+    Version newest = evaluation.reader.newest(key);
     if (intent == null
         && (newest == null || !newest.timestamp().isAfter(at))
-        && !turn.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
+        && !evaluation.lockedByOthers.test(key, LockStrength.NO_KEY_EXCLUSIVE)) {
       return null;
     }
-    DepartedRow departure = turn.departure(key, newest, intent);
-    if (departure == null && wouldWrite(write, valueAt(turn, key, intent))) {
+    DepartedRow departure = evaluation.departure(key, newest, intent);
+    if (departure == null && wouldWrite(write, valueAt(evaluation, key, intent))) {
       return null;
     }
-    if (intent != null && turn.attempt.hides(intent, at, turn.own())) {
-      return turn.conflict(
+    if (intent != null && evaluation.attempt.hides(intent, at, evaluation.own())) {
+      return evaluation.conflict(
           BatchEvaluation.Conflict.ofRead(Map.of(key, intent), at, WaitPolicy.WAIT));
     }
     // The intent may have turned out to be committed just now.
-    boolean matched = wouldWrite(write, valueAt(turn, key, intent));
+    boolean matched = wouldWrite(write, valueAt(evaluation, key, intent));
     if (departure == null && matched) {
       return null;
     }
-    Answer ended = ended(turn, write, newest);
+    Answer ended = ended(evaluation, write, newest);
     if (ended != null) {
       return ended;
     }
-    Answer none = new Answer.Rewritten(noteRead(turn, key, null), 0, RowChange.NONE.output());
-    return matched && departure != null && departure.fate() == RowOutcome.Gone.TO_OTHER_PARTITION
-        ? turn.discard(new Answer.Outdated(departure))
+    Answer none = new Answer.Rewritten(noteRead(evaluation, key, null), 0, RowChange.NONE.output());
+    return matched && departure != null && departure.outcome() == RowOutcome.Gone.TO_OTHER_PARTITION
+        ? evaluation.discard(new Answer.Outdated(departure))
         : none;
   }
 
-  private static byte @Nullable [] valueAt(BatchEvaluation turn, Key key, @Nullable Intent intent) {
+  private static byte @Nullable [] valueAt(
+      BatchEvaluation evaluation, Key key, @Nullable Intent intent) {
     return ReadEvaluation.valueAt(
-            turn, intent, () -> turn.reader.newestAtOrBelow(key, turn.readTimestamp()))
+            evaluation,
+            intent,
+            () -> evaluation.reader.newestAtOrBelow(key, evaluation.readTimestamp()))
         .value();
   }
 
@@ -164,31 +167,32 @@ final class PointWriteEvaluation {
 
   /// Returns an answer that ends the request before the program runs, or null.
   private @Nullable Answer ended(
-      BatchEvaluation turn, Request.PointWrite write, @Nullable Version newest) {
-    Timestamp begin = turn.own().begin();
+      BatchEvaluation evaluation, Request.PointWrite write, @Nullable Version newest) {
+    Timestamp begin = evaluation.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
-      Timestamp committed = turn.reader.ownVersion(write.key(), turn.own());
+      Timestamp committed = evaluation.reader.ownVersion(write.key(), evaluation.own());
       if (committed != null) {
-        return turn.discard(again(turn, write, committed));
+        return evaluation.discard(again(evaluation, write, committed));
       }
     }
-    Answer tooOld = WriteEvaluation.tooOld(turn);
+    Answer tooOld = WriteEvaluation.tooOld(evaluation);
     if (tooOld != null) {
       return tooOld;
     }
-    return turn.tenure.cache().floor(recordKey(turn, write.key())).compareTo(begin) >= 0
-        ? turn.refuse(Answer.Reason.ABORTED, "answered before, or the lease has changed since")
+    return evaluation.lease.cache().floor(recordKey(evaluation, write.key())).compareTo(begin) >= 0
+        ? evaluation.refuse(
+            Answer.Reason.ABORTED, "answered before, or the lease has changed since")
         : null;
   }
 
-  private static Key recordKey(BatchEvaluation turn, Key anchor) {
-    return LocalKeys.record(anchor, turn.own());
+  private static Key recordKey(BatchEvaluation evaluation, Key anchor) {
+    return LocalKeys.record(anchor, evaluation.own());
   }
 
   /// Recomputes the answer that the first request got.
-  private Answer again(BatchEvaluation turn, Request.PointWrite write, Timestamp committed) {
+  private Answer again(BatchEvaluation evaluation, Request.PointWrite write, Timestamp committed) {
     Version beneath =
-        turn.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
+        evaluation.reader.newestAtOrBelow(write.key(), new Timestamp(committed.value() - 1));
     try {
       RowChange change = run(write, beneath);
       if (change.writes()) {
@@ -202,12 +206,15 @@ final class PointWriteEvaluation {
 
   /// Records the read of an unchanged row: at S if that sees the newest version, and otherwise at
   /// F.
-  private static Timestamp noteRead(BatchEvaluation turn, Key key, @Nullable Version newest) {
-    Timestamp wanted = turn.readTimestamp();
+  private static Timestamp noteRead(BatchEvaluation evaluation, Key key, @Nullable Version newest) {
+    Timestamp wanted = evaluation.readTimestamp();
     Timestamp at =
-        newest == null || !newest.timestamp().isAfter(wanted) ? wanted : turn.fresh.get();
-    turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
-    turn.tenure.cache().add(KeySpan.of(recordKey(turn, key)), turn.own().begin(), null);
+        newest == null || !newest.timestamp().isAfter(wanted) ? wanted : evaluation.fresh.get();
+    evaluation.lease.cache().add(KeySpan.of(key), at, evaluation.own());
+    evaluation
+        .lease
+        .cache()
+        .add(KeySpan.of(recordKey(evaluation, key)), evaluation.own().begin(), null);
     return at;
   }
 }

@@ -49,48 +49,53 @@ public final class ReadEvaluation {
     this.cache = cache;
   }
 
-  @Nullable Answer get(BatchEvaluation turn, Request.Get get, int index) {
+  @Nullable Answer get(BatchEvaluation evaluation, Request.Get get, int index) {
     Key key = get.key();
-    Timestamp at = turn.readTimestamp();
+    Timestamp at = evaluation.readTimestamp();
     boolean locks = get.lock() != LockStrength.NONE;
-    if (locks && get.waitPolicy() == WaitPolicy.SKIP_LOCKED && isLeftOut(turn, key, get.lock())) {
+    if (locks
+        && get.waitPolicy() == WaitPolicy.SKIP_LOCKED
+        && isLeftOut(evaluation, key, get.lock())) {
       return new Answer.Value(null, Timestamp.ZERO);
     }
-    Intent intent = turn.reader.intent(key);
-    BatchEvaluation.Conflict inTheWay = intent == null ? null : conflict(turn, get, intent);
-    Version newest = locks ? turn.reader.newest(key) : null;
+    Intent intent = evaluation.reader.intent(key);
+    BatchEvaluation.Conflict inTheWay = intent == null ? null : conflict(evaluation, get, intent);
+    Version newest = locks ? evaluation.reader.newest(key) : null;
     boolean follows = get.condition() == LockCondition.IF_SAME_ROW;
-    DepartedRow departure = follows ? turn.departure(key, newest, intent) : null;
-    if (departure != null && isPresent(turn.reader, key, at)) {
+    DepartedRow departure = follows ? evaluation.departure(key, newest, intent) : null;
+    if (departure != null && isPresent(evaluation.reader, key, at)) {
       return new Answer.Outdated(departure);
     }
     if (inTheWay != null) {
-      return turn.conflict(inTheWay);
+      return evaluation.conflict(inTheWay);
     }
     // Usually nothing is newer than S, and then one lookup serves both the lock and the value.
     boolean isSeen = locks && (newest == null || !newest.timestamp().isAfter(at));
     Answer.Value value =
-        valueAt(turn, intent, () -> isSeen ? newest : turn.reader.newestAtOrBelow(key, at));
-    turn.tenure.cache().add(KeySpan.of(key), at, turn.own());
-    if (turn.isBelowGcThreshold(at)) {
-      return tooOld(turn, at);
+        valueAt(
+            evaluation, intent, () -> isSeen ? newest : evaluation.reader.newestAtOrBelow(key, at));
+    evaluation.lease.cache().add(KeySpan.of(key), at, evaluation.own());
+    if (evaluation.isBelowGcThreshold(at)) {
+      return tooOld(evaluation, at);
     }
     boolean present = value.value() != null;
     if (locks && get.condition() == LockCondition.IF_ABSENT) {
       LockStrength lock = present ? LockStrength.KEY_SHARED : get.lock();
-      BatchEvaluation.WantedLock wish =
+      BatchEvaluation.WantedLock wanted =
           new BatchEvaluation.WantedLock(
               key,
               lock,
               get.waitPolicy(),
               index,
-              newerWriter(turn, newest, intent, lock == LockStrength.KEY_SHARED),
+              newerWriter(evaluation, newest, intent, lock == LockStrength.KEY_SHARED),
               false);
-      turn.wishes.add(present || wish.newerWriter() != null ? wish.onlyWaiting() : wish);
+      evaluation.wantedLocks.add(
+          present || wanted.newerWriter() != null ? wanted.onlyWaiting() : wanted);
     } else if (locks && get.condition().locks(present)) {
       TransactionId newer =
-          newerWriter(turn, newest, intent, admitsUpdates(turn, key, get.lock(), follows));
-      turn.wishes.add(
+          newerWriter(
+              evaluation, newest, intent, admitsUpdates(evaluation, key, get.lock(), follows));
+      evaluation.wantedLocks.add(
           new BatchEvaluation.WantedLock(key, get.lock(), get.waitPolicy(), index, newer, false));
     }
     return value;
@@ -99,8 +104,8 @@ public final class ReadEvaluation {
   /// KEY_SHARED tolerates newer updates, unless it follows rows and had to wait: that update may
   /// have changed a unique key.
   private static boolean admitsUpdates(
-      BatchEvaluation turn, Key key, LockStrength lock, boolean follows) {
-    return lock == LockStrength.KEY_SHARED && !(follows && turn.attempt.hasAwaited(key));
+      BatchEvaluation evaluation, Key key, LockStrength lock, boolean follows) {
+    return lock == LockStrength.KEY_SHARED && !(follows && evaluation.attempt.hasAwaited(key));
   }
 
   public static boolean isPresent(MvccReader reader, Key key, Timestamp at) {
@@ -109,18 +114,20 @@ public final class ReadEvaluation {
   }
 
   static Answer.Value valueAt(
-      BatchEvaluation turn, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
-    if (intent != null && intent.isOf(turn.own())) {
-      Intent.Provisional visible = intent.visible(turn.header().readSequence());
+      BatchEvaluation evaluation, @Nullable Intent intent, Supplier<@Nullable Version> committed) {
+    if (intent != null && intent.isOf(evaluation.own())) {
+      Intent.Provisional visible = intent.visible(evaluation.header().readSequence());
       if (visible != null) {
         byte[] own = visible.value();
         return new Answer.Value(own, own == null ? Timestamp.ZERO : intent.timestamp());
       }
     }
     Intent.Provisional passed =
-        intent == null ? null : turn.attempt.committedValue(intent, turn.readTimestamp());
+        intent == null
+            ? null
+            : evaluation.attempt.committedValue(intent, evaluation.readTimestamp());
     if (intent != null && passed != null) {
-      Timestamp at = passed.value() == null ? null : turn.attempt.committedAt(intent);
+      Timestamp at = passed.value() == null ? null : evaluation.attempt.committedAt(intent);
       return new Answer.Value(passed.value(), at == null ? Timestamp.ZERO : at);
     }
     Version version = committed.get();
@@ -129,46 +136,46 @@ public final class ReadEvaluation {
         value, version == null || value == null ? Timestamp.ZERO : version.timestamp());
   }
 
-  @Nullable Answer scan(BatchEvaluation turn, Request.Scan scan, int index) {
-    Timestamp at = turn.readTimestamp();
+  @Nullable Answer scan(BatchEvaluation evaluation, Request.Scan scan, int index) {
+    Timestamp at = evaluation.readTimestamp();
     boolean locks = scan.lock() != LockStrength.NONE;
     Predicate<Key> skipped =
         scan.waitPolicy() == WaitPolicy.SKIP_LOCKED
-            ? key -> isLeftOut(turn, key, scan.lock())
+            ? key -> isLeftOut(evaluation, key, scan.lock())
             : _ -> false;
     MvccScan.Spec spec =
         new MvccScan.Spec(
             scan.spans(),
             scan.reverse(),
             at,
-            turn.own(),
-            turn.header().readSequence(),
+            evaluation.own(),
+            evaluation.header().readSequence(),
             scan.overlay(),
-            (key, intent) -> blocks(turn, intent, lockAt(turn, scan, key, intent)),
-            intent -> turn.attempt.committedValue(intent, at),
+            (key, intent) -> blocks(evaluation, intent, lockAt(evaluation, scan, key, intent)),
+            intent -> evaluation.attempt.committedValue(intent, at),
             skipped);
     ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
-    MvccScan prepared = turn.reader.prepare(spec, isLong(turn, scan));
+    MvccScan prepared = evaluation.reader.prepare(spec, isLong(evaluation, scan));
     MvccScan.Outcome outcome;
     try {
       outcome =
-          isLong(turn, scan) && prepared.conflicts().isEmpty()
-              ? scanSnapshot(turn, scan, prepared, output)
+          isLong(evaluation, scan) && prepared.conflicts().isEmpty()
+              ? scanSnapshot(evaluation, scan, prepared, output)
               : prepared.run(output);
     } catch (ScanEvaluator.ProgramFailure failure) {
-      note(turn, scan, null);
-      return turn.discard(new Answer.ProgramFailed(failure.error()));
+      note(evaluation, scan, null);
+      return evaluation.discard(new Answer.ProgramFailed(failure.error()));
     }
     if (!outcome.conflicts().isEmpty()) {
-      return turn.conflict(conflict(turn, scan, outcome.conflicts()));
+      return evaluation.conflict(conflict(evaluation, scan, outcome.conflicts()));
     }
-    note(turn, scan, outcome.resume());
-    if (turn.isBelowGcThreshold(at)) {
-      return tooOld(turn, at);
+    note(evaluation, scan, outcome.resume());
+    if (evaluation.isBelowGcThreshold(at)) {
+      return tooOld(evaluation, at);
     }
     List<DepartedRow> departures = new ArrayList<>();
     boolean outdated =
-        locks && requestRowLocks(turn, scan, index, output.matchedKeys(), departures);
+        locks && requestRowLocks(evaluation, scan, index, output.matchedKeys(), departures);
     try {
       // Rows are computed in batches, so the last batch may fail only here.
       Answer answer = output.answer(outcome.resume());
@@ -180,29 +187,30 @@ public final class ReadEvaluation {
               outcome.resume())
           : answer;
     } catch (ScanEvaluator.ProgramFailure failure) {
-      return turn.discard(new Answer.ProgramFailed(failure.error()));
+      return evaluation.discard(new Answer.ProgramFailed(failure.error()));
     }
   }
 
   /// Returns the lock that a scan wants at a key with a foreign intent. A row that the scan does
   /// not select is passed as by a plain read, or the scan would wait for every large transaction in
   /// its span.
-  private LockStrength lockAt(BatchEvaluation turn, Request.Scan scan, Key key, Intent intent) {
+  private LockStrength lockAt(
+      BatchEvaluation evaluation, Request.Scan scan, Key key, Intent intent) {
     boolean wouldWait =
         scan.waitPolicy() != WaitPolicy.SKIP_LOCKED
             && scan.lock() != LockStrength.SPECULATIVE
             && waitsFor(intent, scan.lock())
-            && turn.attempt.isLive(intent, turn.own());
-    return wouldWait && !maySelect(turn, scan, key) ? LockStrength.NONE : scan.lock();
+            && evaluation.attempt.isLive(intent, evaluation.own());
+    return wouldWait && !maySelect(evaluation, scan, key) ? LockStrength.NONE : scan.lock();
   }
 
-  private boolean maySelect(BatchEvaluation turn, Request.Scan scan, Key key) {
+  private boolean maySelect(BatchEvaluation evaluation, Request.Scan scan, Key key) {
     if (Collections.binarySearch(
             scan.overlay(), new KeyValue(key, null), Comparator.comparing(KeyValue::key))
         >= 0) {
       return true;
     }
-    Version version = turn.reader.newestAtOrBelow(key, turn.readTimestamp());
+    Version version = evaluation.reader.newestAtOrBelow(key, evaluation.readTimestamp());
     byte[] value = version == null ? null : version.value();
     byte[] program = scan.program();
     try {
@@ -217,7 +225,7 @@ public final class ReadEvaluation {
   /// Requests the locks of a scan. Returns true if the scan follows rows and one of them has
   /// changed.
   private static boolean requestRowLocks(
-      BatchEvaluation turn,
+      BatchEvaluation evaluation,
       Request.Scan scan,
       int index,
       List<Key> rows,
@@ -225,17 +233,18 @@ public final class ReadEvaluation {
     boolean follows = scan.followsRows();
     boolean changed = false;
     for (Key key : rows) {
-      Version newest = turn.reader.newest(key);
-      Intent intent = turn.reader.intent(key);
-      DepartedRow departure = follows ? turn.departure(key, newest, intent) : null;
+      Version newest = evaluation.reader.newest(key);
+      Intent intent = evaluation.reader.intent(key);
+      DepartedRow departure = follows ? evaluation.departure(key, newest, intent) : null;
       if (departure != null) {
         departures.add(departure);
         continue;
       }
       TransactionId newer =
-          newerWriter(turn, newest, intent, admitsUpdates(turn, key, scan.lock(), follows));
+          newerWriter(
+              evaluation, newest, intent, admitsUpdates(evaluation, key, scan.lock(), follows));
       changed |= newer != null;
-      turn.wishes.add(
+      evaluation.wantedLocks.add(
           new BatchEvaluation.WantedLock(
               key, scan.lock(), scan.waitPolicy(), index, follows ? null : newer, false));
     }
@@ -243,8 +252,8 @@ public final class ReadEvaluation {
   }
 
   /// Whether the scan may read the whole range, so that writers should not wait for it.
-  private static boolean isLong(BatchEvaluation turn, Request.Scan scan) {
-    return turn.batch.requests().size() == 1
+  private static boolean isLong(BatchEvaluation evaluation, Request.Scan scan) {
+    return evaluation.batch.requests().size() == 1
         && scan.lock() == LockStrength.NONE
         && scan.rowLimit() == 0
         && (scan.program() != null || scan.byteLimit() == 0)
@@ -254,12 +263,12 @@ public final class ReadEvaluation {
   /// Scans without latches. The intents, the snapshot and the timestamp cache are handled under the
   /// latches first. After that, writes in the span go above S, so the snapshot stays valid.
   private MvccScan.Outcome scanSnapshot(
-      BatchEvaluation turn, Request.Scan scan, MvccScan prepared, ScanOutput output) {
+      BatchEvaluation evaluation, Request.Scan scan, MvccScan prepared, ScanOutput output) {
     try (RowCache.Filling filling = cache.begin(scan.span());
-        Engine.Snapshot snapshot = turn.longRead().snapshot()) {
-      note(turn, scan, null);
-      turn.longRead().releaseLatches();
-      MvccReader versions = turn.reader.over(snapshot, filling);
+        Engine.Snapshot snapshot = evaluation.longRead().snapshot()) {
+      note(evaluation, scan, null);
+      evaluation.longRead().releaseLatches();
+      MvccReader versions = evaluation.reader.over(snapshot, filling);
       return output instanceof CachedScan.Rows rows && usesRowCache(scan)
           ? prepared.run(versions, cache, filling, rows)
           : prepared.run(versions, output);
@@ -276,12 +285,12 @@ public final class ReadEvaluation {
   }
 
   /// Records the read in the timestamp cache, up to the resume key.
-  private static void note(BatchEvaluation turn, Request.Scan scan, @Nullable Key resume) {
+  private static void note(BatchEvaluation evaluation, Request.Scan scan, @Nullable Key resume) {
     KeySpan covered = covered(scan, resume);
     for (KeySpan span : scan.guarded()) {
       KeySpan read = span.intersect(covered);
       if (read != null) {
-        turn.tenure.cache().add(read, turn.readTimestamp(), turn.own());
+        evaluation.lease.cache().add(read, evaluation.readTimestamp(), evaluation.own());
       }
     }
   }
@@ -296,46 +305,56 @@ public final class ReadEvaluation {
   }
 
   /// A locking read needs the newest state, so intents above S block it too.
-  private static boolean blocks(BatchEvaluation turn, Intent intent, LockStrength lock) {
+  private static boolean blocks(BatchEvaluation evaluation, Intent intent, LockStrength lock) {
     return waitsFor(intent, lock)
-        ? turn.attempt.isLive(intent, turn.own())
-        : turn.attempt.hides(intent, turn.readTimestamp(), turn.own());
+        ? evaluation.attempt.isLive(intent, evaluation.own())
+        : evaluation.attempt.hides(intent, evaluation.readTimestamp(), evaluation.own());
   }
 
   private static BatchEvaluation.@Nullable Conflict conflict(
-      BatchEvaluation turn, Request.Get get, Intent intent) {
+      BatchEvaluation evaluation, Request.Get get, Intent intent) {
     boolean passes =
-        !get.condition().locks(false) && !isPresent(turn.reader, get.key(), turn.readTimestamp());
+        !get.condition().locks(false)
+            && !isPresent(evaluation.reader, get.key(), evaluation.readTimestamp());
     LockStrength lock = passes ? LockStrength.NONE : get.lock();
-    return blocks(turn, intent, lock)
+    return blocks(evaluation, intent, lock)
         ? conflict(
-            turn, Map.of(get.key(), intent), lock, passes ? WaitPolicy.WAIT : get.waitPolicy())
+            evaluation,
+            Map.of(get.key(), intent),
+            lock,
+            passes ? WaitPolicy.WAIT : get.waitPolicy())
         : null;
   }
 
   private BatchEvaluation.Conflict conflict(
-      BatchEvaluation turn, Request.Scan scan, Map<Key, Intent> intents) {
+      BatchEvaluation evaluation, Request.Scan scan, Map<Key, Intent> intents) {
     // The first intent decides how to wait, since the scan may reach its limit before the others.
     Map.Entry<Key, Intent> first = intents.entrySet().iterator().next();
-    LockStrength lock = lockAt(turn, scan, first.getKey(), first.getValue());
+    LockStrength lock = lockAt(evaluation, scan, first.getKey(), first.getValue());
     Map<Key, Intent> alike = new LinkedHashMap<>(intents);
     alike
         .entrySet()
         .removeIf(it ->
             !it.getKey().equals(first.getKey())
-                && lockAt(turn, scan, it.getKey(), it.getValue()) != lock);
-    return conflict(turn, alike, lock, lock == scan.lock() ? scan.waitPolicy() : WaitPolicy.WAIT);
+                && lockAt(evaluation, scan, it.getKey(), it.getValue()) != lock);
+    return conflict(
+        evaluation, alike, lock, lock == scan.lock() ? scan.waitPolicy() : WaitPolicy.WAIT);
   }
 
   private static BatchEvaluation.Conflict conflict(
-      BatchEvaluation turn, Map<Key, Intent> intents, LockStrength lock, WaitPolicy waitPolicy) {
+      BatchEvaluation evaluation,
+      Map<Key, Intent> intents,
+      LockStrength lock,
+      WaitPolicy waitPolicy) {
     Map<Key, Intent> awaited = new LinkedHashMap<>(intents);
     awaited.values().removeIf(intent -> !waitsFor(intent, lock));
     if (!awaited.isEmpty()) {
       return BatchEvaluation.Conflict.ofLock(awaited, lock, waitPolicy);
     }
     return BatchEvaluation.Conflict.ofRead(
-        intents, turn.readTimestamp(), lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
+        intents,
+        evaluation.readTimestamp(),
+        lock == LockStrength.NONE ? waitPolicy : WaitPolicy.WAIT);
   }
 
   /// KEY_SHARED passes an intent that does not delete the row, as a plain read does.
@@ -343,24 +362,24 @@ public final class ReadEvaluation {
     return lock == LockStrength.KEY_SHARED ? intent.deletes() : lock != LockStrength.NONE;
   }
 
-  private static boolean isLeftOut(BatchEvaluation turn, Key key, LockStrength strength) {
-    return turn.attempt.isSkipped(key)
-        || (strength != LockStrength.NONE && turn.lockedByOthers.test(key, strength));
+  private static boolean isLeftOut(BatchEvaluation evaluation, Key key, LockStrength strength) {
+    return evaluation.attempt.isSkipped(key)
+        || (strength != LockStrength.NONE && evaluation.lockedByOthers.test(key, strength));
   }
 
   private static @Nullable TransactionId newerWriter(
-      BatchEvaluation turn,
+      BatchEvaluation evaluation,
       @Nullable Version newest,
       @Nullable Intent intent,
       boolean admitsUpdates) {
     TransactionId newer =
         newest != null
-                && newest.timestamp().isAfter(turn.readTimestamp())
-                && !newest.writer().equals(turn.own())
+                && newest.timestamp().isAfter(evaluation.readTimestamp())
+                && !newest.writer().equals(evaluation.own())
             ? newest.writer()
             : null;
-    Timestamp committed = intent == null ? null : turn.attempt.committedAt(intent);
-    if (intent != null && committed != null && committed.isAfter(turn.readTimestamp())) {
+    Timestamp committed = intent == null ? null : evaluation.attempt.committedAt(intent);
+    if (intent != null && committed != null && committed.isAfter(evaluation.readTimestamp())) {
       newer = intent.transaction();
     }
     Intent decided = committed == null ? null : intent;
@@ -374,72 +393,74 @@ public final class ReadEvaluation {
     return newest != null && newest.value() == null;
   }
 
-  private static Answer tooOld(BatchEvaluation turn, Timestamp at) {
-    return turn.refuse(
+  private static Answer tooOld(BatchEvaluation evaluation, Timestamp at) {
+    return evaluation.refuse(
         Answer.Reason.TOO_OLD, "timestamp " + at + " is below the garbage collection threshold");
   }
 
   /// Validates one page of the span.
-  @Nullable Answer refresh(BatchEvaluation turn, Request.Refresh refresh) {
+  @Nullable Answer refresh(BatchEvaluation evaluation, Request.Refresh refresh) {
     if (refresh.ofLock()) {
-      return Objects.requireNonNullElse(turn.refuseLostLock(refresh), new Answer.Done());
+      return Objects.requireNonNullElse(evaluation.refuseLostLock(refresh), new Answer.Done());
     }
     KeySpan span = refresh.span();
-    KeySpan page = turn.page.spendOnRefresh(turn.reader, span);
+    KeySpan page = evaluation.page.spendOnRefresh(evaluation.reader, span);
     if (page == null) {
       return new Answer.Partial(span.start());
     }
-    Answer refused = validate(turn, page, refresh.from(), refresh.to());
-    BatchEvaluation.Conflict met = turn.conflict();
+    Answer refused = validate(evaluation, page, refresh.from(), refresh.to());
+    BatchEvaluation.Conflict met = evaluation.conflict();
     if (met != null && refresh.patient()) {
-      return turn.conflict(
+      return evaluation.conflict(
           BatchEvaluation.Conflict.ofRead(met.intents(), refresh.to(), WaitPolicy.WAIT));
     }
-    if (refused != null || turn.conflict() != null) {
+    if (refused != null || evaluation.conflict() != null) {
       return refused;
     }
-    turn.tenure.cache().add(page, refresh.to(), turn.own());
+    evaluation.lease.cache().add(page, refresh.to(), evaluation.own());
     return page.equals(span) ? new Answer.Done() : new Answer.Partial(page.end());
   }
 
   /// Returns a refusal if a read of the span at `from` is not valid at `to`. Returns null if it is
   /// valid, or if a conflict was recorded.
   static @Nullable Answer validate(
-      BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
-    Map<Key, Intent> foreign = foreignIntents(turn, span, from, to);
+      BatchEvaluation evaluation, KeySpan span, Timestamp from, Timestamp to) {
+    Map<Key, Intent> foreign = foreignIntents(evaluation, span, from, to);
     boolean changed =
-        foreign.size() == 1 && turn.attempt.committedAt(foreign.values().iterator().next()) != null;
+        foreign.size() == 1
+            && evaluation.attempt.committedAt(foreign.values().iterator().next()) != null;
     if (!changed && !foreign.isEmpty()) {
-      return turn.conflict(BatchEvaluation.Conflict.ofRefresh(foreign, to));
+      return evaluation.conflict(BatchEvaluation.Conflict.ofRefresh(foreign, to));
     }
-    changed = changed || turn.reader.hasForeignVersion(span, from, to, turn.own());
-    if (turn.isBelowGcThreshold(from)) {
-      return tooOld(turn, from);
+    changed = changed || evaluation.reader.hasForeignVersion(span, from, to, evaluation.own());
+    if (evaluation.isBelowGcThreshold(from)) {
+      return tooOld(evaluation, from);
     }
     if (!changed) {
       return null;
     }
     if (foreign.isEmpty()) {
-      return turn.refuseChanged(turn.reader.firstChange(span, from, to, turn.own()));
+      return evaluation.refuseChanged(
+          evaluation.reader.firstChange(span, from, to, evaluation.own()));
     }
     Map.Entry<Key, Intent> committed = foreign.entrySet().iterator().next();
-    return turn.refuseChanged(
+    return evaluation.refuseChanged(
         Contention.changed(committed.getKey(), committed.getValue().transaction()));
   }
 
   /// Returns one intent that is committed in `(from, to]`, or else the first few that may still
   /// commit at or below `to`, even if they were written below `from` (scenario F26).
   private static Map<Key, Intent> foreignIntents(
-      BatchEvaluation turn, KeySpan span, Timestamp from, Timestamp to) {
+      BatchEvaluation evaluation, KeySpan span, Timestamp from, Timestamp to) {
     Map<Key, Intent> found = new LinkedHashMap<>();
-    try (IntentCursor cursor = turn.reader.intentsIn(span)) {
-      while (found.size() <= turn.reader.intents().limits().many() && cursor.advance()) {
+    try (IntentCursor cursor = evaluation.reader.intentsIn(span)) {
+      while (found.size() <= evaluation.reader.intents().limits().many() && cursor.advance()) {
         Intent intent = cursor.intent();
-        if (turn.attempt.hides(intent, to, turn.own())) {
+        if (evaluation.attempt.hides(intent, to, evaluation.own())) {
           found.put(cursor.key(), intent);
           continue;
         }
-        Timestamp committed = turn.attempt.committedAt(intent);
+        Timestamp committed = evaluation.attempt.committedAt(intent);
         if (committed != null && committed.isAfter(from) && !committed.isAfter(to)) {
           return Map.of(cursor.key(), intent);
         }
@@ -448,33 +469,33 @@ public final class ReadEvaluation {
     return found;
   }
 
-  Answer queryIntent(BatchEvaluation turn, Request.QueryIntent query) {
+  Answer queryIntent(BatchEvaluation evaluation, Request.QueryIntent query) {
     Key key = query.key();
-    Intent intent = turn.reader.intent(key);
-    boolean laid =
+    Intent intent = evaluation.reader.intent(key);
+    boolean hasIntent =
         intent != null
             && intent.isOf(query.transaction())
             && intent.holds(query.sequence())
             && !intent.timestamp().isAfter(query.at());
-    if (laid
-        || turn.reader.hasReceipt(key, query.transaction())
-        || query.at().equals(turn.reader.ownVersion(key, query.transaction()))) {
+    if (hasIntent
+        || evaluation.reader.hasReceipt(key, query.transaction())
+        || query.at().equals(evaluation.reader.ownVersion(key, query.transaction()))) {
       return new Answer.InPlace(true);
     }
     // This also holds below the garbage collection threshold: the threshold never passes an intent,
     // no write arrives below it, and a collected version would have left a receipt or a COMMITTED
     // record.
-    turn.tenure.cache().add(KeySpan.of(key), query.at(), null);
+    evaluation.lease.cache().add(KeySpan.of(key), query.at(), null);
     return new Answer.InPlace(false);
   }
 
-  Answer metaGet(BatchEvaluation turn, Request.MetaGet get) {
-    return new Answer.Value(turn.reader.meta(get.key()), Timestamp.ZERO);
+  Answer metaGet(BatchEvaluation evaluation, Request.MetaGet get) {
+    return new Answer.Value(evaluation.reader.meta(get.key()), Timestamp.ZERO);
   }
 
-  Answer metaScan(BatchEvaluation turn, Request.MetaScan scan) {
+  Answer metaScan(BatchEvaluation evaluation, Request.MetaScan scan) {
     List<KeyValue> pairs = new ArrayList<>();
-    try (EngineIterator iterator = turn.reader.metaIterator(scan.span())) {
+    try (EngineIterator iterator = evaluation.reader.metaIterator(scan.span())) {
       if (scan.reverse()) {
         iterator.seekToLast();
       } else {

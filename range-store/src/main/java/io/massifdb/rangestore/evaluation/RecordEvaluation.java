@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
 /// [CommitEvaluation] handles the coordinator's commit and abort. Everything runs under the
 /// record's latch, and every change is a compare-and-set on the status and C.
 public final class RecordEvaluation {
-  Answer push(BatchEvaluation turn, Request.PushTransaction push) {
+  Answer push(BatchEvaluation evaluation, Request.PushTransaction push) {
     Key anchor = push.anchor();
     TransactionId pushee = push.pushee();
     Key recordKey = LocalKeys.record(anchor, pushee);
-    TransactionRecord record = turn.reader.record(anchor, pushee);
+    TransactionRecord record = evaluation.reader.record(anchor, pushee);
     RecordState state =
         switch (record) {
-          case null -> absent(turn, push, recordKey);
-          case TransactionRecord.Pending pending -> pending(turn, push, recordKey, pending);
+          case null -> absent(evaluation, push, recordKey);
+          case TransactionRecord.Pending pending -> pending(evaluation, push, recordKey, pending);
           case TransactionRecord.Staging staging ->
               new RecordState.Staging(
                   staging.at(),
                   staging.writes(),
                   staging.flushed(),
-                  turn.tenure.liveness().isSilent(recordKey) || isGone(push.coordinator()));
+                  evaluation.lease.liveness().isSilent(recordKey) || isGone(push.coordinator()));
           case TransactionRecord.Committed committed -> new RecordState.Committed(committed.at());
           case TransactionRecord.Aborted _ -> new RecordState.Aborted();
         };
@@ -46,7 +46,7 @@ public final class RecordEvaluation {
   }
 
   private static RecordState pending(
-      BatchEvaluation turn,
+      BatchEvaluation evaluation,
       Request.PushTransaction push,
       Key recordKey,
       TransactionRecord.Pending pending) {
@@ -59,10 +59,10 @@ public final class RecordEvaluation {
           case UNREACHABLE -> pending.finishing();
           case ENDED -> true;
         };
-    if (push.mayAbort() && (gone || turn.tenure.liveness().isSilent(recordKey))) {
-      return abort(turn, push.anchor(), push.pushee());
+    if (push.mayAbort() && (gone || evaluation.lease.liveness().isSilent(recordKey))) {
+      return abort(evaluation, push.anchor(), push.pushee());
     }
-    TimestampCache cache = turn.tenure.cache();
+    TimestampCache cache = evaluation.lease.cache();
     if (!pending.finishing() && push.pushTo().isAfter(cache.floor(recordKey))) {
       cache.add(KeySpan.of(recordKey), push.pushTo(), null);
     }
@@ -74,52 +74,53 @@ public final class RecordEvaluation {
   /// A transaction without a record is alive until it has been silent for the timeout since the
   /// first inquiry (scenario F10).
   private static RecordState absent(
-      BatchEvaluation turn, Request.PushTransaction push, Key recordKey) {
-    RecordState trace = trace(turn, push.anchor(), push.pushee());
+      BatchEvaluation evaluation, Request.PushTransaction push, Key recordKey) {
+    RecordState trace = trace(evaluation, push.anchor(), push.pushee());
     if (trace != null) {
       return trace;
     }
-    boolean silent = turn.tenure.liveness().isSilent(recordKey) || isGone(push.coordinator());
+    boolean silent = evaluation.lease.liveness().isSilent(recordKey) || isGone(push.coordinator());
     return push.mayAbort() && silent
-        ? abort(turn, push.anchor(), push.pushee())
+        ? abort(evaluation, push.anchor(), push.pushee())
         : new RecordState.Absent();
   }
 
   /// For a transaction without a record, returns Committed if the anchor has its version, Unknown
   /// if it is too old to tell, and otherwise null.
   private static @Nullable RecordState trace(
-      BatchEvaluation turn, Key anchor, TransactionId transaction) {
-    Timestamp committed = turn.reader.ownVersion(anchor, transaction);
+      BatchEvaluation evaluation, Key anchor, TransactionId transaction) {
+    Timestamp committed = evaluation.reader.ownVersion(anchor, transaction);
     if (committed != null) {
       return new RecordState.Committed(committed);
     }
-    Timestamp threshold = turn.state().traceThreshold();
+    Timestamp threshold = evaluation.state().traceThreshold();
     boolean tooOld =
         threshold.isAfter(Timestamp.ZERO) && transaction.begin().compareTo(threshold) <= 0;
     return tooOld ? new RecordState.Unknown() : null;
   }
 
-  private static RecordState abort(BatchEvaluation turn, Key anchor, TransactionId transaction) {
-    turn.writer.record(anchor, transaction, new TransactionRecord.Aborted());
-    turn.tenure.liveness().forget(LocalKeys.record(anchor, transaction));
+  private static RecordState abort(
+      BatchEvaluation evaluation, Key anchor, TransactionId transaction) {
+    evaluation.writer.record(anchor, transaction, new TransactionRecord.Aborted());
+    evaluation.lease.liveness().forget(LocalKeys.record(anchor, transaction));
     return new RecordState.Aborted();
   }
 
-  public Answer recover(BatchEvaluation turn, Request.RecoverTransaction recover) {
+  public Answer recover(BatchEvaluation evaluation, Request.RecoverTransaction recover) {
     Key anchor = recover.anchor();
     TransactionId transaction = recover.transaction();
-    TransactionRecord record = turn.reader.record(anchor, transaction);
+    TransactionRecord record = evaluation.reader.record(anchor, transaction);
     RecordState state =
         switch (record) {
           case null -> {
-            RecordState trace = trace(turn, anchor, transaction);
+            RecordState trace = trace(evaluation, anchor, transaction);
             yield trace != null ? trace : new RecordState.Absent();
           }
           case TransactionRecord.Staging staging when staging.at().equals(recover.stagedAt()) -> {
             if (!recover.allInPlace()) {
-              yield abort(turn, anchor, transaction);
+              yield abort(evaluation, anchor, transaction);
             }
-            turn.writer.record(anchor, transaction, CommitEvaluation.committed(staging));
+            evaluation.writer.record(anchor, transaction, CommitEvaluation.committed(staging));
             yield new RecordState.Committed(staging.at());
           }
           case TransactionRecord.Staging staging ->
@@ -132,25 +133,26 @@ public final class RecordEvaluation {
     return new Answer.State(state);
   }
 
-  Answer heartbeat(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
-    TransactionRecord record = turn.reader.record(heartbeat.anchor(), heartbeat.transaction());
+  Answer heartbeat(BatchEvaluation evaluation, Request.HeartbeatTransaction heartbeat) {
+    TransactionRecord record =
+        evaluation.reader.record(heartbeat.anchor(), heartbeat.transaction());
     return switch (record) {
       case TransactionRecord.Aborted _ -> new Answer.Aborted();
       case TransactionRecord.Committed committed -> new Answer.AlreadyCommitted(committed.at());
-      case TransactionRecord.Pending _ -> heard(turn, heartbeat);
-      case TransactionRecord.Staging _ -> heard(turn, heartbeat);
-      case null -> absentHeartbeat(turn, heartbeat);
+      case TransactionRecord.Pending _ -> heard(evaluation, heartbeat);
+      case TransactionRecord.Staging _ -> heard(evaluation, heartbeat);
+      case null -> absentHeartbeat(evaluation, heartbeat);
     };
   }
 
   /// The record is not created yet, or was removed. An ABORTED record is removed only when it can
   /// never be created again, which a returning coordinator must learn (scenario F28).
   private static Answer absentHeartbeat(
-      BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
-    return switch (trace(turn, heartbeat.anchor(), heartbeat.transaction())) {
+      BatchEvaluation evaluation, Request.HeartbeatTransaction heartbeat) {
+    return switch (trace(evaluation, heartbeat.anchor(), heartbeat.transaction())) {
       case RecordState.Committed(Timestamp at) -> new Answer.AlreadyCommitted(at);
       case RecordState.Unknown _ -> new Answer.Aborted();
-      case null -> heard(turn, heartbeat);
+      case null -> heard(evaluation, heartbeat);
       case RecordState.Absent _,
           RecordState.Pending _,
           RecordState.Staging _,
@@ -159,32 +161,32 @@ public final class RecordEvaluation {
     };
   }
 
-  private static Answer heard(BatchEvaluation turn, Request.HeartbeatTransaction heartbeat) {
+  private static Answer heard(BatchEvaluation evaluation, Request.HeartbeatTransaction heartbeat) {
     Key record = LocalKeys.record(heartbeat.anchor(), heartbeat.transaction());
-    turn.tenure.liveness().heard(record);
+    evaluation.lease.liveness().heard(record);
     return new Answer.Done();
   }
 
   /// Removes a COMMITTED record, whose intents must be resolved, or an ABORTED one whose B is at or
   /// below the record threshold.
-  public Answer remove(BatchEvaluation turn, Request.RemoveRecord remove) {
-    TransactionRecord record = turn.reader.record(remove.anchor(), remove.transaction());
+  public Answer remove(BatchEvaluation evaluation, Request.RemoveRecord remove) {
+    TransactionRecord record = evaluation.reader.record(remove.anchor(), remove.transaction());
     return switch (record) {
       case null -> new Answer.Done();
-      case TransactionRecord.Committed _ -> removed(turn, remove);
+      case TransactionRecord.Committed _ -> removed(evaluation, remove);
       case TransactionRecord.Aborted _ -> {
-        Timestamp threshold = turn.state().recordThreshold();
+        Timestamp threshold = evaluation.state().recordThreshold();
         boolean may = remove.transaction().begin().compareTo(threshold) <= 0;
-        yield may ? removed(turn, remove) : new Answer.Done();
+        yield may ? removed(evaluation, remove) : new Answer.Done();
       }
       case TransactionRecord.Pending _, TransactionRecord.Staging _ ->
-          turn.refuse(Answer.Reason.INVALID, "the transaction has not ended");
+          evaluation.refuse(Answer.Reason.INVALID, "the transaction has not ended");
     };
   }
 
-  private static Answer removed(BatchEvaluation turn, Request.RemoveRecord remove) {
-    turn.writer.removeRecord(remove.anchor(), remove.transaction());
-    turn.tenure.liveness().forget(LocalKeys.record(remove.anchor(), remove.transaction()));
+  private static Answer removed(BatchEvaluation evaluation, Request.RemoveRecord remove) {
+    evaluation.writer.removeRecord(remove.anchor(), remove.transaction());
+    evaluation.lease.liveness().forget(LocalKeys.record(remove.anchor(), remove.transaction()));
     return new Answer.Done();
   }
 }

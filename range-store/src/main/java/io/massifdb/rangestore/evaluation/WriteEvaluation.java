@@ -22,15 +22,16 @@ public final class WriteEvaluation {
   private static final int NO_VALUE = 0;
 
   /// Plans one write. Returns null if a foreign intent blocks it.
-  @Nullable PlannedWrite plan(BatchEvaluation turn, Request request, int index) {
+  @Nullable PlannedWrite plan(BatchEvaluation evaluation, Request request, int index) {
     return switch (request) {
       case Request.Put put ->
-          plan(turn, index, put.key(), put.sequence(), put.value(), put.readAt(), false);
+          plan(evaluation, index, put.key(), put.sequence(), put.value(), put.readAt(), false);
       case Request.Delete delete ->
-          plan(turn, index, delete.key(), delete.sequence(), null, delete.readAt(), false);
-      case Request.Lock lock -> plan(turn, index, lock.key(), NO_VALUE, null, lock.readAt(), false);
+          plan(evaluation, index, delete.key(), delete.sequence(), null, delete.readAt(), false);
+      case Request.Lock lock ->
+          plan(evaluation, index, lock.key(), NO_VALUE, null, lock.readAt(), false);
       case Request.ConditionalPut put ->
-          plan(turn, index, put.key(), put.sequence(), put.value(), null, true);
+          plan(evaluation, index, put.key(), put.sequence(), put.value(), null, true);
       case Request.PointWrite _,
           Request.Get _,
           Request.Scan _,
@@ -65,37 +66,39 @@ public final class WriteEvaluation {
   }
 
   private @Nullable PlannedWrite plan(
-      BatchEvaluation turn,
+      BatchEvaluation evaluation,
       int index,
       Key key,
       int sequence,
       byte @Nullable [] value,
       @Nullable Timestamp readAt,
       boolean onlyIfAbsent) {
-    Intent intent = turn.reader.intent(key);
-    Version newest = IntentEvaluation.resolveAnnounced(turn, key, intent);
+    Intent intent = evaluation.reader.intent(key);
+    Version newest = IntentEvaluation.resolveAnnounced(evaluation, key, intent);
     if (newest != null) {
       intent = null;
-    } else if (intent != null && !intent.isOf(turn.own())) {
-      turn.conflict(BatchEvaluation.Conflict.ofWrite(blockingIntents(turn, index, key, intent)));
+    } else if (intent != null && !intent.isOf(evaluation.own())) {
+      evaluation.conflict(
+          BatchEvaluation.Conflict.ofWrite(blockingIntents(evaluation, index, key, intent)));
       return null;
     }
     Placement placement;
     if (intent != null && intent.isPast(sequence)) {
       placement = new Placement.There(intent.timestamp());
     } else {
-      if (newest == null && (onlyIfAbsent || !isUnwritten(turn, key, readAt))) {
-        newest = turn.reader.newest(key);
-        turn.writer.foundNewest(key, newest);
+      if (newest == null && (onlyIfAbsent || !isUnwritten(evaluation, key, readAt))) {
+        newest = evaluation.reader.newest(key);
+        evaluation.writer.foundNewest(key, newest);
       }
-      Answer refusal = refusal(turn, key, newest, readAt);
+      Answer refusal = refusal(evaluation, key, newest, readAt);
       if (refusal == null && intent == null) {
-        refusal = turn.refuseLostLock(turn.batch.requests().get(index));
+        refusal = evaluation.refuseLostLock(evaluation.batch.requests().get(index));
       }
       if (refusal == null && onlyIfAbsent) {
-        refusal = failedCondition(turn, key, intent, newest);
+        refusal = failedCondition(evaluation, key, intent, newest);
       }
-      placement = refusal != null ? new Placement.Ended(refusal) : place(turn, key, intent, newest);
+      placement =
+          refusal != null ? new Placement.Ended(refusal) : place(evaluation, key, intent, newest);
     }
     return new PlannedWrite(index, key, sequence, value, placement);
   }
@@ -103,16 +106,16 @@ public final class WriteEvaluation {
   /// Returns the intent and, if its transaction has ended, its intents at the keys of the batch's
   /// later writes. Resolving them together keeps a large batch from starting over for each.
   private static Map<Key, Intent> blockingIntents(
-      BatchEvaluation turn, int index, Key key, Intent intent) {
+      BatchEvaluation evaluation, int index, Key key, Intent intent) {
     Map<Key, Intent> found = new LinkedHashMap<>();
     found.put(key, intent);
-    if (turn.attempt.outcome(intent.transaction()) == null) {
+    if (evaluation.attempt.outcome(intent.transaction()) == null) {
       return found;
     }
-    List<Request> requests = turn.batch.requests();
+    List<Request> requests = evaluation.batch.requests();
     for (Request later : requests.subList(index + 1, requests.size())) {
       Key laterKey = later.span().start();
-      Intent other = isWrite(later) ? turn.reader.intent(laterKey) : null;
+      Intent other = isWrite(later) ? evaluation.reader.intent(laterKey) : null;
       if (other != null && other.transaction().equals(intent.transaction())) {
         found.put(laterKey, intent); // only its transaction counts, so its values are not kept
       }
@@ -122,110 +125,114 @@ public final class WriteEvaluation {
 
   /// Whether the key certainly has no version from B or the read timestamp on, so that no lookup is
   /// needed.
-  private static boolean isUnwritten(BatchEvaluation turn, Key key, @Nullable Timestamp readAt) {
-    Timestamp begin = turn.own().begin();
+  private static boolean isUnwritten(
+      BatchEvaluation evaluation, Key key, @Nullable Timestamp readAt) {
+    Timestamp begin = evaluation.own().begin();
     Timestamp since = readAt == null ? begin : Timestamp.min(begin, readAt);
-    return turn.tenure.written().isUnwrittenSince(key, since);
+    return evaluation.lease.written().isUnwrittenSince(key, since);
   }
 
   /// Returns the answer that rules out the write, or null. The checks are in order of precedence.
   private static @Nullable Answer refusal(
-      BatchEvaluation turn, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
-    Timestamp begin = turn.own().begin();
+      BatchEvaluation evaluation, Key key, @Nullable Version newest, @Nullable Timestamp readAt) {
+    Timestamp begin = evaluation.own().begin();
     if (newest != null && newest.timestamp().compareTo(begin) >= 0) {
-      Timestamp committed = turn.reader.ownVersion(key, turn.own());
+      Timestamp committed = evaluation.reader.ownVersion(key, evaluation.own());
       if (committed != null) {
-        return turn.discard(new Answer.AlreadyCommitted(committed));
+        return evaluation.discard(new Answer.AlreadyCommitted(committed));
       }
     }
-    Answer tooOld = tooOld(turn);
+    Answer tooOld = tooOld(evaluation);
     if (tooOld != null) {
       return tooOld;
     }
     if (readAt != null && newest != null && newest.timestamp().isAfter(readAt)) {
-      return turn.refuseChanged(Contention.changed(key, newest.writer()));
+      return evaluation.refuseChanged(Contention.changed(key, newest.writer()));
     }
     return null;
   }
 
   /// Returns an answer if garbage collection may have removed the attempt's traces or what it
   /// reads, and otherwise null.
-  static @Nullable Answer tooOld(BatchEvaluation turn) {
-    Timestamp threshold = turn.state().gcThreshold();
-    if (turn.own().begin().compareTo(threshold) <= 0 && threshold.isAfter(Timestamp.ZERO)) {
-      return turn.discard(
+  static @Nullable Answer tooOld(BatchEvaluation evaluation) {
+    Timestamp threshold = evaluation.state().gcThreshold();
+    if (evaluation.own().begin().compareTo(threshold) <= 0 && threshold.isAfter(Timestamp.ZERO)) {
+      return evaluation.discard(
           new Answer.Unknown("transaction is older than the garbage collection threshold"));
     }
-    return turn.isBelowGcThreshold(turn.readTimestamp())
-        ? turn.refuse(Answer.Reason.TOO_OLD, "timestamp is below the garbage collection threshold")
+    return evaluation.isBelowGcThreshold(evaluation.readTimestamp())
+        ? evaluation.refuse(
+            Answer.Reason.TOO_OLD, "timestamp is below the garbage collection threshold")
         : null;
   }
 
   /// Returns ConditionFailed if a live value exists, which counts as a read at S.
   private static @Nullable Answer failedCondition(
-      BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
+      BatchEvaluation evaluation, Key key, @Nullable Intent own, @Nullable Version newest) {
     Intent.Provisional above = own == null ? null : own.newest();
     byte[] existing = above != null ? above.value() : newest == null ? null : newest.value();
     if (existing == null) {
       return null;
     }
-    turn.tenure.cache().add(KeySpan.of(key), turn.readTimestamp(), turn.own());
+    evaluation.lease.cache().add(KeySpan.of(key), evaluation.readTimestamp(), evaluation.own());
     // Only the first failure carries its value, because many small inserts may hit as many large
     // rows.
-    return turn.discard(new Answer.ConditionFailed(turn.isDiscarded() ? new byte[0] : existing));
+    return evaluation.discard(
+        new Answer.ConditionFailed(evaluation.isDiscarded() ? new byte[0] : existing));
   }
 
   static Placement place(
-      BatchEvaluation turn, Key key, @Nullable Intent own, @Nullable Version newest) {
-    Timestamp at = turn.readTimestamp();
+      BatchEvaluation evaluation, Key key, @Nullable Intent own, @Nullable Version newest) {
+    Timestamp at = evaluation.readTimestamp();
     boolean fits =
         (newest == null || newest.timestamp().isBefore(at))
-            && at.isAfter(turn.state().gcThreshold())
-            && at.isAfter(turn.closed())
-            && turn.tenure.cache().allows(key, at, turn.own());
+            && at.isAfter(evaluation.state().gcThreshold())
+            && at.isAfter(evaluation.closed())
+            && evaluation.lease.cache().allows(key, at, evaluation.own());
     return fits ? new Placement.Fits(own) : new Placement.NeedsFresh(own);
   }
 
   /// Writes intents, at S where possible and otherwise at F.
   static void writeIntents(
-      BatchEvaluation turn, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
+      BatchEvaluation evaluation, List<PlannedWrite> writes, Key anchor, Answer[] answers) {
     for (PlannedWrite write : writes) {
       answers[write.index()] =
           switch (write.placement()) {
             case Placement.There there -> new Answer.Placed(there.at());
             case Placement.Ended ended -> ended.answer();
             case Placement.Fits _ ->
-                new Answer.Placed(writeIntent(turn, write, anchor, turn.readTimestamp()));
+                new Answer.Placed(
+                    writeIntent(evaluation, write, anchor, evaluation.readTimestamp()));
             case Placement.NeedsFresh _ ->
-                new Answer.Placed(writeIntent(turn, write, anchor, turn.fresh.get()));
+                new Answer.Placed(writeIntent(evaluation, write, anchor, evaluation.fresh.get()));
           };
     }
   }
 
   private static Timestamp writeIntent(
-      BatchEvaluation turn, PlannedWrite write, Key anchor, Timestamp at) {
+      BatchEvaluation evaluation, PlannedWrite write, Key anchor, Timestamp at) {
     Intent.Provisional value = new Intent.Provisional(write.sequence(), write.value());
     Intent own = write.ownIntent();
     Intent intent =
         own != null
-            ? own.with(value, at).pruned(turn.header().liveSequences())
+            ? own.with(value, at).pruned(evaluation.header().liveSequences())
             : new Intent(
-                turn.own(),
+                evaluation.own(),
                 anchor,
-                turn.header().gateway(),
+                evaluation.header().gateway(),
                 at,
                 write.sequence() == NO_VALUE ? List.of() : List.of(value));
-    turn.writer.foundIntent(write.key(), own);
-    turn.writer.intent(write.key(), intent);
+    evaluation.writer.foundIntent(write.key(), own);
+    evaluation.writer.intent(write.key(), intent);
     return intent.timestamp();
   }
 
   /// Commits the writes in place, without intents (one phase).
-  static void commit(BatchEvaluation turn, List<PlannedWrite> writes, Timestamp at) {
+  static void commit(BatchEvaluation evaluation, List<PlannedWrite> writes, Timestamp at) {
     for (PlannedWrite write : writes) {
-      turn.writer.version(write.key(), at, turn.own(), write.value());
+      evaluation.writer.version(write.key(), at, evaluation.own(), write.value());
       if (write.ownIntent() != null) {
-        turn.writer.removeIntent(write.key());
+        evaluation.writer.removeIntent(write.key());
       }
     }
   }

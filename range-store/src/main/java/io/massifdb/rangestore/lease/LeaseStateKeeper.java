@@ -32,7 +32,7 @@ public final class LeaseStateKeeper {
   private final ReplicaGroup group;
   private final Applier applier;
   private final ConcurrencyControl concurrency;
-  private volatile @Nullable LeaseState tenure;
+  private volatile @Nullable LeaseState lease;
 
   public LeaseStateKeeper(
       StoreServices services,
@@ -56,13 +56,13 @@ public final class LeaseStateKeeper {
     if (term.isEmpty()) {
       return null;
     }
-    LeaseState present = tenure;
+    LeaseState present = lease;
     return present != null && present.term() == term.getAsLong() ? present : begin(budget);
   }
 
   /// Like [#current], but returns null instead of creating the state.
   public @Nullable LeaseState present() {
-    LeaseState present = tenure;
+    LeaseState present = lease;
     return present != null && holds(present) ? present : null;
   }
 
@@ -92,7 +92,7 @@ public final class LeaseStateKeeper {
       if (term.isEmpty()) {
         return null;
       }
-      LeaseState present = tenure;
+      LeaseState present = lease;
       if (present != null && present.term() == term.getAsLong()) {
         return present;
       }
@@ -111,7 +111,7 @@ public final class LeaseStateKeeper {
         return null;
       }
       concurrency.beginLease(locks);
-      tenure = begun;
+      lease = begun;
       return begun;
     } finally {
       lock.unlock();

@@ -28,55 +28,55 @@ public final class Proposer {
   }
 
   public CompletableFuture<ProposalOutcome> propose(
-      LeaseState tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
-    return propose(tenure, epoch, writer, effects, null);
+      LeaseState lease, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
+    return propose(lease, epoch, writer, effects, null);
   }
 
   /// @param hold the evaluation's hold, which ends when the command gets its sequence
   public CompletableFuture<ProposalOutcome> propose(
-      LeaseState tenure,
+      LeaseState lease,
       RangeEpoch epoch,
       MvccWriter writer,
       Command.Effects effects,
       ClosingTracker.@Nullable Hold hold) {
-    byte[] encoded = encode(tenure, epoch, writer, effects);
+    byte[] encoded = encode(lease, epoch, writer, effects);
     lock.lock();
     try {
-      place(encoded, tenure, hold);
-      return group.propose(tenure.term(), encoded);
+      place(encoded, lease, hold);
+      return group.propose(lease.term(), encoded);
     } finally {
       lock.unlock();
     }
   }
 
   public CompletableFuture<ProposalOutcome> changeReplicas(
-      LeaseState tenure, RangeEpoch epoch, List<ReplicaChange> changes, Command.Effects effects) {
-    byte[] encoded = encode(tenure, epoch, new MvccWriter(), effects);
+      LeaseState lease, RangeEpoch epoch, List<ReplicaChange> changes, Command.Effects effects) {
+    byte[] encoded = encode(lease, epoch, new MvccWriter(), effects);
     lock.lock();
     try {
-      place(encoded, tenure, null);
-      return group.changeReplicas(tenure.term(), changes, encoded);
+      place(encoded, lease, null);
+      return group.changeReplicas(lease.term(), changes, encoded);
     } finally {
       lock.unlock();
     }
   }
 
-  private void place(byte[] encoded, LeaseState tenure, ClosingTracker.@Nullable Hold hold) {
+  private void place(byte[] encoded, LeaseState lease, ClosingTracker.@Nullable Hold hold) {
     if (hold != null) {
       hold.end();
     }
     target.noteActivity();
-    Command.setPlace(encoded, nextSequence(tenure.term()), tenure.closing().raise(target.get()));
+    Command.setPlace(encoded, nextSequence(lease.term()), lease.closing().raise(target.get()));
   }
 
   private static byte[] encode(
-      LeaseState tenure, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
-    tenure.written().note(writer.writtenRows(), writer.newest());
+      LeaseState lease, RangeEpoch epoch, MvccWriter writer, Command.Effects effects) {
+    lease.written().note(writer.writtenRows(), writer.newest());
     if (writer.touchesIntents()) {
-      tenure.written().noteIntents(writer.batch());
+      lease.written().noteIntents(writer.batch());
     }
     return new Command(
-            tenure.term(),
+            lease.term(),
             0,
             Timestamp.ZERO,
             epoch,

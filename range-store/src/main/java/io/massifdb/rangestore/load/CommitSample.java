@@ -10,7 +10,9 @@ import java.util.List;
 ///   ranges
 public record CommitSample(List<KeySpan> spans) {
   /// Returns the commits that have keys on both sides of the split point.
-  public List<KeySpan> crossing(Key border) {
-    return spans.stream().filter(it -> it.contains(border) && !it.start().equals(border)).toList();
+  public List<KeySpan> crossing(Key boundary) {
+    return spans.stream()
+        .filter(it -> it.contains(boundary) && !it.start().equals(boundary))
+        .toList();
   }
 }

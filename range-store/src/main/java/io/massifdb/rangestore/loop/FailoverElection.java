@@ -26,12 +26,12 @@ final class FailoverElection {
     if (overdue < TICKS_PER_TURN) {
       return false;
     }
-    List<Long> heirs = new ArrayList<>(member.configuration().voters());
-    heirs.remove(Long.valueOf(member.leader()));
-    int place = heirs.indexOf(group.replicaId());
+    List<Long> candidates = new ArrayList<>(member.configuration().voters());
+    candidates.remove(Long.valueOf(member.leader()));
+    int place = candidates.indexOf(group.replicaId());
     // Each range starts with a different voter, so that the lost store's leases are spread out.
     return place >= 0
-        && overdue >= TICKS_PER_TURN * (1 + (place + group.range().value()) % heirs.size());
+        && overdue >= TICKS_PER_TURN * (1 + (place + group.range().value()) % candidates.size());
   }
 
   /// Whether the candidate's log is behind this member's, so that it campaigns in vain. The member

@@ -45,8 +45,9 @@ final class GroupPublisher {
                 Optional.ofNullable(group.addresses().of(node.leader())),
                 node.configuration(),
                 leading ? node.progress() : Collections.emptySortedMap()));
-    boolean sameTenure = before.leading() == leading && (!leading || before.term() == node.term());
-    if (!sameTenure) {
+    boolean sameLeadership =
+        before.leading() == leading && (!leading || before.term() == node.term());
+    if (!sameLeadership) {
       notifyLeadershipChange(before, leading);
     }
     if (group.sleep().extendsLease()) {

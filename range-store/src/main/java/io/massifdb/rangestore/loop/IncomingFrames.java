@@ -22,7 +22,7 @@ final class IncomingFrames {
       loop.links().received(from, frame);
       frame.envelopes().forEach(each -> step(from, each));
       frame.removals().forEach(this::removed);
-      frame.wishes().forEach(wish -> onStateRequest(from, wish));
+      frame.stateRequests().forEach(stateRequest -> onStateRequest(from, stateRequest));
     });
   }
 
@@ -57,10 +57,10 @@ final class IncomingFrames {
   }
 
   /// Handles a member's request for its lost state.
-  private void onStateRequest(NodeId from, RaftMessageCodec.Notice wish) {
-    Group group = loop.present(wish.range());
+  private void onStateRequest(NodeId from, RaftMessageCodec.Notice stateRequest) {
+    Group group = loop.present(stateRequest.range());
     if (group != null) {
-      group.sendState(from, wish.replicaId());
+      group.sendState(from, stateRequest.replicaId());
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 /// before its log starts, so this happens only if the engine lost flushed data, or after a split by
 /// a release that used the opposite order. The split is not applied again, and the leader sees no
 /// need for a snapshot because the log is up to date. So the replica requests one in reply to
-/// heartbeats ([RaftMessageCodec.Frame#wishes]).
+/// heartbeats ([RaftMessageCodec.Frame#stateRequests]).
 ///
 /// The log must be kept if possible: it holds the term, the vote, and entries that may have
 /// committed on this replica's acknowledgement. In a [SnapshotInstallation] the core decides

@@ -235,9 +235,9 @@ public final class MvccScan {
   /// Neither part is empty: the window holds an intent before the key, the rest holds the key.
   private void endWindowBefore(Key key) {
     KeySpan hull = window.hull();
-    Key border = spec.reverse() ? key.next() : key;
-    KeySpans low = Objects.requireNonNull(window.within(new KeySpan(hull.start(), border)));
-    KeySpans high = Objects.requireNonNull(window.within(new KeySpan(border, hull.end())));
+    Key boundary = spec.reverse() ? key.next() : key;
+    KeySpans low = Objects.requireNonNull(window.within(new KeySpan(hull.start(), boundary)));
+    KeySpans high = Objects.requireNonNull(window.within(new KeySpan(boundary, hull.end())));
     window = spec.reverse() ? high : low;
     rest = spec.reverse() ? low : high;
   }

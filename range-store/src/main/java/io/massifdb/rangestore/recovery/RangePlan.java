@@ -141,10 +141,10 @@ public record RangePlan(List<Part> parts, Set<RangeId> replaced, long replicaId,
     }
     for (KeySpan gap : uncovered(KeySpan.ALL, tiles)) {
       Key start = gap.start();
-      for (Key border : AREAS) {
-        if (start.compareTo(border) < 0 && gap.contains(border)) {
-          tiles.put(start, new Part(new KeySpan(start, border), null, null, false));
-          start = border;
+      for (Key boundary : AREAS) {
+        if (start.compareTo(boundary) < 0 && gap.contains(boundary)) {
+          tiles.put(start, new Part(new KeySpan(start, boundary), null, null, false));
+          start = boundary;
         }
       }
       tiles.put(start, new Part(new KeySpan(start, gap.end()), null, null, false));

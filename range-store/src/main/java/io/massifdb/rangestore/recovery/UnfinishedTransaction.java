@@ -25,11 +25,11 @@ public record UnfinishedTransaction(
     IntentIndex index = new IntentIndex();
     index.rebuild(engine, span);
     MvccReader reader = new MvccReader(engine, index);
-    Map<Long, UnfinishedTransaction> laid = new TreeMap<>();
+    Map<Long, UnfinishedTransaction> withIntents = new TreeMap<>();
     try (IntentCursor intents = reader.intentsIn(span)) {
       while (intents.advance()) {
         Intent intent = intents.intent();
-        laid.merge(
+        withIntents.merge(
             intent.transaction().begin().value(),
             new UnfinishedTransaction(
                 intent.transaction(),
@@ -39,7 +39,7 @@ public record UnfinishedTransaction(
             UnfinishedTransaction::widened);
       }
     }
-    List<UnfinishedTransaction> all = new ArrayList<>(laid.values());
+    List<UnfinishedTransaction> all = new ArrayList<>(withIntents.values());
     for (MvccReader.FoundRecord found : reader.records(span, Timestamp.MAX, Integer.MAX_VALUE)) {
       if (found.record()
           instanceof TransactionRecord.Committed(Timestamp at, List<KeySpan> writes)) {

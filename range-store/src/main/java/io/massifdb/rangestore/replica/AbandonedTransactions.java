@@ -98,17 +98,17 @@ final class AbandonedTransactions {
       }
     }
     anchors.forEach((transaction, anchor) -> {
-      Outcome fate =
+      Outcome outcome =
           TransactionPusher.outcomeOf(pusher.push(anchor, transaction, Timestamp.ZERO, BUDGET));
-      if (fate == null) {
+      if (outcome == null) {
         return;
       }
       List<Key> own = keys.getOrDefault(transaction, List.of());
       if (own.size() > many) {
-        replica.services().intents().finished().add(transaction, fate);
-        replica.settler().start(transaction, fate.committedAt());
+        replica.services().intents().finished().add(transaction, outcome);
+        replica.settler().start(transaction, outcome.committedAt());
       } else {
-        replica.settler().resolveKeys(transaction, own, fate.committedAt());
+        replica.settler().resolveKeys(transaction, own, outcome.committedAt());
       }
     });
   }

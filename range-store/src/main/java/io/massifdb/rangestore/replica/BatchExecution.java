@@ -191,12 +191,12 @@ final class BatchExecution {
 
   private Answer.@Nullable Refused await(Obstacle obstacle, Deadline until)
       throws InterruptedException {
-    if (obstacle.wish() == BatchEvaluation.AccessKind.DUPLICATE
+    if (obstacle.access() == BatchEvaluation.AccessKind.DUPLICATE
         && duplicates.passes(obstacle.key())) {
       return null;
     }
     duplicates.forget();
-    if (obstacle.wish() != BatchEvaluation.AccessKind.READ) {
+    if (obstacle.access() != BatchEvaluation.AccessKind.READ) {
       attempt.awaits(obstacle.key());
     }
     // A waiting request releases its request-scoped locks, or two such requests could deadlock.
@@ -251,8 +251,8 @@ final class BatchExecution {
   }
 
   private Round round() throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return new Round.Finished(replica.notLeaseholder());
     }
     mayHaveLostLocks =
@@ -267,7 +267,7 @@ final class BatchExecution {
     }
     LatchHold hold = new LatchHold(guard);
     try {
-      return underLatches(tenure, hold);
+      return underLatches(lease, hold);
     } finally {
       hold.release();
     }
@@ -299,7 +299,7 @@ final class BatchExecution {
     }
   }
 
-  private Round underLatches(LeaseState tenure, LatchHold hold) throws InterruptedException {
+  private Round underLatches(LeaseState lease, LatchHold hold) throws InterruptedException {
     BatchResult mismatch = replica.mismatch(batch);
     if (mismatch != null) {
       return new Round.Finished(mismatch);
@@ -307,7 +307,7 @@ final class BatchExecution {
     if (replica.state().isFrozen()) {
       return new Round.Finished(new BatchResult.Unavailable("the range is being merged"));
     }
-    if (!replica.leaseStates().holds(tenure)) {
+    if (!replica.leaseStates().holds(lease)) {
       return new Round.Again(false);
     }
 
@@ -320,11 +320,11 @@ final class BatchExecution {
     if (locked != null) {
       return new Round.Blocked(locked);
     }
-    recordRowOutcomes(tenure);
+    recordRowOutcomes(lease);
     ClosingTracker.Hold closing =
-        writtenKeys.isEmpty() ? null : tenure.closing().enter(header().readTimestamp());
+        writtenKeys.isEmpty() ? null : lease.closing().enter(header().readTimestamp());
     try {
-      return evaluated(tenure, newEvaluation(tenure, hold, closing), hold, closing);
+      return evaluated(lease, newEvaluation(lease, hold, closing), hold, closing);
     } finally {
       if (closing != null) {
         closing.end();
@@ -333,59 +333,59 @@ final class BatchExecution {
   }
 
   private Round evaluated(
-      LeaseState tenure,
-      BatchEvaluation turn,
+      LeaseState lease,
+      BatchEvaluation evaluation,
       LatchHold hold,
       ClosingTracker.@Nullable Hold closing)
       throws InterruptedException {
     List<Answer> evaluated;
     try {
-      evaluated = replica.evaluator().evaluate(turn);
+      evaluated = replica.evaluator().evaluate(evaluation);
     } catch (TimestampUnavailableException unavailable) {
       return new Round.Finished(
           all(new Answer.Refused(Answer.Reason.DEADLINE, "no fresh timestamp in time")));
     }
     if (evaluated == null) {
-      return blocked(turn);
+      return blocked(evaluation);
     }
-    if (turn.changed != null) {
-      note(turn.changed);
+    if (evaluation.changed != null) {
+      note(evaluation.changed);
     }
     List<Answer> answers = new ArrayList<>(evaluated);
-    Round unlocked = takeLocks(turn, answers);
+    Round unlocked = takeLocks(evaluation, answers);
     if (unlocked != null) {
       return unlocked;
     }
-    if (turn.isDiscarded() || turn.writer.isEmpty()) {
-      if (!replica.leaseStates().holds(tenure)) {
+    if (evaluation.isDiscarded() || evaluation.writer.isEmpty()) {
+      if (!replica.leaseStates().holds(lease)) {
         return new Round.Again(false);
       }
-      CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
+      CompletableFuture<Boolean> leads = replica.group().confirmLeadership(lease.term());
       // A read that ran past its deadline still gets one round trip, so that its work is not
       // wasted.
       Duration limit =
           deadline.hasPassed() ? replica.settings().proposalWait() : deadline.remaining();
       return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
     }
-    return propose(tenure, turn, answers, hold, closing);
+    return propose(lease, evaluation, answers, hold, closing);
   }
 
-  private void recordRowOutcomes(LeaseState tenure) {
+  private void recordRowOutcomes(LeaseState lease) {
     for (Request request : batch.requests()) {
-      RowOutcome fate =
+      RowOutcome outcome =
           request instanceof Request.Put put
-              ? put.fate()
-              : request instanceof Request.Delete delete ? delete.fate() : null;
-      if (fate == null) {
+              ? put.outcome()
+              : request instanceof Request.Delete delete ? delete.outcome() : null;
+      if (outcome == null) {
         continue;
       }
       Key key = request.span().start();
-      attempt.rowOutcomes().note(key, header().id(), fate);
+      attempt.rowOutcomes().note(key, header().id(), outcome);
       // Waiters have no entry in the timestamp cache yet, and must not see the key's next row in
       // their snapshots.
-      if ((request instanceof Request.Put || fate != RowOutcome.Gone.DELETED)
+      if ((request instanceof Request.Put || outcome != RowOutcome.Gone.DELETED)
           && replica.concurrency().hasWaiters(key)) {
-        tenure.cache().add(request.span(), header().readTimestamp(), null);
+        lease.cache().add(request.span(), header().readTimestamp(), null);
       }
     }
   }
@@ -424,21 +424,21 @@ final class BatchExecution {
   }
 
   private BatchEvaluation newEvaluation(
-      LeaseState tenure, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
-    Deadline drawing =
+      LeaseState lease, LatchHold hold, ClosingTracker.@Nullable Hold closing) {
+    Deadline oracleDeadline =
         Deadline.in(replica.services().clock(), replica.settings().freshTimestampBudget());
     FreshTimestamp fresh =
         new FreshTimestamp() {
-          private @Nullable Timestamp drawn;
+          private @Nullable Timestamp allocated;
 
           @Override
           public Timestamp get() {
-            Timestamp present = drawn;
+            Timestamp present = allocated;
             if (present == null) {
               long since = nanos();
-              present = replica.services().timestamps().allocate(drawing.remaining());
+              present = replica.services().timestamps().allocate(oracleDeadline.remaining());
               oracleNanos += nanos() - since;
-              drawn = present;
+              allocated = present;
             }
             return present;
           }
@@ -447,7 +447,7 @@ final class BatchExecution {
     return new BatchEvaluation(
         batch,
         attempt,
-        tenure,
+        lease,
         replica.reader(),
         replica::state,
         fresh,
@@ -474,8 +474,8 @@ final class BatchExecution {
         != null;
   }
 
-  private Round blocked(BatchEvaluation turn) {
-    BatchEvaluation.Conflict conflict = turn.conflict();
+  private Round blocked(BatchEvaluation evaluation) {
+    BatchEvaluation.Conflict conflict = evaluation.conflict();
     if (conflict == null) {
       throw new AssertionError("evaluation without answers and without a conflict");
     }
@@ -494,35 +494,36 @@ final class BatchExecution {
 
   /// Locks the rows that locking reads have found. Returns null on success, or else what to wait
   /// for.
-  private @Nullable Round takeLocks(BatchEvaluation turn, List<Answer> answers) {
-    if (turn.isDiscarded()) {
+  private @Nullable Round takeLocks(BatchEvaluation evaluation, List<Answer> answers) {
+    if (evaluation.isDiscarded()) {
       return null;
     }
-    Key deleted = turn.deletedByProgram;
+    Key deleted = evaluation.deletedByProgram;
     Obstacle beforeDeletion =
         deleted == null ? null : locks.lockedAmong(List.of(deleted), LockStrength.EXCLUSIVE);
     if (beforeDeletion != null) {
       return new Round.Blocked(beforeDeletion);
     }
-    for (BatchEvaluation.WantedLock wish : turn.wishes) {
+    for (BatchEvaluation.WantedLock wanted : evaluation.wantedLocks) {
       TransactionHeader header = header();
-      Round way = speculatedOn(wish.key(), wish.strength(), wish.waitPolicy());
+      Round way = speculatedOn(wanted.key(), wanted.strength(), wanted.waitPolicy());
       if (way != null) {
         return way;
       }
-      if (wish.onlyWaits()) {
-        Obstacle writer = duplicates.at(wish.key(), wish.waitPolicy());
+      if (wanted.onlyWaits()) {
+        Obstacle writer = duplicates.at(wanted.key(), wanted.waitPolicy());
         if (writer != null) {
           return new Round.Blocked(writer);
         }
-      } else if (!replica.concurrency().tryLock(header, wish.key(), wish.strength())) {
+      } else if (!replica.concurrency().tryLock(header, wanted.key(), wanted.strength())) {
         return new Round.Blocked(
-            Obstacle.lock(wish.key(), wish.strength(), locks.hasUndecided(), wish.waitPolicy()));
+            Obstacle.lock(
+                wanted.key(), wanted.strength(), locks.hasUndecided(), wanted.waitPolicy()));
       }
-      if (wish.newerWriter() != null) {
-        note(Contention.changed(wish.key(), wish.newerWriter()));
+      if (wanted.newerWriter() != null) {
+        note(Contention.changed(wanted.key(), wanted.newerWriter()));
         answers.set(
-            wish.index(),
+            wanted.index(),
             new Answer.Refused(
                 Answer.Reason.NEWER_VERSION, "a locked row has a newer version: read again"));
       }
@@ -531,8 +532,8 @@ final class BatchExecution {
   }
 
   private Round propose(
-      LeaseState tenure,
-      BatchEvaluation turn,
+      LeaseState lease,
+      BatchEvaluation evaluation,
       List<Answer> answers,
       LatchHold hold,
       ClosingTracker.@Nullable Hold closing)
@@ -542,15 +543,15 @@ final class BatchExecution {
             replica
                 .proposer()
                 .propose(
-                    tenure,
-                    turn.state().descriptor().epoch(),
-                    turn.writer,
+                    lease,
+                    evaluation.state().descriptor().epoch(),
+                    evaluation.writer,
                     Command.Effects.NONE,
                     closing);
     CompletableFuture<ProposalOutcome> proposal =
         writtenKeys.isEmpty()
             ? command.get()
-            : replica.piggybackedCleanup().attachAndPropose(turn, command);
+            : replica.piggybackedCleanup().attachAndPropose(evaluation, command);
     boolean done = false;
     inDoubt = true;
     try {
@@ -568,7 +569,7 @@ final class BatchExecution {
     return switch (outcome) {
       case ProposalOutcome.Applied applied when applied.result() != null -> new Round.Again(true);
       case ProposalOutcome.Applied _ -> {
-        if (!writtenKeys.isEmpty() && turn.writer.touchesIntents()) {
+        if (!writtenKeys.isEmpty() && evaluation.writer.touchesIntents()) {
           replica.concurrency().intentsWritten(header().id(), writtenKeys);
         }
         yield finished(answers);

@@ -130,7 +130,7 @@ final class BlockingLocks {
     }
     return newest != null
         && newest.timestamp().isAfter(at)
-        && replica.services().intents().rowFates().first(key, reader, at) != null;
+        && replica.services().intents().rowOutcomes().first(key, reader, at) != null;
   }
 
   /// Whether the batch inserts the key and will be refused, unless the row is deleted first.

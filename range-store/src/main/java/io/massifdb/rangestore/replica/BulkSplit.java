@@ -77,13 +77,13 @@ final class BulkSplit {
     forgetOld();
     Key table = Keys.tablePrefix(first.span().start());
     Watch watch = byTable.putIfAbsent(table, new Watch(now(), 0, table, table));
-    Key border =
+    Key splitPoint =
         watch == null || watch.writes < DELAYED_MIN
             ? null
             : splitPoint(KeySpan.prefix(table), watch);
-    if (border != null && byTable.remove(table) != null) {
+    if (splitPoint != null && byTable.remove(table) != null) {
       replica.delayMerges();
-      var _ = new SplitExecution(replica, new Request.Split(border, false), deadline).run();
+      var _ = new SplitExecution(replica, new Request.Split(splitPoint, false), deadline).run();
     }
   }
 

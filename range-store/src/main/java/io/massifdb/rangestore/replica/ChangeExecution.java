@@ -50,14 +50,14 @@ final class ChangeExecution {
   }
 
   BatchResult run() throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     ChangeLog log =
-        tenure.written().log(query.follows() ? replica.services().history().logs() : null);
+        lease.written().log(query.follows() ? replica.services().history().logs() : null);
     IntentClearance intents = new IntentClearance(replica, query.to(), log, deadline);
-    BatchResult refusal = seal(tenure);
+    BatchResult refusal = seal(lease);
     if (refusal != null) {
       return refusal;
     }
@@ -65,15 +65,15 @@ final class ChangeExecution {
     if (settled == null) {
       return BatchResult.refused(Answer.Reason.DEADLINE, "a transaction is still committing");
     }
-    ChangePage page = continued(read(tenure, log, query.over(settled)), settled);
-    refusal = unfit(tenure);
+    ChangePage page = continued(read(lease, log, query.over(settled)), settled);
+    refusal = unfit(lease);
     if (refusal != null) {
       return refusal;
     }
-    return UpkeepLeaseChecks.of(replica, tenure, new Answer.Changes(page));
+    return UpkeepLeaseChecks.of(replica, lease, new Answer.Changes(page));
   }
 
-  private @Nullable BatchResult seal(LeaseState tenure) throws InterruptedException {
+  private @Nullable BatchResult seal(LeaseState lease) throws InterruptedException {
     List<KeySpan> spans = query.spans().atMost(Request.Scan.GUARDED_MAX);
     Guard guard =
         replica
@@ -84,15 +84,15 @@ final class ChangeExecution {
           Answer.Reason.DEADLINE, "the deadline passed while waiting for a latch");
     }
     try {
-      spans.forEach(span -> tenure.cache().add(span, query.to(), null));
-      return unfit(tenure);
+      spans.forEach(span -> lease.cache().add(span, query.to(), null));
+      return unfit(lease);
     } finally {
       guard.release();
     }
   }
 
-  private @Nullable BatchResult unfit(LeaseState tenure) {
-    BatchResult unfit = UpkeepLeaseChecks.unfit(replica, tenure, batch);
+  private @Nullable BatchResult unfit(LeaseState lease) {
+    BatchResult unfit = UpkeepLeaseChecks.unfit(replica, lease, batch);
     if (unfit != null || !query.oldestNeeded().isBefore(replica.state().gcThreshold())) {
       return unfit;
     }
@@ -101,8 +101,8 @@ final class ChangeExecution {
         "timestamp " + query.oldestNeeded() + " is below the garbage collection threshold");
   }
 
-  private ChangePage read(LeaseState tenure, @Nullable ChangeLog log, ChangeQuery part) {
-    if (!tenure.written().newest().isAfter(part.from())) {
+  private ChangePage read(LeaseState lease, @Nullable ChangeLog log, ChangeQuery part) {
+    if (!lease.written().newest().isAfter(part.from())) {
       return new ChangePage(List.of(), null);
     }
     List<Key> keys =

@@ -55,8 +55,8 @@ final class CloseExecution {
     }
     closedBefore = true;
     lastNanos = replica.services().clock().monotonicNanos();
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     return AdministrativeOutcome.await(
@@ -64,7 +64,7 @@ final class CloseExecution {
         replica
             .proposer()
             .propose(
-                tenure,
+                lease,
                 replica.state().descriptor().epoch(),
                 new MvccWriter(),
                 Command.Effects.NONE),

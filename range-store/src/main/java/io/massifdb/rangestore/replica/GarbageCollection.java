@@ -48,20 +48,23 @@ final class GarbageCollection {
   }
 
   /// Returns how many versions were deleted.
-  long run(GcThresholds wishes) throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
-    if (tenure == null) {
+  long run(GcThresholds thresholds) throws InterruptedException {
+    LeaseState lease = replica.leaseStates().current(replica.settings().proposalWait());
+    if (lease == null) {
       return 0;
     }
-    abandoned.finish(wishes.abandoned());
-    if (!isDue(wishes)) {
+    abandoned.finish(thresholds.abandoned());
+    if (!isDue(thresholds)) {
       return 0;
     }
     boolean scans = hasNewVersions();
     boolean raised =
         (scans || hasRecords())
             && raise(
-                wishes.gcThreshold(), wishes.recordThreshold(), wishes.span(), wishes.knownAt());
+                thresholds.gcThreshold(),
+                thresholds.recordThreshold(),
+                thresholds.span(),
+                thresholds.knownAt());
     if (!scans || !raised) {
       return 0;
     }
@@ -72,7 +75,7 @@ final class GarbageCollection {
     }
     long deleted;
     try (Sweeper.Sweep sweep = sweeper.begin()) {
-      deleted = sweep == null ? -1 : deleteBeneath(sweep, tenure, threshold);
+      deleted = sweep == null ? -1 : deleteBeneath(sweep, lease, threshold);
     }
     if (deleted >= 0) {
       scanned = threshold;
@@ -80,11 +83,11 @@ final class GarbageCollection {
     return Math.max(0, deleted);
   }
 
-  private boolean isDue(GcThresholds wishes) {
+  private boolean isDue(GcThresholds thresholds) {
     Timestamp before = scanned;
     return before == null
-        ? wishes.gcThreshold().isAfter(Timestamp.ZERO)
-        : !wishes.gcThreshold().minusMillis(wishes.stepMillis()).isBefore(before);
+        ? thresholds.gcThreshold().isAfter(Timestamp.ZERO)
+        : !thresholds.gcThreshold().minusMillis(thresholds.stepMillis()).isBefore(before);
   }
 
   /// Only versions written since the last scan, or above its threshold, can have become garbage.
@@ -105,17 +108,17 @@ final class GarbageCollection {
   /// Raises the threshold to `gc`, or as near as intents allow, and returns whether that succeeded.
   private boolean raise(Timestamp gc, Timestamp record, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
-    if (tenure == null || !close(tenure, gc)) {
+    LeaseState lease = replica.leaseStates().current(replica.settings().proposalWait());
+    if (lease == null || !close(lease, gc)) {
       return false;
     }
     Timestamp possible = Timestamp.min(gc, applier.closed());
     try (IntentCursor intents = replica.reader().intentsIn(replica.state().span())) {
       while (intents.advance()) {
         Work.giveWay();
-        Timestamp laid = intents.intent().timestamp();
-        if (!laid.isAfter(possible)) {
-          possible = new Timestamp(laid.value() - 1);
+        Timestamp writtenAt = intents.intent().timestamp();
+        if (!writtenAt.isAfter(possible)) {
+          possible = new Timestamp(writtenAt.value() - 1);
         }
       }
     }
@@ -124,25 +127,25 @@ final class GarbageCollection {
       CompletableFuture<ProposalOutcome> proposal =
           replica
               .historyGuard()
-              .raise(tenure, Command.Effects.thresholds(possible, record), span, knownAt);
+              .raise(lease, Command.Effects.thresholds(possible, record), span, knownAt);
       return proposal != null && isApplied(proposal);
     }
     return true;
   }
 
   /// Closes the range, so that no command that is not applied here yet writes at or below `upTo`.
-  private boolean close(LeaseState tenure, Timestamp upTo) throws InterruptedException {
+  private boolean close(LeaseState lease, Timestamp upTo) throws InterruptedException {
     if (upTo.compareTo(applier.closed()) <= 0) {
       return true;
     }
-    tenure.closing().raise(upTo);
-    return isApplied(propose(tenure, new MvccWriter(), Command.Effects.NONE));
+    lease.closing().raise(upTo);
+    return isApplied(propose(lease, new MvccWriter(), Command.Effects.NONE));
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      LeaseState tenure, MvccWriter writer, Command.Effects effects) {
+      LeaseState lease, MvccWriter writer, Command.Effects effects) {
     RangeEpoch epoch = replica.state().descriptor().epoch();
-    return replica.proposer().propose(tenure, epoch, writer, effects);
+    return replica.proposer().propose(lease, epoch, writer, effects);
   }
 
   private boolean isApplied(CompletableFuture<ProposalOutcome> proposal)
@@ -153,7 +156,7 @@ final class GarbageCollection {
   }
 
   /// Returns the number of deleted versions, or -1 if it could not finish.
-  private long deleteBeneath(Sweeper.Sweep sweep, LeaseState tenure, Timestamp threshold)
+  private long deleteBeneath(Sweeper.Sweep sweep, LeaseState lease, Timestamp threshold)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     long deleted = 0;
@@ -161,7 +164,7 @@ final class GarbageCollection {
         GarbageScan scan = new GarbageScan(snapshot, range.span(), threshold)) {
       List<GarbageScan.Garbage> garbage;
       while ((garbage = scan.next(VERSIONS_PER_COMMAND, VISITED_PER_TURN)) != null) {
-        if (!garbage.isEmpty() && !sweep.apply(tenure, range.epoch(), removal(garbage))) {
+        if (!garbage.isEmpty() && !sweep.apply(lease, range.epoch(), removal(garbage))) {
           return -1;
         }
         deleted += garbage.size();
@@ -181,8 +184,8 @@ final class GarbageCollection {
 
   /// Deletes everything in the span, which belonged to something dropped before `droppedAt`.
   Answer clear(KeySpan span, Timestamp droppedAt, boolean hurried) throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(replica.settings().proposalWait());
+    if (lease == null) {
       return notNow();
     }
     if (replica.state().gcThreshold().isBefore(droppedAt)) {
@@ -205,7 +208,7 @@ final class GarbageCollection {
           Answer.Reason.CONFLICT, "an unresolved intent keeps the dropped span from being cleared");
     }
     try (Sweeper.Sweep sweep = sweeper.begin()) {
-      return sweep != null && clear(sweep, tenure, span)
+      return sweep != null && clear(sweep, lease, span)
           ? new Answer.Done()
           : new Answer.Refused(Answer.Reason.DEADLINE, "the range could not be cleared");
     }
@@ -215,7 +218,7 @@ final class GarbageCollection {
     return new Answer.Refused(Answer.Reason.DEADLINE, "the range cannot be cleared now");
   }
 
-  private boolean clear(Sweeper.Sweep sweep, LeaseState tenure, KeySpan span)
+  private boolean clear(Sweeper.Sweep sweep, LeaseState lease, KeySpan span)
       throws InterruptedException {
     RangeEpoch epoch = replica.state().descriptor().epoch();
     List<GarbageScan.Garbage> versions;
@@ -227,10 +230,10 @@ final class GarbageCollection {
     }
     if (versions.size() < VERSIONS_PER_COMMAND) {
       // A range tombstone would cost its readers more.
-      return sweep.apply(tenure, epoch, removal(versions));
+      return sweep.apply(lease, epoch, removal(versions));
     }
     MvccWriter writer = new MvccWriter();
     writer.clear(span);
-    return sweep.apply(tenure, epoch, writer);
+    return sweep.apply(lease, epoch, writer);
   }
 }

@@ -15,9 +15,9 @@ final class HeartbeatRecorder {
   static void note(Replica replica, Request request) {
     if (request instanceof Request.HeartbeatTransaction heartbeat) {
       // A heartbeat counts on arrival: it may queue for the record's latch behind a push.
-      LeaseState tenure = replica.leaseStates().present();
-      if (tenure != null) {
-        tenure.liveness().heard(LocalKeys.record(heartbeat.anchor(), heartbeat.transaction()));
+      LeaseState lease = replica.leaseStates().present();
+      if (lease != null) {
+        lease.liveness().heard(LocalKeys.record(heartbeat.anchor(), heartbeat.transaction()));
       }
     } else if (request instanceof Request.PushTransaction push && push.mayAbort()) {
       askGateway(replica, push);
@@ -27,9 +27,9 @@ final class HeartbeatRecorder {
   /// If heartbeats are overdue, the gateway's confirmation that the transaction is alive counts as
   /// one.
   private static void askGateway(Replica replica, Request.PushTransaction push) {
-    LeaseState tenure = replica.leaseStates().present();
+    LeaseState lease = replica.leaseStates().present();
     Key record = LocalKeys.record(push.anchor(), push.pushee());
-    if (tenure == null || !tenure.liveness().isOverdue(record)) {
+    if (lease == null || !lease.liveness().isOverdue(record)) {
       return;
     }
     Intent anchor = replica.reader().intent(push.anchor());
@@ -37,7 +37,7 @@ final class HeartbeatRecorder {
         && anchor.isOf(push.pushee())
         && replica.services().statuses().status(anchor.gateway(), push.pushee())
             == CoordinatorStatus.ALIVE) {
-      tenure.liveness().heard(record);
+      lease.liveness().heard(record);
     }
   }
 }

@@ -35,8 +35,8 @@ final class HistoryGuard {
 
   BatchResult keep(BatchRequest batch, Request.Upkeep.KeepHistory keep, Deadline deadline)
       throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     Guard guard = latch(deadline.remaining());
@@ -45,28 +45,28 @@ final class HistoryGuard {
     }
     Answer answer;
     try {
-      tenure.holds().raise(keep.heldSince());
+      lease.holds().raise(keep.heldSince());
       answer =
           keep.at().isBefore(replica.state().gcThreshold())
               ? new Answer.Refused(
                   Answer.Reason.TOO_OLD,
                   "timestamp " + keep.at() + " is below the garbage collection threshold")
               : new Answer.Done();
-      BatchResult unfit = UpkeepLeaseChecks.unfit(replica, tenure, batch);
+      BatchResult unfit = UpkeepLeaseChecks.unfit(replica, lease, batch);
       if (unfit != null) {
         return unfit;
       }
     } finally {
       guard.release();
     }
-    return UpkeepLeaseChecks.of(replica, tenure, answer);
+    return UpkeepLeaseChecks.of(replica, lease, answer);
   }
 
   /// Proposes thresholds that were chosen for `span` from the holds known at `knownAt`.
   ///
   /// @return null if a hold may have been added since, or the range has grown
   @Nullable CompletableFuture<ProposalOutcome> raise(
-      LeaseState tenure, Command.Effects thresholds, KeySpan span, Timestamp knownAt)
+      LeaseState lease, Command.Effects thresholds, KeySpan span, Timestamp knownAt)
       throws InterruptedException {
     Guard guard = latch(replica.settings().proposalWait());
     if (guard == null) {
@@ -75,8 +75,8 @@ final class HistoryGuard {
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
       RangeDescriptor range = replica.state().descriptor();
-      if (tenure.holds().admits(knownAt) && span.contains(range.span())) {
-        proposal = replica.proposer().propose(tenure, range.epoch(), new MvccWriter(), thresholds);
+      if (lease.holds().admits(knownAt) && span.contains(range.span())) {
+        proposal = replica.proposer().propose(lease, range.epoch(), new MvccWriter(), thresholds);
       }
       return proposal;
     } finally {
@@ -103,14 +103,14 @@ final class HistoryGuard {
 
   /// A merge gives both sides the higher threshold, so the retention and holds of the lower side
   /// must allow it.
-  boolean allowsMerge(LeaseState tenure, RangeState right, @Nullable KeptHistory kept) {
+  boolean allowsMerge(LeaseState lease, RangeState right, @Nullable KeptHistory kept) {
     RangeState left = replica.state();
     if (left.gcThreshold().equals(right.gcThreshold())) {
       return true;
     }
     KeySpan lower = left.gcThreshold().isBefore(right.gcThreshold()) ? left.span() : right.span();
     return kept != null
-        && tenure.holds().admits(kept.knownAt())
+        && lease.holds().admits(kept.knownAt())
         && replica
             .services()
             .history()

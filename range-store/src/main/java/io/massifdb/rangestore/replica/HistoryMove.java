@@ -46,17 +46,16 @@ public final class HistoryMove {
 
   /// Moves what was dead at the horizon, and returns how many versions that were.
   public long run(Timestamp horizon, int versionsPerCommand) throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(replica.settings().proposalWait());
+    if (lease == null) {
       return 0;
     }
     try (Sweeper.Sweep sweep = sweeper.tryBegin()) {
-      return sweep == null ? 0 : run(sweep, tenure, horizon, versionsPerCommand);
+      return sweep == null ? 0 : run(sweep, lease, horizon, versionsPerCommand);
     }
   }
 
-  private long run(
-      Sweeper.Sweep sweep, LeaseState tenure, Timestamp horizon, int versionsPerCommand)
+  private long run(Sweeper.Sweep sweep, LeaseState lease, Timestamp horizon, int versionsPerCommand)
       throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     long moved = 0;
@@ -73,7 +72,7 @@ public final class HistoryMove {
               writer.batch());
       if (progress.moved() > 0) {
         replica.history().raise(horizon, writer.batch());
-        if (!sweep.apply(tenure, range.epoch(), writer)) {
+        if (!sweep.apply(lease, range.epoch(), writer)) {
           return moved;
         }
       }

@@ -43,8 +43,8 @@ final class IngestExecution {
   BatchResult run() throws InterruptedException {
     replica.size().makeRoom(batch, deadline);
     Work.giveWay();
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     Guard guard =
@@ -60,9 +60,9 @@ final class IngestExecution {
     }
     BatchResult result;
     // Keeps the closed timestamp from advancing between the allocation and the proposal.
-    ClosingTracker.Hold closing = tenure.closing().enter(Timestamp.ZERO);
+    ClosingTracker.Hold closing = lease.closing().enter(Timestamp.ZERO);
     try (Work.Scope _ = Work.critical()) {
-      result = evaluate(tenure, closing);
+      result = evaluate(lease, closing);
     } finally {
       closing.end();
       if (proposal == null) {
@@ -79,7 +79,7 @@ final class IngestExecution {
   }
 
   /// Returns the result to send, provided that the proposal, if there is one, is applied.
-  private BatchResult evaluate(LeaseState tenure, ClosingTracker.Hold closing) {
+  private BatchResult evaluate(LeaseState lease, ClosingTracker.Hold closing) {
     BatchResult mismatch = replica.mismatch(batch);
     if (mismatch != null) {
       return mismatch;
@@ -105,21 +105,17 @@ final class IngestExecution {
     }
     MvccWriter writer = new MvccWriter(replica.reader());
     ingestion.writeTo(writer, at, request.asFile());
-    if (!replica.leaseStates().holds(tenure)) {
+    if (!replica.leaseStates().holds(lease)) {
       return replica.notLeaseholder();
     }
     // This proposes even with nothing to write, because the applied command confirms the
     // leadership.
-    tenure.written().raiseAll(at);
+    lease.written().raiseAll(at);
     proposal =
         replica
             .proposer()
             .propose(
-                tenure,
-                replica.state().descriptor().epoch(),
-                writer,
-                Command.Effects.NONE,
-                closing);
+                lease, replica.state().descriptor().epoch(), writer, Command.Effects.NONE, closing);
     return answer(new Answer.Pairs(ingestion.collisions(), null));
   }
 

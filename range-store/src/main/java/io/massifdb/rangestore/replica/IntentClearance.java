@@ -46,7 +46,7 @@ final class IntentClearance {
   private final Map<TransactionId, CoordinatorStatus> standings = new HashMap<>();
 
   /// A local copy, since the store's cache may evict an outcome between two checks.
-  private final Map<TransactionId, Outcome> fates = new HashMap<>();
+  private final Map<TransactionId, Outcome> outcomes = new HashMap<>();
 
   /// Must be created before the spans are latched.
   IntentClearance(Replica replica, Timestamp upTo, @Nullable ChangeLog log, Deadline deadline) {
@@ -99,7 +99,7 @@ final class IntentClearance {
   }
 
   private @Nullable Outcome outcome(TransactionId transaction) {
-    return fates.computeIfAbsent(transaction, services.intents().finished()::find);
+    return outcomes.computeIfAbsent(transaction, services.intents().finished()::find);
   }
 
   /// Asks the gateway, because a push need not wait for a transaction whose gateway is gone
@@ -111,25 +111,25 @@ final class IntentClearance {
 
   private void settle(Found met) {
     TransactionId transaction = met.intent().transaction();
-    Outcome fate = outcome(transaction);
-    if (fate == null) {
+    Outcome outcome = outcome(transaction);
+    if (outcome == null) {
       RecordState state =
           pusher.push(
               met.intent(),
               upTo,
               standings.getOrDefault(transaction, CoordinatorStatus.ALIVE),
               deadline.remainingUpTo(replica.settings().proposalWait()));
-      fate = TransactionPusher.outcomeOf(state);
-      if (fate == null) {
+      outcome = TransactionPusher.outcomeOf(state);
+      if (outcome == null) {
         if (commitsLater(state)) {
           passed.add(transaction);
         }
         return;
       }
-      fates.put(transaction, fate);
-      services.intents().finished().add(transaction, fate);
+      outcomes.put(transaction, outcome);
+      services.intents().finished().add(transaction, outcome);
     }
-    Timestamp committedAt = fate.committedAt();
+    Timestamp committedAt = outcome.committedAt();
     if (committedAt != null && !committedAt.isAfter(upTo)) {
       replica.settler().resolveKeys(transaction, met.keys(), committedAt);
       return;

@@ -53,17 +53,17 @@ final class LeaseTransfer {
   /// applied.
   private static void leaveLocks(Replica replica) {
     List<HeldLock> locks = replica.concurrency().heldLocks(KeySpan.ALL);
-    LeaseState tenure = replica.leaseStates().present();
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().present();
+    if (lease == null) {
       return;
     }
     // Written even if there are no locks, or the next lease would reclaim locks that this one
     // revoked.
     MvccWriter writer = new MvccWriter();
-    new HandedOverLocks(tenure.term(), locks).writeTo(writer, replica.range());
+    new HandedOverLocks(lease.term(), locks).writeTo(writer, replica.range());
     var _ =
         replica
             .proposer()
-            .propose(tenure, replica.state().descriptor().epoch(), writer, Command.Effects.NONE);
+            .propose(lease, replica.state().descriptor().epoch(), writer, Command.Effects.NONE);
   }
 }

@@ -70,8 +70,8 @@ final class MergeExecution {
   }
 
   static BatchResult run(Replica replica, Deadline deadline) throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     if (!(replica.state().merge() instanceof MergeState.None)) {
@@ -90,11 +90,11 @@ final class MergeExecution {
     RangeState other = replica.host().replicaOf(right.id()).map(Replica::state).orElse(null);
     HistoryGuard history = replica.historyGuard();
     if (other != null
-        && !history.allowsMerge(tenure, other, history.keptForMerge(other, deadline.remaining()))) {
+        && !history.allowsMerge(lease, other, history.keptForMerge(other, deadline.remaining()))) {
       return historyIsKept();
     }
     Timestamp attempt = replica.services().timestamps().allocate(deadline.remaining());
-    return new MergeExecution(replica, left, right, attempt, deadline).merge(tenure);
+    return new MergeExecution(replica, left, right, attempt, deadline).merge(lease);
   }
 
   private static BatchResult historyIsKept() {
@@ -102,7 +102,7 @@ final class MergeExecution {
         Answer.Reason.INVALID, "one range must keep history that the other has given up");
   }
 
-  private BatchResult merge(LeaseState tenure) throws InterruptedException {
+  private BatchResult merge(LeaseState lease) throws InterruptedException {
     String trouble = onEveryNode(MergeStep.PROBE, deadline);
     if (trouble != null) {
       return new BatchResult.Unavailable(trouble);
@@ -110,7 +110,7 @@ final class MergeExecution {
     BatchResult prepared =
         AdministrativeOutcome.await(
             replica,
-            propose(tenure, new MergeChange.Prepare(right.id(), attempt), RangeStatistics.ZERO),
+            propose(lease, new MergeChange.Prepare(right.id(), attempt), RangeStatistics.ZERO),
             deadline);
     if (!prepared.isDone()) {
       return prepared;
@@ -150,23 +150,23 @@ final class MergeExecution {
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
-      LeaseState tenure = replica.leaseStates().current(frozen.remaining());
-      if (tenure == null) {
+      LeaseState lease = replica.leaseStates().current(frozen.remaining());
+      if (lease == null) {
         return replica.notLeaseholder();
       }
       RangeState other = frozenState();
       if (other == null) {
         return new BatchResult.Unavailable("the right side is not frozen here");
       }
-      if (!replica.historyGuard().allowsMerge(tenure, other, kept)) {
+      if (!replica.historyGuard().allowsMerge(lease, other, kept)) {
         return historyIsKept();
       }
-      cover(tenure, other.span(), mark);
+      cover(lease, other.span(), mark);
       replica.services().statuses().inheritLosses();
       List<HeldLock> locks = HandedOverLocks.read(replica.services().engine(), right.id()).locks();
       proposal =
           propose(
-                  tenure,
+                  lease,
                   new MergeChange.Absorb(
                       attempt,
                       other.descriptor(),
@@ -208,19 +208,19 @@ final class MergeExecution {
   /// Extends the lease's state to the right span. All reads and record floors there are at or below
   /// the mark. Its coordinators' last heartbeats are unknown, so all liveness timeouts restart
   /// (R10).
-  private void cover(LeaseState tenure, KeySpan span, Timestamp mark) {
-    tenure.written().raiseAll(mark);
-    tenure.holds().raise(mark);
-    tenure.cache().add(span, mark, null);
-    tenure.cache().add(LocalKeys.records(span), mark, null);
-    tenure.liveness().forgetAll();
+  private void cover(LeaseState lease, KeySpan span, Timestamp mark) {
+    lease.written().raiseAll(mark);
+    lease.holds().raise(mark);
+    lease.cache().add(span, mark, null);
+    lease.cache().add(LocalKeys.records(span), mark, null);
+    lease.liveness().forgetAll();
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      LeaseState tenure, MergeChange change, RangeStatistics gained) {
+      LeaseState lease, MergeChange change, RangeStatistics gained) {
     MvccWriter writer = new MvccWriter();
     writer.addStatistics(gained);
-    return replica.proposer().propose(tenure, left.epoch(), writer, Command.Effects.merge(change));
+    return replica.proposer().propose(lease, left.epoch(), writer, Command.Effects.merge(change));
   }
 
   private Request.Upkeep.Merging step(MergeStep step) {

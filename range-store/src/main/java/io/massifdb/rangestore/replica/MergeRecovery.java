@@ -50,16 +50,16 @@ final class MergeRecovery {
   }
 
   private void apply(MergeChange change) throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(replica.settings().proposalWait());
+    LeaseState lease = replica.leaseStates().current(replica.settings().proposalWait());
     BatchResult result =
-        tenure == null
+        lease == null
             ? replica.notLeaseholder()
             : AdministrativeOutcome.await(
                 replica,
                 replica
                     .proposer()
                     .propose(
-                        tenure,
+                        lease,
                         replica.state().descriptor().epoch(),
                         new MvccWriter(),
                         Command.Effects.merge(change)),

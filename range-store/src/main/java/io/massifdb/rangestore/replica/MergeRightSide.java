@@ -108,8 +108,8 @@ final class MergeRightSide {
     }
     CompletableFuture<ProposalOutcome> proposal = null;
     try {
-      LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-      if (tenure == null) {
+      LeaseState lease = replica.leaseStates().current(deadline.remaining());
+      if (lease == null) {
         return replica.notLeaseholder();
       }
       RangeState state = replica.state();
@@ -120,9 +120,9 @@ final class MergeRightSide {
         return refused("the right side cannot be merged now");
       }
       MvccWriter locks = new MvccWriter();
-      new HandedOverLocks(tenure.term(), replica.concurrency().heldLocks(KeySpan.ALL))
+      new HandedOverLocks(lease.term(), replica.concurrency().heldLocks(KeySpan.ALL))
           .writeTo(locks, replica.range());
-      proposal = propose(tenure, locks, new MergeChange.Freeze(asked.left(), asked.attempt()));
+      proposal = propose(lease, locks, new MergeChange.Freeze(asked.left(), asked.attempt()));
     } finally {
       if (proposal == null) {
         guard.release();
@@ -134,22 +134,22 @@ final class MergeRightSide {
   }
 
   private BatchResult thaw() throws InterruptedException {
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     MvccWriter locks = new MvccWriter();
     locks.meta(LocalKeys.leftLocks(replica.range()), null);
     return AdministrativeOutcome.await(
-        replica, propose(tenure, locks, new MergeChange.Thaw(asked.attempt())), deadline);
+        replica, propose(lease, locks, new MergeChange.Thaw(asked.attempt())), deadline);
   }
 
   private CompletableFuture<ProposalOutcome> propose(
-      LeaseState tenure, MvccWriter writer, MergeChange change) {
+      LeaseState lease, MvccWriter writer, MergeChange change) {
     return replica
         .proposer()
         .propose(
-            tenure, replica.state().descriptor().epoch(), writer, Command.Effects.merge(change));
+            lease, replica.state().descriptor().epoch(), writer, Command.Effects.merge(change));
   }
 
   private static BatchResult refused(String message) {

@@ -22,11 +22,11 @@ record Obstacle(
     Map<Key, Intent> intents,
     Timestamp pushTo,
     WaitPolicy waitPolicy,
-    BatchEvaluation.AccessKind wish) {
+    BatchEvaluation.AccessKind access) {
   static Obstacle lock(Key key, LockStrength strength, boolean scoped, WaitPolicy waitPolicy) {
-    BatchEvaluation.AccessKind wish =
+    BatchEvaluation.AccessKind access =
         scoped ? BatchEvaluation.AccessKind.WRITE : BatchEvaluation.AccessKind.LOCK;
-    return new Obstacle(key, strength, scoped, Map.of(), Timestamp.ZERO, waitPolicy, wish);
+    return new Obstacle(key, strength, scoped, Map.of(), Timestamp.ZERO, waitPolicy, access);
   }
 
   static Obstacle intents(BatchEvaluation.Conflict conflict, boolean scoped) {
@@ -34,10 +34,10 @@ record Obstacle(
     return new Obstacle(
         first,
         conflict.claim(),
-        scoped || conflict.wish() == BatchEvaluation.AccessKind.WRITE,
+        scoped || conflict.access() == BatchEvaluation.AccessKind.WRITE,
         conflict.intents(),
         conflict.pushTo(),
         conflict.waitPolicy(),
-        conflict.wish());
+        conflict.access());
   }
 }

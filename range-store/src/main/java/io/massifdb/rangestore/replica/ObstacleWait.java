@@ -238,30 +238,30 @@ final class ObstacleWait {
       concurrency.committed(intent.transaction());
       return true;
     }
-    Outcome fate = attempt.outcome(intent.transaction());
-    if (fate == null) {
+    Outcome outcome = attempt.outcome(intent.transaction());
+    if (outcome == null) {
       Duration budget = deadline.remainingUpTo(settings.proposalWait());
       CoordinatorStatus standing =
           standings.getOrDefault(intent.transaction(), CoordinatorStatus.ALIVE);
       RecordState state = pusher.push(intent, obstacle.pushTo(), standing, budget);
-      fate = TransactionPusher.outcomeOf(state);
-      if (fate == null) {
+      outcome = TransactionPusher.outcomeOf(state);
+      if (outcome == null) {
         return state instanceof RecordState.Pending pending && isPushed(intent, pending);
       }
-      attempt.finished(intent.transaction(), fate);
+      attempt.finished(intent.transaction(), outcome);
     }
     if (keys.size() > services.intents().limits().many()) {
-      settler.start(intent.transaction(), fate.committedAt());
+      settler.start(intent.transaction(), outcome.committedAt());
       keys = needed(keys);
     }
-    settler.resolveKeys(intent.transaction(), keys, fate.committedAt());
+    settler.resolveKeys(intent.transaction(), keys, outcome.committedAt());
     return true;
   }
 
   /// Returns those of many finished intents that must be resolved before the request can proceed.
   /// It reads past the others.
   private List<Key> needed(List<Key> keys) {
-    return switch (obstacle.wish()) {
+    return switch (obstacle.access()) {
       case WRITE -> keys;
       case LOCK, DUPLICATE -> keys.contains(obstacle.key()) ? List.of(obstacle.key()) : List.of();
       case READ, REFRESH -> List.of();
@@ -285,7 +285,7 @@ final class ObstacleWait {
 
   private Answer.@Nullable Refused refusal(LockWait wait) {
     long now = services.clock().monotonicNanos();
-    if (obstacle.wish() == BatchEvaluation.AccessKind.REFRESH
+    if (obstacle.access() == BatchEvaluation.AccessKind.REFRESH
         && now - beganNanos >= settings.refreshWait().toNanos()) {
       return new Answer.Refused(
           Answer.Reason.CONFLICT, "a row that was read is being changed by another transaction");

@@ -35,7 +35,7 @@ final class PiggybackedCleanup {
   private static final Duration PATIENCE = Duration.ofMillis(30);
 
   /// The most requests that join one command, and the largest batch that may wait for one.
-  private static final int RIDERS_MAX = 256;
+  private static final int ATTACHED_MAX = 256;
 
   private static final int COMMAND_BYTES_MAX = 64 << 10;
 
@@ -50,7 +50,7 @@ final class PiggybackedCleanup {
 
   /// A request that was evaluated into a command, with the latch that it holds until that ends.
   private record Attached(
-      PendingRequest rider, Answer answer, ConcurrencyControl.@Nullable Guard latch) {}
+      PendingRequest pending, Answer answer, ConcurrencyControl.@Nullable Guard latch) {}
 
   PiggybackedCleanup(Replica replica) {
     this.replica = replica;
@@ -61,7 +61,7 @@ final class PiggybackedCleanup {
   /// Whether the batch is such clean-up, and a command is likely to come.
   boolean accepts(BatchRequest batch) {
     return batch.transaction() == null
-        && batch.requests().size() <= RIDERS_MAX
+        && batch.requests().size() <= ATTACHED_MAX
         && nanos() - commandBeforeNanos < PATIENCE.toNanos()
         && areIndependent(batch.requests())
         && replica.mismatch(batch) == null;
@@ -91,11 +91,11 @@ final class PiggybackedCleanup {
   }
 
   BatchResult execute(BatchRequest batch, Deadline deadline) throws InterruptedException {
-    List<PendingRequest> riders =
+    List<PendingRequest> pendingRequests =
         batch.requests().stream()
             .map(it -> new PendingRequest(it, new CompletableFuture<>()))
             .toList();
-    waiting.addAll(riders);
+    waiting.addAll(pendingRequests);
     try {
       var _ =
           replica
@@ -103,17 +103,17 @@ final class PiggybackedCleanup {
               .clock()
               .await(
                   CompletableFuture.allOf(
-                      riders.stream()
+                      pendingRequests.stream()
                           .map(PendingRequest::answer)
                           .toArray(CompletableFuture<?>[]::new)),
                   deadline.remainingUpTo(PATIENCE));
     } finally {
       // A request that is already in flight is executed again, which is harmless.
-      riders.forEach(rider -> rider.answer().complete(null));
-      waiting.removeIf(rider -> rider.answer().isDone());
+      pendingRequests.forEach(pending -> pending.answer().complete(null));
+      waiting.removeIf(pending -> pending.answer().isDone());
     }
     List<Request> left =
-        riders.stream()
+        pendingRequests.stream()
             .filter(it -> it.answer().join() == null)
             .map(PendingRequest::request)
             .toList();
@@ -130,80 +130,81 @@ final class PiggybackedCleanup {
       return result;
     }
     Iterator<Answer> ofLeft = executed.answers().iterator();
-    List<Answer> answers = new ArrayList<>(riders.size());
-    for (PendingRequest rider : riders) {
-      answers.add(Objects.requireNonNullElseGet(rider.answer().join(), ofLeft::next));
+    List<Answer> answers = new ArrayList<>(pendingRequests.size());
+    for (PendingRequest pending : pendingRequests) {
+      answers.add(Objects.requireNonNullElseGet(pending.answer().join(), ofLeft::next));
     }
     return new BatchResult.Answers(answers);
   }
 
   /// Adds waiting requests to the writes of an evaluation, and then proposes its command.
   CompletableFuture<ProposalOutcome> attachAndPropose(
-      BatchEvaluation turn, Supplier<CompletableFuture<ProposalOutcome>> command) {
+      BatchEvaluation evaluation, Supplier<CompletableFuture<ProposalOutcome>> command) {
     commandBeforeNanos = lastCommandNanos;
     lastCommandNanos = nanos();
     if (waiting.isEmpty()) {
       return command.get();
     }
-    List<Attached> seats = new ArrayList<>();
+    List<Attached> attachments = new ArrayList<>();
     try {
-      attachWaiting(turn, seats);
+      attachWaiting(evaluation, attachments);
       CompletableFuture<ProposalOutcome> proposal = command.get();
-      var _ = proposal.whenComplete((outcome, _) -> finish(seats, outcome));
+      var _ = proposal.whenComplete((outcome, _) -> finish(attachments, outcome));
       return proposal;
     } catch (RuntimeException e) {
-      finish(seats, null);
+      finish(attachments, null);
       throw e;
     }
   }
 
-  private void attachWaiting(BatchEvaluation turn, List<Attached> seats) {
+  private void attachWaiting(BatchEvaluation evaluation, List<Attached> attachments) {
     List<PendingRequest> later = new ArrayList<>();
-    while (seats.size() + later.size() < RIDERS_MAX
-        && turn.writer.batch().sizeBytes() < COMMAND_BYTES_MAX) {
-      PendingRequest rider = waiting.poll();
-      if (rider == null) {
+    while (attachments.size() + later.size() < ATTACHED_MAX
+        && evaluation.writer.batch().sizeBytes() < COMMAND_BYTES_MAX) {
+      PendingRequest pending = waiting.poll();
+      if (pending == null) {
         break;
       }
-      if (rider.answer().isDone() || !turn.state().span().contains(rider.request().span())) {
-        rider.answer().complete(null);
+      if (pending.answer().isDone()
+          || !evaluation.state().span().contains(pending.request().span())) {
+        pending.answer().complete(null);
         continue;
       }
-      Attached seat = attach(turn, rider);
-      if (seat == null) {
-        later.add(rider);
+      Attached attached = attach(evaluation, pending);
+      if (attached == null) {
+        later.add(pending);
       } else {
-        seats.add(seat);
+        attachments.add(attached);
       }
     }
     waiting.addAll(later);
   }
 
   /// Returns null if the request should try the next command.
-  private @Nullable Attached attach(BatchEvaluation turn, PendingRequest rider) {
-    return switch (rider.request()) {
+  private @Nullable Attached attach(BatchEvaluation evaluation, PendingRequest pending) {
+    return switch (pending.request()) {
       case Request.RecoverTransaction recover ->
           latched(
-              rider,
+              pending,
               LocalKeys.record(recover.anchor(), recover.transaction()),
-              () -> records.recover(turn, recover));
+              () -> records.recover(evaluation, recover));
       // A refusal no longer discards the command at this point, and writes nothing itself.
       case Request.RemoveRecord remove ->
           latched(
-              rider,
+              pending,
               LocalKeys.record(remove.anchor(), remove.transaction()),
-              () -> records.remove(turn, remove));
-      case Request.ResolveIntent resolve -> resolution(turn, rider, resolve);
-      default -> throw new AssertionError("no clean-up: " + rider.request());
+              () -> records.remove(evaluation, remove));
+      case Request.ResolveIntent resolve -> resolution(evaluation, pending, resolve);
+      default -> throw new AssertionError("no clean-up: " + pending.request());
     };
   }
 
   private @Nullable Attached resolution(
-      BatchEvaluation turn, PendingRequest rider, Request.ResolveIntent resolve) {
+      BatchEvaluation evaluation, PendingRequest pending, Request.ResolveIntent resolve) {
     Key key = resolve.span().start();
     // A resolved intent never comes back, so a hot row need not be latched.
-    if (!IntentEvaluation.hasIntent(turn, resolve)) {
-      return new Attached(rider, IntentEvaluation.removeReceipt(turn, resolve), null);
+    if (!IntentEvaluation.hasIntent(evaluation, resolve)) {
+      return new Attached(pending, IntentEvaluation.removeReceipt(evaluation, resolve), null);
     }
     // A transaction that has locked the row is about to resolve the intent, and would have to wait
     // for the latch.
@@ -212,32 +213,32 @@ final class PiggybackedCleanup {
                 .firstBlocked(resolve.transaction(), List.of(key), LockStrength.SHARED)
             != null
         ? null
-        : latched(rider, key, () -> IntentEvaluation.resolve(turn, resolve));
+        : latched(pending, key, () -> IntentEvaluation.resolve(evaluation, resolve));
   }
 
-  private @Nullable Attached latched(PendingRequest rider, Key key, Supplier<Answer> evaluation) {
+  private @Nullable Attached latched(PendingRequest pending, Key key, Supplier<Answer> evaluate) {
     ConcurrencyControl.Guard latch = replica.concurrency().tryAcquire(LatchSpan.write(key));
     if (latch == null) {
       return null;
     }
     try {
-      return new Attached(rider, evaluation.get(), latch);
+      return new Attached(pending, evaluate.get(), latch);
     } catch (RuntimeException e) {
       latch.release();
       throw e;
     }
   }
 
-  private void finish(List<Attached> seats, @Nullable ProposalOutcome outcome) {
+  private void finish(List<Attached> attachments, @Nullable ProposalOutcome outcome) {
     boolean done = isApplied(outcome);
-    for (Attached seat : seats) {
-      if (seat.rider().request() instanceof Request.ResolveIntent resolve) {
+    for (Attached attached : attachments) {
+      if (attached.pending().request() instanceof Request.ResolveIntent resolve) {
         replica.concurrency().release(resolve.transaction(), resolve.span());
       }
-      if (seat.latch() != null) {
-        seat.latch().release();
+      if (attached.latch() != null) {
+        attached.latch().release();
       }
-      seat.rider().answer().complete(done ? seat.answer() : null);
+      attached.pending().answer().complete(done ? attached.answer() : null);
     }
   }
 

@@ -79,9 +79,9 @@ public final class RangeSize {
   /// @return whether the correction was applied
   public boolean recount() throws InterruptedException {
     Duration patience = replica.settings().proposalWait();
-    LeaseState tenure = replica.leaseStates().current(patience);
+    LeaseState lease = replica.leaseStates().current(patience);
     // A correction that is still in flight would be made a second time.
-    if (tenure == null || !correction.isDone()) {
+    if (lease == null || !correction.isDone()) {
       return false;
     }
     RangeState stored;
@@ -99,7 +99,7 @@ public final class RangeSize {
     CompletableFuture<ProposalOutcome> proposal =
         replica
             .proposer()
-            .propose(tenure, stored.descriptor().epoch(), writer, Command.Effects.NONE);
+            .propose(lease, stored.descriptor().epoch(), writer, Command.Effects.NONE);
     correction = proposal;
     return replica.services().clock().await(proposal, patience)
         && proposal.join() instanceof ProposalOutcome.Applied applied

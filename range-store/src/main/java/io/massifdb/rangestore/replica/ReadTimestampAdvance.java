@@ -42,7 +42,7 @@ final class ReadTimestampAdvance {
     } catch (TimestampUnavailableException _) {
       return result;
     }
-    long drawNanos = replica.services().clock().monotonicNanos() - since;
+    long oracleNanos = replica.services().clock().monotonicNanos() - since;
     List<Request> requests = new ArrayList<>();
     for (KeySpan read : header.earlierReads()) {
       requests.add(new Request.Refresh(read, header.readTimestamp(), fresh));
@@ -51,7 +51,7 @@ final class ReadTimestampAdvance {
     BatchRequest again =
         new BatchRequest(
             batch.range(), batch.epoch(), header.at(fresh), requests, batch.budgetMillis());
-    if (BatchExecution.beginning(replica, again, deadline).withOracleWait(drawNanos).run()
+    if (BatchExecution.beginning(replica, again, deadline).withOracleWait(oracleNanos).run()
             instanceof BatchResult.Answers second
         && second.answers().getLast() instanceof Answer.Value row
         && areValid(second.answers().subList(0, requests.size() - 1))) {

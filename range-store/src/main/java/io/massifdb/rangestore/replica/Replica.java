@@ -85,7 +85,7 @@ public final class Replica {
   private final ReplicaGroup group;
   private final ReplicaHost host;
   private final Applier applier;
-  private final LeaseStateKeeper tenures;
+  private final LeaseStateKeeper leaseStates;
   private final Proposer proposer;
   private final Evaluator evaluator;
   private final ConcurrencyControl concurrency;
@@ -94,7 +94,7 @@ public final class Replica {
   private final HistoryGuard historyGuard = new HistoryGuard(this);
   private final HistoryMove historyMove;
   private final RangeSize size;
-  private final PiggybackedCleanup riders;
+  private final PiggybackedCleanup piggybackedCleanup;
   private final IntentSettler settler = new IntentSettler(this);
   private final LongAdder batches = new LongAdder();
   private final LongAdder followerReads = new LongAdder();
@@ -119,7 +119,7 @@ public final class Replica {
             services.rows(),
             services.intents().limits(),
             new Events());
-    tenures = new LeaseStateKeeper(services, settings, group, applier, concurrency);
+    leaseStates = new LeaseStateKeeper(services, settings, group, applier, concurrency);
     proposer = new Proposer(group, services.closing());
     evaluator = new Evaluator(services.programs(), services.rows(), services.clock());
     closing = new CloseExecution(this, applier);
@@ -128,7 +128,7 @@ public final class Replica {
     garbage = new GarbageCollection(this, applier, sweeper);
     historyMove = new HistoryMove(this, sweeper);
     size = new RangeSize(this, applier);
-    riders = new PiggybackedCleanup(this);
+    piggybackedCleanup = new PiggybackedCleanup(this);
     origins = new RequestOrigins(services.clock().monotonicNanos());
     load =
         new LoadMeter(
@@ -204,8 +204,8 @@ public final class Replica {
   }
 
   /// Runs a round of garbage collection, and returns how many versions it deleted.
-  public long collectGarbage(GcThresholds wishes) throws InterruptedException {
-    return garbage.run(wishes);
+  public long collectGarbage(GcThresholds thresholds) throws InterruptedException {
+    return garbage.run(thresholds);
   }
 
   public RangeHistory history() {
@@ -218,13 +218,13 @@ public final class Replica {
 
   /// Proposes the marker; false if the replica does not hold the lease.
   public boolean proposeMarker(long marker, Duration budget) {
-    LeaseState tenure = tenures.current(budget);
-    if (tenure != null) {
+    LeaseState lease = leaseStates.current(budget);
+    if (lease != null) {
       var _ =
           proposer.propose(
-              tenure, state().descriptor().epoch(), StatePin.writer(marker), Command.Effects.NONE);
+              lease, state().descriptor().epoch(), StatePin.writer(marker), Command.Effects.NONE);
     }
-    return tenure != null;
+    return lease != null;
   }
 
   public HistoryMove historyMove() {
@@ -295,8 +295,8 @@ public final class Replica {
       settler.observe(first);
       HeartbeatRecorder.note(this, first);
       size.makeRoom(batch, deadline);
-      return riders.accepts(batch)
-          ? riders.execute(batch, deadline)
+      return piggybackedCleanup.accepts(batch)
+          ? piggybackedCleanup.execute(batch, deadline)
           : ReadTimestampAdvance.after(
               new BatchExecution(this, batch, deadline).run(), this, batch, deadline);
     } catch (TimestampUnavailableException unavailable) {
@@ -317,7 +317,7 @@ public final class Replica {
     }
     long since = services.clock().monotonicNanos();
     Timestamp begin = services.timestamps().allocate(deadline.remaining());
-    long drawNanos = services.clock().monotonicNanos() - since;
+    long oracleNanos = services.clock().monotonicNanos() - since;
     BatchRequest begun =
         new BatchRequest(
             batch.range(),
@@ -326,7 +326,7 @@ public final class Replica {
             batch.requests(),
             batch.budgetMillis());
     BatchResult result =
-        BatchExecution.beginning(this, begun, deadline).withOracleWait(drawNanos).run();
+        BatchExecution.beginning(this, begun, deadline).withOracleWait(oracleNanos).run();
     if (result instanceof BatchResult.Answers(List<Answer> answers, var _, Waits waits, var met)) {
       return new BatchResult.Answers(answers, begin, waits, met);
     }
@@ -403,7 +403,7 @@ public final class Replica {
 
   private BatchResult upkeep(BatchRequest batch, Request.Upkeep upkeep, Deadline deadline)
       throws InterruptedException {
-    if (tenures.current(deadline.remaining()) == null) {
+    if (leaseStates.current(deadline.remaining()) == null) {
       return notLeaseholder();
     }
     BatchResult mismatch = mismatch(batch);
@@ -429,8 +429,8 @@ public final class Replica {
 
   private BatchResult unsplit(Request.Upkeep.Unsplit release, Deadline deadline)
       throws InterruptedException {
-    LeaseState tenure = tenures.current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = leaseStates.current(deadline.remaining());
+    if (lease == null) {
       return notLeaseholder();
     }
     RangeState state = state();
@@ -440,7 +440,7 @@ public final class Replica {
     return AdministrativeOutcome.await(
         this,
         proposer.propose(
-            tenure, state.descriptor().epoch(), new MvccWriter(), Command.Effects.unsplit()),
+            lease, state.descriptor().epoch(), new MvccWriter(), Command.Effects.unsplit()),
         deadline);
   }
 
@@ -465,7 +465,7 @@ public final class Replica {
   /// no eligible voter. If running evaluations outlast the budget, the lease moves without its
   /// locks.
   public Optional<CompletableFuture<Boolean>> handOver(
-      Duration latchBudget, Predicate<NodeId> heirs) throws InterruptedException {
+      Duration latchBudget, Predicate<NodeId> targets) throws InterruptedException {
     RangeState state = applier.stateOrNull();
     if (state == null || !isLeaseholder()) {
       return Optional.empty();
@@ -473,7 +473,7 @@ public final class Replica {
     List<ReplicaDescriptor> others =
         state.descriptor().replicas().stream()
             .filter(other -> !other.learner() && other.replicaId() != group.replicaId())
-            .filter(other -> heirs.test(other.node()))
+            .filter(other -> targets.test(other.node()))
             .toList();
     return others.isEmpty()
         ? Optional.empty()
@@ -537,7 +537,7 @@ public final class Replica {
   }
 
   PiggybackedCleanup piggybackedCleanup() {
-    return riders;
+    return piggybackedCleanup;
   }
 
   IntentSettler settler() {
@@ -569,7 +569,7 @@ public final class Replica {
   }
 
   LeaseStateKeeper leaseStates() {
-    return tenures;
+    return leaseStates;
   }
 
   Proposer proposer() {
@@ -648,13 +648,13 @@ public final class Replica {
     @Override
     public void leadershipChanged(long term, boolean leader) {
       if (!leader) {
-        services.scheduler().spawn("forget locks of " + range(), tenures::forgetLocks);
+        services.scheduler().spawn("forget locks of " + range(), leaseStates::forgetLocks);
       }
     }
 
     @Override
     public void leaseAcquired(long term) {
-      services.scheduler().spawn("begin tenure of " + range(), Replica.this::beginLease);
+      services.scheduler().spawn("begin lease of " + range(), Replica.this::beginLease);
     }
 
     @Override
@@ -673,7 +673,7 @@ public final class Replica {
   private void beginLease() {
     load.restart(services.clock().monotonicNanos());
     try {
-      tenures.current(settings.proposalWait());
+      leaseStates.current(settings.proposalWait());
     } catch (TimestampUnavailableException unavailable) {
       // The first request tries again.
       LOG.debug("no low-water mark yet: range={}", range());

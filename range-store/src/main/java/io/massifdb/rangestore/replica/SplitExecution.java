@@ -56,8 +56,8 @@ final class SplitExecution {
     if (id == null) {
       return new BatchResult.Unavailable("could not allocate a range id");
     }
-    LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(deadline.remaining());
+    if (lease == null) {
       return replica.notLeaseholder();
     }
     Guard guard =
@@ -72,10 +72,10 @@ final class SplitExecution {
       if (unfit != null) {
         return unfit;
       }
-      if (!replica.leaseStates().holds(tenure)) {
+      if (!replica.leaseStates().holds(lease)) {
         return replica.notLeaseholder();
       }
-      proposal = propose(tenure, id);
+      proposal = propose(lease, id);
     } finally {
       if (proposal == null) {
         guard.release();
@@ -104,7 +104,7 @@ final class SplitExecution {
         : null;
   }
 
-  private CompletableFuture<ProposalOutcome> propose(LeaseState tenure, RangeId id) {
+  private CompletableFuture<ProposalOutcome> propose(LeaseState lease, RangeId id) {
     RangeDescriptor range = replica.state().descriptor();
     RangeEpoch epoch = new RangeEpoch(range.epoch().configuration(), range.epoch().span() + 1);
     RangeDescriptor left =
@@ -130,7 +130,7 @@ final class SplitExecution {
     new HandedOverLocks(RaftLoop.FIRST_TERM, locks).writeTo(writer, id);
     return replica
         .proposer()
-        .propose(tenure, range.epoch(), writer, Command.Effects.split(left, right, byHand));
+        .propose(lease, range.epoch(), writer, Command.Effects.split(left, right, byHand));
   }
 
   private BatchResult outcome(CompletableFuture<ProposalOutcome> proposal)

@@ -67,10 +67,10 @@ final class Sweeper {
     private long resumedNanos = clock.monotonicNanos();
 
     /// False when the job must stop.
-    boolean apply(LeaseState tenure, RangeEpoch epoch, MvccWriter writer)
+    boolean apply(LeaseState lease, RangeEpoch epoch, MvccWriter writer)
         throws InterruptedException {
       CompletableFuture<ProposalOutcome> proposal =
-          replica.proposer().propose(tenure, epoch, writer, Command.Effects.NONE);
+          replica.proposer().propose(lease, epoch, writer, Command.Effects.NONE);
       lastProposal = proposal;
       return clock.await(proposal, replica.settings().proposalWait())
           && proposal.join() instanceof ProposalOutcome.Applied applied

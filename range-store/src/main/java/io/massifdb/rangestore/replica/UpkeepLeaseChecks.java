@@ -13,8 +13,8 @@ final class UpkeepLeaseChecks {
   private UpkeepLeaseChecks() {}
 
   /// Returns null if this lease still serves the batch's keys, and otherwise the result to send.
-  static @Nullable BatchResult unfit(Replica replica, LeaseState tenure, BatchRequest batch) {
-    if (!replica.leaseStates().holds(tenure)) {
+  static @Nullable BatchResult unfit(Replica replica, LeaseState lease, BatchRequest batch) {
+    if (!replica.leaseStates().holds(lease)) {
       return replica.notLeaseholder();
     }
     return replica.state().isFrozen()
@@ -23,9 +23,9 @@ final class UpkeepLeaseChecks {
   }
 
   /// Returns the answer once leadership in the lease's term is confirmed.
-  static BatchResult of(Replica replica, LeaseState tenure, Answer answer)
+  static BatchResult of(Replica replica, LeaseState lease, Answer answer)
       throws InterruptedException {
-    CompletableFuture<Boolean> leads = replica.group().confirmLeadership(tenure.term());
+    CompletableFuture<Boolean> leads = replica.group().confirmLeadership(lease.term());
     boolean known =
         leads.isDone()
             || replica.services().clock().await(leads, replica.settings().proposalWait());

@@ -47,11 +47,11 @@ final class VoterChangeExecution {
 
   BatchResult run() throws InterruptedException {
     while (true) {
-      LeaseState tenure = replica.leaseStates().current(deadline.remaining());
-      if (tenure == null) {
+      LeaseState lease = replica.leaseStates().current(deadline.remaining());
+      if (lease == null) {
         return replica.notLeaseholder();
       }
-      BatchResult end = isUnsettled() ? null : step(tenure);
+      BatchResult end = isUnsettled() ? null : step(lease);
       if (end != null) {
         return end;
       }
@@ -69,25 +69,25 @@ final class VoterChangeExecution {
   }
 
   /// Returns null if the caller should check again shortly.
-  private @Nullable BatchResult step(LeaseState tenure) throws InterruptedException {
+  private @Nullable BatchResult step(LeaseState lease) throws InterruptedException {
     RangeDescriptor range = replica.state().descriptor();
     return switch (VoterChange.next(range, request, replica.services().node())) {
       case VoterChange.Done _ -> BatchResult.done();
       case VoterChange.Refused(String reason) -> BatchResult.refused(Answer.Reason.INVALID, reason);
       case VoterChange.HandOver(List<ReplicaDescriptor> candidates) -> handOver(candidates);
-      case VoterChange.AddLearners(RangeDescriptor next) -> change(tenure, range, next);
+      case VoterChange.AddLearners(RangeDescriptor next) -> change(lease, range, next);
       case VoterChange.Settle(RangeDescriptor next, List<ReplicaDescriptor> learners) ->
-          areUp(learners) && hasQuorum(next) ? change(tenure, range, next) : areSilent(learners);
+          areUp(learners) && hasQuorum(next) ? change(lease, range, next) : areSilent(learners);
     };
   }
 
   private @Nullable BatchResult change(
-      LeaseState tenure, RangeDescriptor range, RangeDescriptor next) throws InterruptedException {
+      LeaseState lease, RangeDescriptor range, RangeDescriptor next) throws InterruptedException {
     var proposal =
         replica
             .proposer()
             .changeReplicas(
-                tenure,
+                lease,
                 range.epoch(),
                 VoterChange.between(range, next),
                 Command.Effects.members(next));

@@ -25,11 +25,11 @@ public final class RowOutcomes {
 
   private record Write(Key key, TransactionId writer) {}
 
-  public void note(Key key, TransactionId writer, RowOutcome fate) {
+  public void note(Key key, TransactionId writer, RowOutcome outcome) {
     lock.lock();
     try {
-      if (notes.putIfAbsent(new Write(key, writer), fate) == null) {
-        bytes += bytes(key, fate);
+      if (notes.putIfAbsent(new Write(key, writer), outcome) == null) {
+        bytes += bytes(key, outcome);
       }
       while (bytes > BYTES_MAX) {
         Map.Entry<Write, RowOutcome> oldest = notes.pollFirstEntry();
@@ -40,10 +40,10 @@ public final class RowOutcomes {
     }
   }
 
-  private static long bytes(Key key, RowOutcome fate) {
+  private static long bytes(Key key, RowOutcome outcome) {
     return (long) NOTE_BYTES
         + key.length()
-        + (fate instanceof RowOutcome.Moved(Key to) ? to.length() : 0);
+        + (outcome instanceof RowOutcome.Moved(Key to) ? to.length() : 0);
   }
 
   /// Returns the first deletion or move of the key's row after the timestamp, or null.
@@ -53,10 +53,11 @@ public final class RowOutcomes {
 
   /// Null if the version holds the same row as the one before it.
   public @Nullable DepartedRow by(Key key, Version version) {
-    RowOutcome fate = find(new Write(key, version.writer()));
-    return fate == null && version.value() != null
+    RowOutcome outcome = find(new Write(key, version.writer()));
+    return outcome == null && version.value() != null
         ? null
-        : new DepartedRow(key, version.timestamp(), fate == null ? RowOutcome.Gone.UNKNOWN : fate);
+        : new DepartedRow(
+            key, version.timestamp(), outcome == null ? RowOutcome.Gone.UNKNOWN : outcome);
   }
 
   private @Nullable RowOutcome find(Write write) {

@@ -13,7 +13,7 @@ public record StoreIntents(
     FinishedTransactions finished,
     FinishedTransactions announced,
     LockBudget locks,
-    RowOutcomes rowFates) {
+    RowOutcomes rowOutcomes) {
   public StoreIntents(IntentLimits limits) {
     this(
         limits,

@@ -171,7 +171,7 @@ public final class Applier implements RangeStateMachine {
     if (descriptor != null) {
       next = next.with(descriptor);
     }
-    if (effects.releasesBorder()) {
+    if (effects.unsplits()) {
       next = next.released();
     }
     MergeChange merge = effects.merge();

@@ -54,7 +54,7 @@ public record Command(
   private static final int DELETES_SPANS = 16;
   private static final int MERGE = 32;
   private static final int BY_HAND = 64;
-  private static final int RELEASES_BORDER = 128;
+  private static final int UNSPLITS = 128;
 
   /// Changes to the range itself.
   ///
@@ -63,7 +63,7 @@ public record Command(
   /// @param gcThreshold ZERO if unchanged
   /// @param recordThreshold ZERO if unchanged
   /// @param byHand the split is manual
-  /// @param releasesBorder the range's start is no longer a manual split point
+  /// @param unsplits the range's start is no longer a manual split point
   public record Effects(
       @Nullable RangeDescriptor descriptor,
       @Nullable RangeDescriptor right,
@@ -71,7 +71,7 @@ public record Command(
       Timestamp recordThreshold,
       @Nullable MergeChange merge,
       boolean byHand,
-      boolean releasesBorder) {
+      boolean unsplits) {
     public static final Effects NONE = thresholds(Timestamp.ZERO, Timestamp.ZERO);
 
     public static Effects split(RangeDescriptor left, RangeDescriptor right, boolean byHand) {
@@ -95,7 +95,7 @@ public record Command(
     }
 
     boolean changesState() {
-      return descriptor != null || raisesThresholds() || merge != null || releasesBorder;
+      return descriptor != null || raisesThresholds() || merge != null || unsplits;
     }
 
     /// Splits and merges list the members of both sides, which would miss a replica that is being
@@ -135,7 +135,7 @@ public record Command(
                     | (deletesSpans ? DELETES_SPANS : 0)
                     | (effects.merge != null ? MERGE : 0)
                     | (effects.byHand ? BY_HAND : 0)
-                    | (effects.releasesBorder ? RELEASES_BORDER : 0));
+                    | (effects.unsplits ? UNSPLITS : 0));
     if (statistics != null) {
       StatisticsCodec.encode(statistics, sink);
     }
@@ -201,7 +201,7 @@ public record Command(
             thresholds ? source.timestamp() : Timestamp.ZERO,
             (flags & MERGE) != 0 ? MergeChange.decode(source) : null,
             (flags & BY_HAND) != 0,
-            (flags & RELEASES_BORDER) != 0);
+            (flags & UNSPLITS) != 0);
     boolean touchesIntents = (flags & TOUCHES_INTENTS) != 0;
     boolean deletesSpans = (flags & DELETES_SPANS) != 0;
     return new Command(

@@ -30,7 +30,7 @@ public record RangeState(
     Timestamp gcThreshold,
     Timestamp recordThreshold,
     LastCommand last,
-    Boundaries borders) {
+    Boundaries boundaries) {
   private static final int FORMAT = 2;
   private static final int FORMAT_WITHOUT_MERGES = 1;
 
@@ -71,19 +71,19 @@ public record RangeState(
   }
 
   public MergeState merge() {
-    return borders.merge;
+    return boundaries.merge;
   }
 
   Timestamp lastAttempt() {
-    return borders.lastAttempt;
+    return boundaries.lastAttempt;
   }
 
   @Nullable RangeId absorbed() {
-    return borders.absorbed;
+    return boundaries.absorbed;
   }
 
   public boolean kept() {
-    return borders.kept;
+    return boundaries.kept;
   }
 
   public KeySpan span() {
@@ -105,7 +105,7 @@ public record RangeState(
         gcThreshold,
         recordThreshold,
         new LastCommand(term, sequence, Timestamp.max(last.closed, closes), statistics),
-        borders);
+        boundaries);
   }
 
   /// The first state of the right side of a split: a new group whose terms begin anew (R11).
@@ -122,7 +122,10 @@ public record RangeState(
   RangeState merging(MergeState next, Timestamp attempt) {
     return with(
         new Boundaries(
-            next, Timestamp.max(borders.lastAttempt, attempt), borders.absorbed, borders.kept));
+            next,
+            Timestamp.max(boundaries.lastAttempt, attempt),
+            boundaries.absorbed,
+            boundaries.kept));
   }
 
   /// Returns the state after absorbing `right`.
@@ -130,18 +133,19 @@ public record RangeState(
     return with(
         new Boundaries(
             new MergeState.None(),
-            Timestamp.max(borders.lastAttempt, attempt),
+            Timestamp.max(boundaries.lastAttempt, attempt),
             right,
-            borders.kept));
+            boundaries.kept));
   }
 
   /// Returns the state whose start is no longer a manual split point.
   RangeState released() {
-    return with(new Boundaries(borders.merge, borders.lastAttempt, borders.absorbed, false));
+    return with(
+        new Boundaries(boundaries.merge, boundaries.lastAttempt, boundaries.absorbed, false));
   }
 
   public boolean isFrozen() {
-    return borders.merge instanceof MergeState.Frozen;
+    return boundaries.merge instanceof MergeState.Frozen;
   }
 
   private RangeState with(Boundaries next) {
@@ -149,7 +153,7 @@ public record RangeState(
   }
 
   RangeState with(RangeDescriptor next) {
-    return new RangeState(next, gcThreshold, recordThreshold, last, borders);
+    return new RangeState(next, gcThreshold, recordThreshold, last, boundaries);
   }
 
   /// Thresholds only rise.
@@ -159,16 +163,16 @@ public record RangeState(
         Timestamp.max(gcThreshold, gc),
         Timestamp.max(recordThreshold, record),
         last,
-        borders);
+        boundaries);
   }
 
   byte[] encode() {
     ByteSink sink =
         new ByteSink(256).u8(FORMAT).i64(gcThreshold.value()).i64(recordThreshold.value());
-    borders.merge.encode(sink);
-    return sink.i64(borders.lastAttempt.value())
-        .i64(borders.absorbed == null ? 0 : borders.absorbed.value())
-        .u8(borders.kept ? 1 : 0)
+    boundaries.merge.encode(sink);
+    return sink.i64(boundaries.lastAttempt.value())
+        .i64(boundaries.absorbed == null ? 0 : boundaries.absorbed.value())
+        .u8(boundaries.kept ? 1 : 0)
         .raw(DescriptorCodec.encode(descriptor))
         .toBytes();
   }
@@ -197,10 +201,10 @@ public record RangeState(
     }
     Timestamp gcThreshold = source.timestamp();
     Timestamp recordThreshold = source.timestamp();
-    Boundaries borders = format == FORMAT ? decodeBoundaries(source) : Boundaries.first(false);
+    Boundaries boundaries = format == FORMAT ? decodeBoundaries(source) : Boundaries.first(false);
     RangeDescriptor descriptor = DescriptorCodec.decodeRange(source.rest());
     return new RangeState(
-        descriptor, gcThreshold, recordThreshold, decodeLastCommand(command), borders);
+        descriptor, gcThreshold, recordThreshold, decodeLastCommand(command), boundaries);
   }
 
   private static Boundaries decodeBoundaries(ByteSource source) {

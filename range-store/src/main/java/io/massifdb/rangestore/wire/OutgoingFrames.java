@@ -22,7 +22,7 @@ public final class OutgoingFrames {
   private static final class Draft {
     private final List<RaftMessageCodec.Envelope> envelopes = new ArrayList<>();
     private final List<RaftMessageCodec.Notice> removals = new ArrayList<>();
-    private final List<RaftMessageCodec.Notice> wishes = new ArrayList<>();
+    private final List<RaftMessageCodec.Notice> stateRequests = new ArrayList<>();
     private Optional<StoreBeat> beat = Optional.empty();
     private Optional<StoreBeat.Answer> answer = Optional.empty();
     private long bytes;
@@ -59,7 +59,7 @@ public final class OutgoingFrames {
   }
 
   public void addStateRequest(NodeId to, RangeId range, long replicaId) {
-    to(to).wishes.add(new RaftMessageCodec.Notice(range, replicaId));
+    to(to).stateRequests.add(new RaftMessageCodec.Notice(range, replicaId));
   }
 
   public void addBeat(NodeId to, StoreBeat beat) {
@@ -99,7 +99,7 @@ public final class OutgoingFrames {
                 stalled.getAsBoolean(),
                 draft.envelopes,
                 draft.removals,
-                draft.wishes,
+                draft.stateRequests,
                 draft.beat,
                 draft.answer)));
   }

@@ -37,13 +37,14 @@ public final class RaftMessageCodec {
   ///
   /// @param incarnation the sender's incarnation
   /// @param stalled the sender cannot serve and takes no leases
-  /// @param wishes requests from members that have their log but lost their state; see [LostState]
+  /// @param stateRequests requests from members that have their log but lost their state; see
+  ///   [LostState]
   public record Frame(
       long incarnation,
       boolean stalled,
       List<Envelope> envelopes,
       List<Notice> removals,
-      List<Notice> wishes,
+      List<Notice> stateRequests,
       Optional<StoreBeat> beat,
       Optional<StoreBeat.Answer> answer) {}
 
@@ -59,8 +60,11 @@ public final class RaftMessageCodec {
       to.addRemovals(
           Removal.newBuilder().setRange(notice.range.value()).setReplica(notice.replicaId));
     }
-    for (Notice wish : frame.wishes) {
-      to.addWishes(Wish.newBuilder().setRange(wish.range.value()).setReplica(wish.replicaId));
+    for (Notice stateRequest : frame.stateRequests) {
+      to.addWishes(
+          Wish.newBuilder()
+              .setRange(stateRequest.range.value())
+              .setReplica(stateRequest.replicaId));
     }
     frame.beat.ifPresent(beat -> to.setBeat(StoreBeatCodec.encode(beat)));
     frame.answer.ifPresent(answer -> to.setBeatAnswer(StoreBeatCodec.encode(answer)));
@@ -184,18 +188,19 @@ public final class RaftMessageCodec {
             : frame.getRemovalsList().stream()
                 .map(removal -> new Notice(new RangeId(removal.getRange()), removal.getReplica()))
                 .toList();
-    List<Notice> wishes =
+    List<Notice> stateRequests =
         frame.getWishesCount() == 0
             ? List.of()
             : frame.getWishesList().stream()
-                .map(wish -> new Notice(new RangeId(wish.getRange()), wish.getReplica()))
+                .map(stateRequest ->
+                    new Notice(new RangeId(stateRequest.getRange()), stateRequest.getReplica()))
                 .toList();
     return new Frame(
         frame.getIncarnation(),
         frame.getStalled(),
         envelopes,
         removals,
-        wishes,
+        stateRequests,
         frame.hasBeat() ? Optional.of(StoreBeatCodec.decode(frame.getBeat())) : Optional.empty(),
         frame.hasBeatAnswer()
             ? Optional.of(StoreBeatCodec.decode(frame.getBeatAnswer()))

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/// What one tenure of a leader leaves to the next, its own or another's.
+/// What one lease of a leader leaves to the next, its own or another's.
 class LeaseStateTest {
   private final TestCluster cluster =
       new TestCluster(71, 3, LoopSettings.DEFAULT).startWithRange(1, 2, 3);
@@ -27,7 +27,7 @@ class LeaseStateTest {
   /// Who lost the leadership and has it again is not to give up what was proposed since: its
   /// latches would be free while the command is on its way.
   @Test
-  void aProposalIsNotGivenUpForTheEndOfAnEarlierTenure() {
+  void aProposalIsNotGivenUpForTheEndOfAnEarlierLeadership() {
     cluster.put(RANGE, "k", "v");
     cluster.agreed(1, 2, 3);
     TestStore leader = cluster.leaseholder(RANGE);

@@ -40,8 +40,8 @@ class IntentTest {
 
   @Test
   void resolvingMakesAVersionOnlyOfAnIntentAtOrBelowTheCommit() {
-    lay(B, intent(10, 20, "kept"));
-    lay(C, intent(10, 40, "late"));
+    writeIntent(B, intent(10, 20, "kept"));
+    writeIntent(C, intent(10, 40, "late"));
     MvccWriter writer = new MvccWriter();
     for (Key key : List.of(B, C)) {
       Intent intent = Objects.requireNonNull(reader.intent(key));
@@ -60,8 +60,8 @@ class IntentTest {
     writer.version(A, at(5), transaction(5), "a-old".getBytes(UTF_8));
     writer.version(B, at(5), transaction(5), "b-old".getBytes(UTF_8));
     write(writer);
-    lay(B, intent(10, 10, "b-own"));
-    lay(C, intent(10, 10, "c-own"));
+    writeIntent(B, intent(10, 10, "b-own"));
+    writeIntent(C, intent(10, 10, "c-own"));
     List<KeyValue> overlay =
         List.of(new KeyValue(A, null), new KeyValue(C, "c-new".getBytes(UTF_8)));
     assertThat(scan(10, overlay, false)).containsExactly(B + "=b-own", C + "=c-new");
@@ -74,7 +74,7 @@ class IntentTest {
     writer.version(A, at(5), transaction(5), "a".getBytes(UTF_8));
     writer.version(C, at(5), transaction(5), "c".getBytes(UTF_8));
     write(writer);
-    lay(B, intent(8, 8, "b"));
+    writeIntent(B, intent(8, 8, "b"));
     MvccScan.Spec spec =
         new MvccScan.Spec(
             KeySpan.ALL,
@@ -108,7 +108,7 @@ class IntentTest {
 
   @Test
   void theIndexIsRebuiltFromTheEngine() {
-    lay(B, intent(10, 20, "x"));
+    writeIntent(B, intent(10, 20, "x"));
     IntentIndex rebuilt = new IntentIndex();
     rebuilt.rebuild(engine, new KeySpan(A, C));
     assertThat(rebuilt.nextRun(KeySpan.ALL, false)).isEqualTo(KeySpan.of(B));
@@ -135,7 +135,7 @@ class IntentTest {
     return rows;
   }
 
-  private void lay(Key key, Intent intent) {
+  private void writeIntent(Key key, Intent intent) {
     MvccWriter writer = new MvccWriter();
     writer.intent(key, intent);
     write(writer);

@@ -129,7 +129,7 @@ class AnnouncedCommitTest {
     Client client = announced();
     h.write("z", "2");
     h.ask(new Request.Split(key("x")));
-    Timestamp now = h.draw();
+    Timestamp now = h.allocate();
     assertThat(h.at(key("z")).collectGarbage(new GcThresholds(now, now, Timestamp.MAX, 0)))
         .isEqualTo(1);
     assertThat(
@@ -195,7 +195,7 @@ class AnnouncedCommitTest {
   }
 
   @Test
-  void aRiderOfALostCommandIsExecutedByItself() throws InterruptedException {
+  void cleanupAttachedToALostCommandRunsByItself() throws InterruptedException {
     Client client = announced();
     h.group("a").dropsNext.set(true);
     ride(commit(client), () -> h.write("b", "1"));

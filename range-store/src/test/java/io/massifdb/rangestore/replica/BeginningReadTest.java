@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/// The first read of a transaction: the leaseholder draws B for it.
+/// The first read of a transaction: the leaseholder allocates B for it.
 class BeginningReadTest {
   private final ReplicaHarness h = new ReplicaHarness();
 
@@ -159,7 +159,7 @@ class BeginningReadTest {
     TransactionId living =
         new TransactionId(begin((BatchResult.Answers) begin(locked("b", WaitPolicy.WAIT))));
     h.disowned.add(lost);
-    Timestamp now = h.draw();
+    Timestamp now = h.allocate();
     h.at(key("a")).collectGarbage(new GcThresholds(Timestamp.ZERO, Timestamp.ZERO, now, 0));
     assertThat(h.at(key("a")).concurrency().heldLocks(KeySpan.ALL))
         .singleElement()

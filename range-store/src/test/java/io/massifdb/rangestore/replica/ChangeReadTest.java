@@ -119,7 +119,7 @@ class ChangeReadTest {
       assertThat(read(ChangeQuery.live(SPAN, to))).isEqualTo("a:->2 c:->1 d:->0 e:->0");
     }
     pages = 0;
-    assertThat(changes(ChangeQuery.all(KeySpan.of(key("a")), Timestamp.ZERO, h.draw())))
+    assertThat(changes(ChangeQuery.all(KeySpan.of(key("a")), Timestamp.ZERO, h.allocate())))
         .hasSize(23);
     assertThat(pages).isEqualTo(23);
   }
@@ -128,13 +128,13 @@ class ChangeReadTest {
   void nothingCommitsBeneathAReadAlsoUnderTheNextLease() {
     Client first = h.begin();
     Client second = h.begin();
-    Timestamp to = h.draw();
+    Timestamp to = h.allocate();
     assertThat(read(following(Timestamp.ZERO, to))).isEmpty();
     assertThat(((Answer.Committed) first.onePhase(first.put("a", "1"))).at()).isGreaterThan(to);
     h.group("a").loseLease();
     h.group("a").winLease();
     assertThat(((Answer.Committed) second.onePhase(second.put("b", "1"))).at()).isGreaterThan(to);
-    assertThat(read(following(to, h.draw()))).isEqualTo("a:->1 b:->1");
+    assertThat(read(following(to, h.allocate()))).isEqualTo("a:->1 b:->1");
   }
 
   @Test
@@ -144,7 +144,7 @@ class ChangeReadTest {
     assertThat(read(following(Timestamp.ZERO, to))).isEqualTo("a:->1");
     Timestamp committed = commit(large);
     assertThat(committed).isGreaterThan(to);
-    assertThat(changes(following(to, h.draw())))
+    assertThat(changes(following(to, h.allocate())))
         .hasSize(150)
         .allMatch(change -> change.at().equals(committed) && change.writer().equals(large.id));
   }
@@ -154,7 +154,7 @@ class ChangeReadTest {
     Client large = open("b", 600);
     Timestamp from = Timestamp.ZERO;
     for (int poll = 0; poll < 3; poll++) {
-      Timestamp to = h.draw();
+      Timestamp to = h.allocate();
       pages = 0;
       assertThat(read(following(from, to))).isEmpty();
       assertThat(pages == 1).as("one page in poll %d", poll).isEqualTo(poll == 2);
@@ -174,7 +174,7 @@ class ChangeReadTest {
     Client client = h.begin();
     Request.Put put = client.put("a", "1");
     assertThat(client.stage(List.of(put), put)).isEqualTo(new Answer.Staged());
-    Timestamp to = h.draw();
+    Timestamp to = h.allocate();
     assertThat(ask(following(Timestamp.ZERO, to), to, Duration.ofMillis(30)))
         .isInstanceOfSatisfying(
             Answer.Refused.class,
@@ -187,7 +187,7 @@ class ChangeReadTest {
   void anAbortedTransactionShowsNothing() {
     Client client = open("b", 3);
     assertThat(client.end(new CommitForm.Abort(List.of(SPAN)))).isEqualTo(new Answer.Aborted());
-    assertThat(read(following(Timestamp.ZERO, h.draw()))).isEmpty();
+    assertThat(read(following(Timestamp.ZERO, h.allocate()))).isEmpty();
   }
 
   @Test
@@ -195,9 +195,9 @@ class ChangeReadTest {
     for (int i = 0; i < 200; i++) {
       h.write("b" + (1000 + i), "0");
     }
-    Timestamp from = h.draw();
+    Timestamp from = h.allocate();
     LongAdder visited = h.services.history().visited();
-    assertThat(read(following(from, h.draw()))).isEmpty();
+    assertThat(read(following(from, h.allocate()))).isEmpty();
     assertThat(visited.sum()).as("an unchanged range").isZero();
     Timestamp to = h.write("b1100", "1");
     assertThat(read(following(from, to))).isEqualTo("b1100:0>1");
@@ -211,13 +211,13 @@ class ChangeReadTest {
 
   @Test
   void ingestedRowsAreFoundAlthoughNoLogListsThem() {
-    Timestamp from = h.draw();
+    Timestamp from = h.allocate();
     assertThat(read(following(from, from))).isEmpty();
     SortedEntries.Builder entries = new SortedEntries.Builder();
     entries.add(key("c"), new byte[] {'1'});
     assertThat(h.ask(new Request.Upkeep.Ingest(entries.take(), from, null, true)))
         .isInstanceOf(Answer.Pairs.class);
-    assertThat(read(following(from, h.draw()))).isEqualTo("c:->1");
+    assertThat(read(following(from, h.allocate()))).isEqualTo("c:->1");
   }
 
   @Test

@@ -113,7 +113,7 @@ class ClosedTimestampTest {
     h.write("a", "1");
     h.oracle.set(CHOSEN.value() + 10);
     close("a");
-    Timestamp threshold = h.draw();
+    Timestamp threshold = h.allocate();
     h.raiseThresholds("a", threshold, Timestamp.ZERO);
     h.group("a").loseLease();
     assertThat(followerRead(new Request.Get(key("a"))))

@@ -91,7 +91,7 @@ class ConcurrentTransfersTest {
     }
   }
 
-  /// Parallel commit as a coordinator drives it; what it lays is cleaned up by those it hinders.
+  /// Parallel commit as a coordinator drives it; blocked transactions clean up its intents.
   private boolean staged(Client client, Request.Put debit, Request.Put credit) {
     Answer end = client.stage(List.of(debit, credit), debit, credit);
     Timestamp at = client.s;

@@ -69,10 +69,10 @@ class GarbageCollectionTest {
   void journalsGoAlthoughNobodyDeletesThem() {
     h.write("a", "1");
     writeJournal();
-    Timestamp between = h.draw();
+    Timestamp between = h.allocate();
     writeJournal();
     assertThat(collect(between)).isEqualTo(1);
-    assertThat(collect(h.draw())).isEqualTo(1);
+    assertThat(collect(h.allocate())).isEqualTo(1);
     assertThat(versions()).isEqualTo(1);
     assertThat(h.begin().read("a")).isEqualTo("1");
   }
@@ -91,10 +91,10 @@ class GarbageCollectionTest {
     Client reader = h.begin();
     assertThat(reader.read("a")).isEqualTo("1");
     delete("a");
-    collect(h.draw());
+    collect(h.allocate());
     assertThat(versions()).isZero();
     Answer refreshed =
-        reader.send(new Request.Refresh(KeySpan.of(key("a")), reader.s, h.draw())).getFirst();
+        reader.send(new Request.Refresh(KeySpan.of(key("a")), reader.s, h.allocate())).getFirst();
     assertThat(((Answer.Refused) refreshed).reason()).isEqualTo(Answer.Reason.TOO_OLD);
   }
 
@@ -103,7 +103,7 @@ class GarbageCollectionTest {
     h.write("a", "1");
     h.write("a", "2");
     h.group("a").applied.clear();
-    Timestamp threshold = h.draw();
+    Timestamp threshold = h.allocate();
     collect(threshold);
     List<Command> commands = h.group("a").applied.stream().map(Command::decode).toList();
     int raised = -1;
@@ -126,7 +126,7 @@ class GarbageCollectionTest {
     Request.Put put = writer.put("a", "2");
     writer.stage(List.of(put), put);
     h.write("b", "1");
-    Timestamp wanted = h.draw();
+    Timestamp wanted = h.allocate();
     // The coordinator lives: its intent stays, and the threshold stops beneath it.
     h.ask(new Request.HeartbeatTransaction(key("a"), writer.id));
     collect(wanted);
@@ -141,7 +141,7 @@ class GarbageCollectionTest {
   void aWriteInProgressIsNeverBeneathTheThreshold() {
     Client late = h.begin();
     Request.Put put = late.put("a", "1");
-    collect(h.draw());
+    collect(h.allocate());
     Answer answer = late.onePhase(put);
     // An attempt from before the threshold cannot know whether it was done before (R9).
     assertThat(answer).isInstanceOf(Answer.Unknown.class);
@@ -159,7 +159,7 @@ class GarbageCollectionTest {
     assertThat(h.at(key("a")).intents()).isZero();
     // The record of an aborted attempt stays until nothing of it can arrive any more.
     assertThat(gone.onePhase(gone.put("a", "3"))).isInstanceOf(Answer.Aborted.class);
-    Timestamp threshold = h.draw();
+    Timestamp threshold = h.allocate();
     collect(threshold);
     collect(threshold);
     assertThat(h.at(key("a")).reader().records(h.at(key("a")).state().span(), Timestamp.MAX, 9))
@@ -193,7 +193,7 @@ class GarbageCollectionTest {
     h.write("a", "1");
     h.write("c", "1");
     KeySpan span = new KeySpan(key("b"), key("c"));
-    Timestamp dropped = h.draw();
+    Timestamp dropped = h.allocate();
     assertThat(h.ask(new Request.Upkeep.ClearSpan(span, dropped))).isEqualTo(new Answer.Done());
     assertThat(versions()).isEqualTo(2);
     assertThat(h.at(key("a")).gcThreshold()).isGreaterThanOrEqualTo(dropped);

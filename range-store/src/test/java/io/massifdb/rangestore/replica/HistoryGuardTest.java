@@ -34,11 +34,11 @@ class HistoryGuardTest {
         (now, _) ->
             new KeptHistory(
                 now, Retention.UNIFORM, List.of(new KeptHistory.Held(List.of(HELD), at)));
-    return h.ask(new Request.Upkeep.KeepHistory(HELD, at, h.draw()));
+    return h.ask(new Request.Upkeep.KeepHistory(HELD, at, h.allocate()));
   }
 
-  private GcThresholds wishesOfNow() {
-    Timestamp now = h.draw();
+  private GcThresholds currentThresholds() {
+    Timestamp now = h.allocate();
     KeySpan span = h.at(key("b")).state().span();
     Timestamp oldest =
         Objects.requireNonNull(h.keepers.kept(now, Duration.ZERO)).oldest(span, Duration.ZERO);
@@ -50,13 +50,13 @@ class HistoryGuardTest {
     h.write("b", "0");
     Timestamp at = h.write("b", "1");
     h.write("b", "2");
-    GcThresholds stale = wishesOfNow();
+    GcThresholds stale = currentThresholds();
     assertThat(hold(at)).isEqualTo(DONE);
     assertThat(h.at(key("b")).collectGarbage(stale)).isZero();
     h.group("b").loseLease();
     h.group("b").winLease();
     assertThat(h.at(key("b")).collectGarbage(stale)).as("under the next lease").isZero();
-    assertThat(h.at(key("b")).collectGarbage(wishesOfNow())).isEqualTo(1);
+    assertThat(h.at(key("b")).collectGarbage(currentThresholds())).isEqualTo(1);
     assertThat(h.at(key("b")).gcThreshold()).isEqualTo(at);
   }
 
@@ -64,7 +64,7 @@ class HistoryGuardTest {
   void aHoldThatComesAfterTheCollectorIsRefused() throws InterruptedException {
     Timestamp at = h.write("b", "1");
     h.write("b", "2");
-    assertThat(h.at(key("b")).collectGarbage(wishesOfNow())).isEqualTo(1);
+    assertThat(h.at(key("b")).collectGarbage(currentThresholds())).isEqualTo(1);
     assertThat(hold(at))
         .isInstanceOfSatisfying(
             Answer.Refused.class,
@@ -72,12 +72,12 @@ class HistoryGuardTest {
   }
 
   @Test
-  void wishesForOneSideDoNotCountForTheMergedRange() throws InterruptedException {
+  void thresholdsForOneSideDoNotCountForTheMergedRange() throws InterruptedException {
     h.write("x", "1");
     h.write("x", "2");
     KeySpan left = h.at(key("b")).state().span();
     assertThat(h.ask(new Request.Merge(key("b")))).isEqualTo(DONE);
-    Timestamp now = h.draw();
+    Timestamp now = h.allocate();
     assertThat(h.at(key("b")).collectGarbage(new GcThresholds(now, now, now, 0, left, now)))
         .isZero();
   }
@@ -85,9 +85,9 @@ class HistoryGuardTest {
   @Test
   void aHeldRangeIsNotMergedWithOneThatHasGivenUpMore() {
     assertThat(hold(h.write("b", "1"))).isEqualTo(DONE);
-    h.raiseThresholds("x", h.draw(), Timestamp.ZERO);
+    h.raiseThresholds("x", h.allocate(), Timestamp.ZERO);
     assertThat(h.ask(new Request.Merge(key("b")))).isInstanceOf(Answer.Refused.class);
-    assertThat(hold(h.draw())).isEqualTo(DONE);
+    assertThat(hold(h.allocate())).isEqualTo(DONE);
     assertThat(h.ask(new Request.Merge(key("b")))).isEqualTo(DONE);
   }
 
@@ -96,11 +96,11 @@ class HistoryGuardTest {
     h.write("d", "1");
     assertThat(hold(h.write("b", "1"))).isEqualTo(DONE);
     KeySpan dropped = new KeySpan(key("d"), key("e"));
-    Request hurried = new Request.Upkeep.ClearSpan(dropped, h.draw(), true);
+    Request hurried = new Request.Upkeep.ClearSpan(dropped, h.allocate(), true);
     assertThat(h.ask(hurried)).isInstanceOf(Answer.Refused.class);
 
     h.keepers = (now, _) -> new KeptHistory(now, (_, _) -> Duration.ofHours(4), List.of());
-    assertThat(h.ask(new Request.Upkeep.ClearSpan(dropped, h.draw())))
+    assertThat(h.ask(new Request.Upkeep.ClearSpan(dropped, h.allocate())))
         .isInstanceOf(Answer.Refused.class);
     assertThat(h.begin().read("d")).isEqualTo("1");
     assertThat(h.ask(hurried)).isEqualTo(DONE);
@@ -111,10 +111,10 @@ class HistoryGuardTest {
   void droppedDataStaysWhileANeighbourInItsRangeIsHeld() {
     h.write("d", "1");
     assertThat(hold(h.write("b", "1"))).isEqualTo(DONE);
-    Request clear = new Request.Upkeep.ClearSpan(new KeySpan(key("d"), key("e")), h.draw());
+    Request clear = new Request.Upkeep.ClearSpan(new KeySpan(key("d"), key("e")), h.allocate());
     assertThat(h.ask(clear)).isInstanceOf(Answer.Refused.class);
     assertThat(h.begin().read("d")).isEqualTo("1");
-    assertThat(hold(h.draw())).isEqualTo(DONE);
+    assertThat(hold(h.allocate())).isEqualTo(DONE);
     assertThat(h.ask(clear)).isEqualTo(DONE);
     assertThat(h.begin().read("d")).isEqualTo("-");
   }

@@ -53,7 +53,7 @@ class HistoryMoveTest {
     delete("a");
     move("a");
     assertThat(count(Family.DATA)).isZero();
-    Request refresh = new Request.Refresh(new KeySpan(key("a"), key("c")), late.s, h.draw());
+    Request refresh = new Request.Refresh(new KeySpan(key("a"), key("c")), late.s, h.allocate());
     assertThat(((Answer.Refused) late.send(refresh).getFirst()).reason())
         .isEqualTo(Answer.Reason.CONFLICT);
     late.anchor = key("a");
@@ -93,7 +93,7 @@ class HistoryMoveTest {
     h.write("a", "2");
     move("a");
     delete("a");
-    Timestamp now = h.draw();
+    Timestamp now = h.allocate();
     assertThat(h.at(key("a")).collectGarbage(new GcThresholds(now, now, Timestamp.MAX, 0)))
         .isEqualTo(3);
     assertThat(count(Family.DATA) + count(Family.HISTORY)).isZero();
@@ -104,7 +104,7 @@ class HistoryMoveTest {
     h.write("a", "1");
     h.write("a", "2");
     move("a");
-    assertThat(h.ask(new Request.Upkeep.ClearSpan(new KeySpan(key("a"), key("c")), h.draw())))
+    assertThat(h.ask(new Request.Upkeep.ClearSpan(new KeySpan(key("a"), key("c")), h.allocate())))
         .isEqualTo(new Answer.Done());
     assertThat(count(Family.DATA) + count(Family.HISTORY)).isZero();
   }
@@ -150,7 +150,7 @@ class HistoryMoveTest {
   }
 
   private long move(String key) throws InterruptedException {
-    return h.at(key(key)).historyMove().run(h.draw(), 100);
+    return h.at(key(key)).historyMove().run(h.allocate(), 100);
   }
 
   private void delete(String key) {

@@ -55,7 +55,8 @@ class KeyLookupTest {
           Client client = harness.begin();
           assertThat(client.read("a")).isEqualTo("1");
           assertThat(
-                  client.send(new Request.Refresh(KeySpan.of(key("a")), client.s, harness.draw())))
+                  client.send(
+                      new Request.Refresh(KeySpan.of(key("a")), client.s, harness.allocate())))
               .containsExactly(new Answer.Done());
           client.send(new Request.Get(key("a"), LockStrength.EXCLUSIVE, WaitPolicy.WAIT));
           assertThat(client.onePhase(client.put("a", "2", client.s)))
@@ -108,7 +109,7 @@ class KeyLookupTest {
     SortedEntries.Builder entries = new SortedEntries.Builder();
     entries.add(key("b"), "1".getBytes(UTF_8));
     entries.add(key("c"), "2".getBytes(UTF_8));
-    harness.ask(new Request.Upkeep.Ingest(entries.take(), harness.draw(), null, true));
+    harness.ask(new Request.Upkeep.Ingest(entries.take(), harness.allocate(), null, true));
     assertThat(read("b") + read("c")).isEqualTo("12");
   }
 
@@ -118,7 +119,7 @@ class KeyLookupTest {
     lookInVain("c");
     RangeStateMachine machine = harness.at(key("b")).stateMachine();
     machine.installing();
-    Timestamp at = harness.draw();
+    Timestamp at = harness.allocate();
     MvccWriter writer = new MvccWriter();
     writer.version(key("b"), at, new TransactionId(at), "2".getBytes(UTF_8));
     writer.version(key("c"), at, new TransactionId(at), "3".getBytes(UTF_8));
@@ -136,7 +137,7 @@ class KeyLookupTest {
       }
       assertThat(read("b0")).isEqualTo("1");
       KeySpan span = new KeySpan(key("b"), key("c"));
-      assertThat(harness.ask(new Request.Upkeep.ClearSpan(span, harness.draw())))
+      assertThat(harness.ask(new Request.Upkeep.ClearSpan(span, harness.allocate())))
           .isEqualTo(new Answer.Done());
       assertThat(read("b0")).isEqualTo("-");
     }

@@ -57,13 +57,13 @@ class LargeTransactionTest {
   }
 
   private Timestamp commit(Client client) {
-    Timestamp at = harness.draw();
+    Timestamp at = harness.allocate();
     assertThat(client.end(new CommitForm.Commit(at, List.of(SPAN), NEVER)))
         .isEqualTo(new Answer.Committed(at));
     return at;
   }
 
-  /// Resolves the last row by span, as a gateway would: the store learns the fate.
+  /// Resolves the last row by span, as a gateway would: the store learns the outcome.
   private void beginResolving(Client client, Timestamp committedAt) {
     KeySpan last = new KeySpan(key(row(ROWS - 1)), SPAN.end());
     harness.ask(new Request.ResolveIntent(last, client.id, committedAt));
@@ -141,9 +141,9 @@ class LargeTransactionTest {
     beginResolving(client, commit(client));
     Client late = harness.begin();
     KeySpan first = new KeySpan(SPAN.start(), key(row(3)));
-    assertThat(early.send(new Request.Refresh(first, early.s, harness.draw())).getFirst())
+    assertThat(early.send(new Request.Refresh(first, early.s, harness.allocate())).getFirst())
         .isInstanceOf(Answer.Refused.class);
-    Timestamp to = harness.draw();
+    Timestamp to = harness.allocate();
     assertThat(sweep(span -> late.send(new Request.Refresh(span, late.s, to)).getFirst()))
         .isBetween(2, ROWS / PAGE);
   }

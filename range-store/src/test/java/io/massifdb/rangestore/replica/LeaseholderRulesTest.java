@@ -178,13 +178,13 @@ class LeaseholderRulesTest {
     Client client = h.begin();
     client.read("a");
     Client between = h.begin();
-    Timestamp to = h.draw();
+    Timestamp to = h.allocate();
     KeySpan span = KeySpan.of(key("a"));
     assertThat(client.send(new Request.Refresh(span, client.s, to)).getFirst())
         .isEqualTo(new Answer.Done());
     Timestamp at = ((Answer.Committed) between.onePhase(between.put("a", "2"))).at();
     assertThat(at).isGreaterThan(to);
-    assertThat(client.send(new Request.Refresh(span, client.s, h.draw())).getFirst())
+    assertThat(client.send(new Request.Refresh(span, client.s, h.allocate())).getFirst())
         .isInstanceOf(Answer.Refused.class);
   }
 
@@ -203,7 +203,7 @@ class LeaseholderRulesTest {
   // ---- R7 leases
 
   @Test
-  void r7ANewLeaseDrawsItsLowWaterMark() {
+  void r7ANewLeaseAllocatesItsLowWaterMark() {
     Client writer = h.begin();
     Client reader = h.begin();
     reader.read("a");
@@ -295,7 +295,7 @@ class LeaseholderRulesTest {
   void r9BelowTheGarbageCollectionThresholdTheAnswerIsUnknown() {
     Client client = h.begin();
     Request.Put put = client.put("a", "1");
-    raiseThresholds(h.draw(), Timestamp.ZERO);
+    raiseThresholds(h.allocate(), Timestamp.ZERO);
     assertThat(client.onePhase(put)).isInstanceOf(Answer.Unknown.class);
   }
 
@@ -305,7 +305,7 @@ class LeaseholderRulesTest {
   void r10NoRecordIsCreatedAtOrBelowTheRecordThreshold() {
     Client client = h.begin();
     Request.Put put = client.put("a", "1");
-    raiseThresholds(Timestamp.ZERO, h.draw());
+    raiseThresholds(Timestamp.ZERO, h.allocate());
     assertThat(client.stage(List.of(put), put))
         .isInstanceOfSatisfying(
             Answer.Refused.class,
@@ -328,7 +328,7 @@ class LeaseholderRulesTest {
     h.clock.advance(Duration.ofSeconds(6));
     assertThat(((Answer.State) client.push(Timestamp.ZERO)).state())
         .isEqualTo(new RecordState.Aborted());
-    assertThat(client.end(new CommitForm.Commit(h.draw(), List.of(), NEVER)))
+    assertThat(client.end(new CommitForm.Commit(h.allocate(), List.of(), NEVER)))
         .isEqualTo(new Answer.Aborted());
   }
 
@@ -382,13 +382,13 @@ class LeaseholderRulesTest {
 
   private void raiseThresholds(Timestamp gc, Timestamp record) {
     Replica replica = h.at(key("a"));
-    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
-    assertThat(tenure).isNotNull();
-    if (tenure != null) {
+    LeaseState lease = replica.leaseStates().current(Duration.ofSeconds(1));
+    assertThat(lease).isNotNull();
+    if (lease != null) {
       replica
           .proposer()
           .propose(
-              tenure,
+              lease,
               replica.state().descriptor().epoch(),
               new MvccWriter(),
               Command.Effects.thresholds(gc, record))

@@ -60,14 +60,14 @@ class MergeTest {
   }
 
   private void applyToLeft(MergeChange change) {
-    LeaseState tenure = left().leaseStates().current(Duration.ofSeconds(1));
-    if (tenure == null) {
+    LeaseState lease = left().leaseStates().current(Duration.ofSeconds(1));
+    if (lease == null) {
       throw new AssertionError("no lease");
     }
     left()
         .proposer()
         .propose(
-            tenure,
+            lease,
             left().state().descriptor().epoch(),
             new MvccWriter(),
             Command.Effects.merge(change))
@@ -335,7 +335,7 @@ class MergeTest {
   }
 
   @Test
-  void aBorderByHandIsKeptUntilItIsReleased() {
+  void aManualSplitPointIsKeptUntilUnsplit() {
     assertThat(left().hasManualSplitPoint()).isTrue();
     assertThat(h.ask(new Request.Split(key("c"), false))).isEqualTo(new Answer.Done());
     assertThat(h.at(key("d")).hasManualSplitPoint()).isFalse();

@@ -75,7 +75,7 @@ class ProtocolScenariosTest {
     h.silent.add(client.id);
     Request.Put put = client.put("a", "1");
     client.stage(List.of(put), put);
-    RecordState state = ((Answer.State) client.push(h.draw())).state();
+    RecordState state = ((Answer.State) client.push(h.allocate())).state();
     assertThat(state)
         .isInstanceOfSatisfying(
             RecordState.Staging.class, staging -> assertThat(staging.silent()).isFalse());
@@ -122,7 +122,7 @@ class ProtocolScenariosTest {
     for (int i = 0; i < 50; i++) {
       h.begin().read("a");
     }
-    // One attempt: F is drawn under the latch and exceeds every cached read.
+    // One attempt: F is allocated under the latch and exceeds every cached read.
     assertThat(writer.onePhase(writer.put("a", "1"))).isInstanceOf(Answer.Committed.class);
   }
 
@@ -135,7 +135,7 @@ class ProtocolScenariosTest {
     Answer answer = writer.onePhase(List.of(), true, writer.put("a", "1"));
     Timestamp at = ((Answer.Pushed) answer).at();
     assertThat(at).isGreaterThan(reader.s);
-    assertThat(((Answer.State) writer.push(h.draw())).state())
+    assertThat(((Answer.State) writer.push(h.allocate())).state())
         .isEqualTo(new RecordState.Pending(Timestamp.ZERO, true));
     assertThat(writer.end(new CommitForm.Commit(at, List.of(), NEVER)))
         .isEqualTo(new Answer.Committed(at));
@@ -170,7 +170,7 @@ class ProtocolScenariosTest {
     // Kept until the threshold passes its begin.
     h.ask(new Request.RemoveRecord(key("a"), client.id));
     assertThat(client.onePhase(put)).isEqualTo(new Answer.Aborted());
-    raiseThresholds(Timestamp.ZERO, h.draw());
+    raiseThresholds(Timestamp.ZERO, h.allocate());
     assertThat(h.ask(new Request.RemoveRecord(key("a"), client.id))).isEqualTo(new Answer.Done());
     assertThat(client.stage(List.of(put), put)).isInstanceOf(Answer.Refused.class);
   }
@@ -198,7 +198,7 @@ class ProtocolScenariosTest {
     Client client = h.begin();
     Request.Put put = client.put("a", "1");
     client.stage(List.of(put, client.put("b", "2")), put);
-    raiseThresholds(h.draw(), Timestamp.ZERO);
+    raiseThresholds(h.allocate(), Timestamp.ZERO);
     assertThat(h.ask(new Request.QueryIntent(key("a"), client.id, put.sequence(), client.s)))
         .isEqualTo(new Answer.InPlace(true));
     assertThat(h.ask(new Request.QueryIntent(key("b"), client.id, put.sequence() + 1, client.s)))
@@ -212,9 +212,9 @@ class ProtocolScenariosTest {
   void f8WhatMayHaveBeenCollectedIsNotCalledAborted() {
     Client client = h.begin();
     client.put("a", "1");
-    raiseThresholds(Timestamp.ZERO, h.draw());
+    raiseThresholds(Timestamp.ZERO, h.allocate());
     assertThat(client.end(new CommitForm.Abort(List.of()))).isEqualTo(new Answer.Aborted());
-    raiseThresholds(h.draw(), h.draw());
+    raiseThresholds(h.allocate(), h.allocate());
     assertThat(client.end(new CommitForm.Abort(List.of()))).isInstanceOf(Answer.Unknown.class);
   }
 
@@ -251,7 +251,7 @@ class ProtocolScenariosTest {
   }
 
   @Test
-  void f21ASplitWaitsForEvaluationsAndTheRightSideDrawsItsOwnMark() {
+  void f21ASplitWaitsForEvaluationsAndTheRightSideGetsItsOwnMark() {
     h.write("b", "1");
     h.write("d", "2");
     Client early = h.begin();
@@ -303,12 +303,12 @@ class ProtocolScenariosTest {
     h.write("a", "1");
     Client client = h.begin();
     client.read("a");
-    raiseThresholds(h.draw(), Timestamp.ZERO);
+    raiseThresholds(h.allocate(), Timestamp.ZERO);
     assertThat(client.read("a")).contains("TOO_OLD");
     assertThat(client.scan("a", "b")).contains("TOO_OLD");
     assertThat(
             client
-                .send(new Request.Refresh(KeySpan.of(key("a")), client.s, h.draw()))
+                .send(new Request.Refresh(KeySpan.of(key("a")), client.s, h.allocate()))
                 .getFirst()
                 .toString())
         .contains("TOO_OLD");
@@ -322,7 +322,7 @@ class ProtocolScenariosTest {
     other.stage(List.of(put, other.put("z", "2")), put);
     KeySpan span = KeySpan.of(key("a"));
     assertThat(other.s).isLessThan(client.s);
-    assertThat(client.send(new Request.Refresh(span, client.s, h.draw())).getFirst())
+    assertThat(client.send(new Request.Refresh(span, client.s, h.allocate())).getFirst())
         .isInstanceOfSatisfying(
             Answer.Refused.class,
             refused -> assertThat(refused.reason()).isEqualTo(Answer.Reason.CONFLICT));
@@ -333,7 +333,9 @@ class ProtocolScenariosTest {
     Client client = h.begin();
     client.end(new CommitForm.Prepare(), client.put("a", "1"));
     assertThat(
-            client.send(new Request.Refresh(KeySpan.of(key("a")), client.s, h.draw())).getFirst())
+            client
+                .send(new Request.Refresh(KeySpan.of(key("a")), client.s, h.allocate()))
+                .getFirst())
         .isEqualTo(new Answer.Done());
   }
 
@@ -391,7 +393,7 @@ class ProtocolScenariosTest {
     } else {
       assertThat(granted).isInstanceOf(Answer.Value.class);
     }
-    waiter.s = h.draw();
+    waiter.s = h.allocate();
     assertThat(lock(waiter, "a")).isInstanceOf(Answer.Value.class);
   }
 
@@ -473,7 +475,7 @@ class ProtocolScenariosTest {
     assertThat(commit.isDone()).isFalse();
     holder.send(new Request.ReleaseLocks(h.at(key("a")).state().span()));
     assertThat(commit.join()).isInstanceOf(Answer.Committed.class);
-    assertThat(lock(holderAt(h.draw()), "a")).isInstanceOf(Answer.Value.class);
+    assertThat(lock(holderAt(h.allocate()), "a")).isInstanceOf(Answer.Value.class);
   }
 
   private Client holderAt(Timestamp begin) {
@@ -488,14 +490,14 @@ class ProtocolScenariosTest {
 
   private void raiseThresholds(Timestamp gc, Timestamp record) {
     Replica replica = h.at(key("a"));
-    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(Duration.ofSeconds(1));
+    if (lease == null) {
       throw new AssertionError("no lease");
     }
     replica
         .proposer()
         .propose(
-            tenure,
+            lease,
             replica.state().descriptor().epoch(),
             new MvccWriter(),
             Command.Effects.thresholds(gc, record))

@@ -83,7 +83,7 @@ final class ReplicaHarness implements ReplicaHost {
   final List<RangeDescriptor> published = new CopyOnWriteArrayList<>();
   volatile boolean oracleDown;
   volatile BooleanSupplier overdueForSplit = () -> false;
-  final ClosingTarget closing = new ClosingTarget(_ -> draw(), Duration.ZERO);
+  final ClosingTarget closing = new ClosingTarget(_ -> allocate(), Duration.ZERO);
   final StoreServices services;
   final ReplicaSettings settings =
       new ReplicaSettings(
@@ -110,7 +110,7 @@ final class ReplicaHarness implements ReplicaHost {
             new ThreadScheduler(),
             this::send,
             (_, request, _) -> executeHere(request),
-            _ -> draw(),
+            _ -> allocate(),
             edges -> {
               Set<TransactionId> found = new ConcurrentSkipListSet<>(victims);
               found.removeIf(id -> edges.stream().noneMatch(edge -> edge.waiter().equals(id)));
@@ -179,7 +179,7 @@ final class ReplicaHarness implements ReplicaHost {
     replica.leaseStates().current(Duration.ofSeconds(1));
   }
 
-  Timestamp draw() {
+  Timestamp allocate() {
     if (oracleDown) {
       throw new TimestampUnavailableException("the oracle is down");
     }
@@ -236,20 +236,20 @@ final class ReplicaHarness implements ReplicaHost {
   }
 
   Client begin() {
-    return new Client(draw());
+    return new Client(allocate());
   }
 
   /// No record of an attempt at or below it is created any more in the key's range.
   void raiseRecordThreshold(Key key, Timestamp threshold) {
     Replica replica = at(key);
-    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(Duration.ofSeconds(1));
+    if (lease == null) {
       throw new AssertionError("no lease");
     }
     replica
         .proposer()
         .propose(
-            tenure,
+            lease,
             replica.state().descriptor().epoch(),
             new MvccWriter(),
             Command.Effects.thresholds(Timestamp.ZERO, threshold))
@@ -265,14 +265,14 @@ final class ReplicaHarness implements ReplicaHost {
 
   void raiseThresholds(String key, Timestamp gc, Timestamp record) {
     Replica replica = at(key(key));
-    LeaseState tenure = replica.leaseStates().current(Duration.ofSeconds(1));
-    if (tenure == null) {
+    LeaseState lease = replica.leaseStates().current(Duration.ofSeconds(1));
+    if (lease == null) {
       throw new AssertionError("no lease");
     }
     replica
         .proposer()
         .propose(
-            tenure,
+            lease,
             replica.state().descriptor().epoch(),
             new MvccWriter(),
             Command.Effects.thresholds(gc, record))

@@ -26,7 +26,7 @@ class WriteThroughRulesTest {
 
   private final ReplicaHarness harness = new ReplicaHarness();
 
-  /// Lays three keys in two statements under a PENDING record.
+  /// Writes three keys in two statements under a PENDING record.
   private ReplicaHarness.Client flushed() {
     ReplicaHarness.Client client = harness.begin();
     client.batch(new CommitForm.Prepare(), client.put("b", "b1"), client.put("c", "c1"));
@@ -81,7 +81,7 @@ class WriteThroughRulesTest {
     harness.write("d", "d0");
     ReplicaHarness.Client client = flushed();
     client.send(new Request.TrimIntents(LEFT, 0, 4));
-    Timestamp at = harness.draw();
+    Timestamp at = harness.allocate();
     client.end(new CommitForm.Commit(at, List.of(LEFT), ReplicaHarness.NEVER));
     harness.ask(new Request.ResolveIntent(LEFT, client.id, at));
     harness.ask(new Request.RemoveRecord(key("b"), client.id));
@@ -124,7 +124,7 @@ class WriteThroughRulesTest {
     Key anchor = key("b");
     Request heartbeat = new Request.HeartbeatTransaction(anchor, client.id);
     assertThat(harness.ask(heartbeat)).isEqualTo(new Answer.Aborted());
-    harness.raiseRecordThreshold(anchor, harness.draw());
+    harness.raiseRecordThreshold(anchor, harness.allocate());
     harness.ask(new Request.RemoveRecord(anchor, client.id));
     assertThat(harness.ask(heartbeat)).isEqualTo(new Answer.Aborted());
   }

@@ -87,8 +87,8 @@ final class HealthPart {
         "massif_oracle_draws_total",
         "Timestamps asked of this node's oracle",
         () -> {
-          IssuedTimestamps drawn = storage.oracleServer.issued();
-          return drawn.here() + drawn.elsewhere().values().stream().mapToLong(it -> it).sum();
+          IssuedTimestamps issued = storage.oracleServer.issued();
+          return issued.here() + issued.elsewhere().values().stream().mapToLong(it -> it).sum();
         });
   }
 

@@ -100,9 +100,9 @@ final class RangePull implements RangeScatter {
       List<NodeId> alike =
           spare.stream().filter(it -> Objects.equals(places.get(it), locality)).toList();
       if (!alike.isEmpty()) {
-        NodeId heir = alike.contains(self) ? self : alike.get(random.nextInt(alike.size()));
-        wanted.set(place, heir);
-        spare.remove(heir);
+        NodeId target = alike.contains(self) ? self : alike.get(random.nextInt(alike.size()));
+        wanted.set(place, target);
+        spare.remove(target);
         replaced++;
       }
     }

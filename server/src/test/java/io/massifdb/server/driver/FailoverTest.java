@@ -179,7 +179,7 @@ class FailoverTest {
   }
 
   @Test
-  void theFateOfACommitInFlightIsAsked() throws SQLException {
+  void theOutcomeOfACommitInFlightIsAsked() throws SQLException {
     try (Connection c = connect();
         Statement s = c.createStatement()) {
       c.setAutoCommit(false);

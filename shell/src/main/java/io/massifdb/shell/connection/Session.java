@@ -242,9 +242,9 @@ public final class Session implements AutoCloseable {
       link.close();
       link = fresh;
       if (unknown && commits && lost.token() != null) {
-        String fate = fate(lost.token());
-        committed = fate.equals("committed");
-        unknown = !committed && !fate.equals("aborted");
+        String outcome = outcome(lost.token());
+        committed = outcome.equals("committed");
+        unknown = !committed && !outcome.equals("aborted");
       }
       if (committed) {
         history.commit();
@@ -285,11 +285,11 @@ public final class Session implements AutoCloseable {
               ? "Statements are refused until ROLLBACK. Then run the transaction again."
               : "");
     }
-    String fate =
+    String outcome =
         committed
             ? "The transaction was committed. "
             : inTransaction ? "The transaction was rolled back. " : "";
-    warnings.accept("WARNING:  " + headline + "\nDETAIL:  " + fate + reconnected);
+    warnings.accept("WARNING:  " + headline + "\nDETAIL:  " + outcome + reconnected);
   }
 
   private static String outcome(boolean unknown, boolean inTransaction) {
@@ -306,7 +306,7 @@ public final class Session implements AutoCloseable {
         unknown ? "08007" : "08006");
   }
 
-  private String fate(String token) throws SQLException {
+  private String outcome(String token) throws SQLException {
     try {
       return link.run("SELECT massif_transaction_status(" + SqlToken.literal(token) + ")")
           .value(0, 0, "");

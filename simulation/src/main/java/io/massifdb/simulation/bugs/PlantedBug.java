@@ -72,7 +72,7 @@ public enum PlantedBug {
 
   // ---- timestamps
   ORACLE_WITHOUT_LEASE_CHECK(
-      "the oracle goes on drawing after it has lost its lease",
+      "the oracle goes on allocating after it has lost its lease",
       new Redirects("io.massifdb.txnlayer.oracle.OracleServer", "tryAllocate", "leaseTerm")),
   ORACLE_STARTS_AT_CLOCK(
       "a new oracle begins at its clock and not at the durable end",
@@ -192,7 +192,7 @@ public enum PlantedBug {
       "rolling back to a savepoint keeps what was written ahead of the commit",
       no("txnlayer.coordinator.WriteThrough", "trim")),
   LOCKS_NOT_CLEARED(
-      "locks of an earlier tenure stay", no("rangestore.concurrency.LockTable", "clear")),
+      "locks of an earlier lease stay", no("rangestore.concurrency.LockTable", "clear")),
 
   // ---- tables
   OLD_INDEX_ENTRIES_STAY(
@@ -352,7 +352,7 @@ public enum PlantedBug {
     String rules = "rangestore.replica.LeaseholderRulesTest#";
     String scenarios = "rangestore.replica.ProtocolScenariosTest#";
     String announced = "rangestore.replica.AnnouncedCommitTest#";
-    String tenures = "rangestore.loop.LeaseStateTest#";
+    String leaseStates = "rangestore.loop.LeaseStateTest#";
     String loops = "rangestore.loop.RaftLoopTest#";
 
     return switch (this) {
@@ -362,7 +362,7 @@ public enum PlantedBug {
           "txnlayer.coordinator.WriteThroughTest#aForeignKeyToARowThatHasGoneFailsWhenTheCommitMoves";
       case NO_RECEIPT -> announced + "aRecoveryCommitsAfterTheVersionsWereCollected";
       case ANNOUNCED_INTENT_OVERWRITTEN -> announced + "aWriterResolvesTheIntentInItsOwnCommand";
-      case RIDER_OF_LOST_COMMAND -> announced + "aRiderOfALostCommandIsExecutedByItself";
+      case RIDER_OF_LOST_COMMAND -> announced + "cleanupAttachedToALostCommandRunsByItself";
       case DEADLOCK_NOT_SEEN ->
           "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
       case REFRESH_SEES_NOTHING ->
@@ -370,8 +370,8 @@ public enum PlantedBug {
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
       case NO_CHECK_QUORUM -> "raft.ChecklistTest#item4ALeaderWithoutQuorumStepsDown";
       case NEW_VOTERS_ALONE -> "raft.ThesisTest#aJointConfigurationNeedsBothMajorities";
-      case LEASE_FOREVER -> tenures + "aPromiseOutlivesTheTermItWasMadeIn";
-      case VOTE_WITHIN_PROMISE -> tenures + "aPromiseOutlivesARestart";
+      case LEASE_FOREVER -> leaseStates + "aPromiseOutlivesTheTermItWasMadeIn";
+      case VOTE_WITHIN_PROMISE -> leaseStates + "aPromiseOutlivesARestart";
       case LEASE_KEPT -> loops + "leadershipIsHandedOver";
       case TERM_KEPT -> loops + "aFailedHandOverEndsTheTerm";
       case SNAPSHOT_OVER_OLD_STATE -> loops + "aNewReplicaIsAddedByASnapshotAndOneRemoved";
@@ -379,7 +379,7 @@ public enum PlantedBug {
           "rangestore.replication.LeaseTrackerTest#aJointConfigurationNeedsBothSides";
       case COMMIT_BENEATH_READERS -> rules + "r3ReaderPushesAPendingTransactionAndReadsBeneath";
       case NO_LEASE_CHECK_AFTER_READ -> rules + "r7WhoHasWaitedLooksAtTheLeaseAgain";
-      case NO_LOW_WATER_MARK -> rules + "r7ANewLeaseDrawsItsLowWaterMark";
+      case NO_LOW_WATER_MARK -> rules + "r7ANewLeaseAllocatesItsLowWaterMark";
       case COMMAND_OF_OLD_TERM -> rules + "r8ACommandAppliesOnceAndOnlyInItsTermAndEpoch";
       case EXPIRY_NOT_CHECKED -> rules + "r5CommitAtOrAboveTheExpiryIsRefused";
       case EVERYBODY_SILENT -> rules + "r10HeartbeatsKeepARecordAlive";
@@ -404,7 +404,7 @@ public enum PlantedBug {
       case LOCKS_NOT_CLEARED ->
           "rangestore.replica.LockHandOverTest#aLeaseThatIsLostTakesItsLocksAlong";
       case ORACLE_WITHOUT_LEASE_CHECK ->
-          "txnlayer.oracle.OracleTest#whoHasLostTheLeaseDrawsNothing";
+          "txnlayer.oracle.OracleTest#anOracleThatLostItsLeaseAllocatesNothing";
       case HOLD_NOT_FENCED ->
           "rangestore.replica.HistoryGuardTest#aCollectorWhoReadTheHoldsEarlierIsTurnedAway";
       case CHANGE_DOES_NOT_WAIT, BARRIER_IGNORED, LOCK_GRANTED_TWICE ->

@@ -5,7 +5,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.simulation.workload.Connection.Answer;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One client: keeps a connection, begins and ends transactions on it, and knows of each what the
-/// answers say about its fate. Errors that say that the database is broken end the run.
+/// answers say about its outcome. Errors that say that the database is broken end the run.
 public final class Actor {
   /// Answers to a commit, or to a statement of its own, after which nothing of it can be there.
   private static final Set<String> REFUSED =
@@ -116,7 +116,7 @@ public final class Actor {
   /// Runs a transaction.
   ///
   /// @param body false to roll back
-  Fate transact(String begin, BooleanSupplier body) {
+  ClientOutcome transact(String begin, BooleanSupplier body) {
     boolean willing;
     try {
       var _ = query(begin);
@@ -129,7 +129,7 @@ public final class Actor {
     }
     if (!willing) {
       undo();
-      return count(Fate.ABORTED);
+      return count(ClientOutcome.ABORTED);
     }
     try {
       String tag = query("COMMIT").tag();
@@ -137,26 +137,27 @@ public final class Actor {
       if (!tag.equals("COMMIT")) {
         throw new InvariantViolation("COMMIT answered " + tag);
       }
-      return count(Fate.COMMITTED);
+      return count(ClientOutcome.COMMITTED);
     } catch (SqlException e) {
       expectNoConflict(begin, e);
       expectNoBug(e);
       undo();
-      return count(REFUSED.contains(e.state().code()) ? Fate.ABORTED : Fate.UNKNOWN);
+      return count(
+          REFUSED.contains(e.state().code()) ? ClientOutcome.ABORTED : ClientOutcome.UNKNOWN);
     }
   }
 
   /// Runs a statement as a transaction of its own; the rows go to the consumer.
-  Fate alone(Consumer<Answer> whenDone, String sql, Object... parameters) {
+  ClientOutcome alone(Consumer<Answer> whenDone, String sql, Object... parameters) {
     return alone(whenDone, () -> query(sql, parameters));
   }
 
   /// Runs a pipeline as a transaction of its own.
-  Fate alone(List<Connection.Call> calls) {
+  ClientOutcome alone(List<Connection.Call> calls) {
     return alone(_ -> {}, () -> pipeline(calls).getLast());
   }
 
-  private Fate alone(Consumer<Answer> whenDone, Supplier<Answer> statement) {
+  private ClientOutcome alone(Consumer<Answer> whenDone, Supplier<Answer> statement) {
     Answer answer;
     try {
       answer = statement.get();
@@ -165,10 +166,10 @@ public final class Actor {
       undo();
       String code = e.state().code();
       boolean refused = REFUSED.contains(code) || tolerated.contains(code);
-      return count(refused ? Fate.ABORTED : Fate.UNKNOWN);
+      return count(refused ? ClientOutcome.ABORTED : ClientOutcome.UNKNOWN);
     }
     whenDone.accept(answer);
-    return count(Fate.COMMITTED);
+    return count(ClientOutcome.COMMITTED);
   }
 
   /// For [#alone]: a statement must not only succeed but say that it did what it should.
@@ -180,13 +181,13 @@ public final class Actor {
     };
   }
 
-  private Fate count(Fate fate) {
-    switch (fate) {
+  private ClientOutcome count(ClientOutcome outcome) {
+    switch (outcome) {
       case COMMITTED -> committed++;
       case ABORTED -> aborted++;
       case UNKNOWN -> unknown++;
     }
-    return fate;
+    return outcome;
   }
 
   /// Runs a statement until it succeeds, for preparations.

@@ -5,7 +5,7 @@ import io.massifdb.simulation.workload.BankHistory.Transfer;
 import io.massifdb.simulation.workload.Connection.Answer;
 import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -174,7 +174,7 @@ final class BankWorkload implements Workload {
   @Nullable Snapshot read(Actor actor, String begin) {
     Map<Integer, Long> balances = new TreeMap<>();
     List<Transfer> transfers = new ArrayList<>();
-    Fate fate =
+    ClientOutcome outcome =
         actor.transact(
             begin,
             () -> {
@@ -194,7 +194,7 @@ final class BankWorkload implements Workload {
                               row.get(3))));
               return true;
             });
-    return fate == Fate.COMMITTED ? new Snapshot(balances, transfers) : null;
+    return outcome == ClientOutcome.COMMITTED ? new Snapshot(balances, transfers) : null;
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class CatalogWorkload implements Workload {
   private final Isolation isolation;
 
   /// By the name of the table or column.
-  private final Map<String, Fate> fates = new TreeMap<>();
+  private final Map<String, ClientOutcome> outcomes = new TreeMap<>();
 
   private int last;
 
@@ -55,19 +55,19 @@ final class CatalogWorkload implements Workload {
     switch (actor.random().nextInt(8)) {
       case 0, 1 -> {
         String table = "made" + id;
-        fates.put(
+        outcomes.put(
             table,
             run(
                 actor.tolerating(),
                 "CREATE TABLE " + table + " (id INT PRIMARY KEY)",
                 "INSERT INTO " + table + " VALUES (" + id + ")"));
-        if (fates.get(table) == Fate.COMMITTED) {
+        if (outcomes.get(table) == ClientOutcome.COMMITTED) {
           actor.reconnect();
           var _ = actor.alone(Actor.expecting("SELECT 1"), "TABLE " + table);
         }
       }
       case 2 ->
-          fates.put(
+          outcomes.put(
               "added" + id, run(actor.tolerating(), "ALTER TABLE common ADD added" + id + " INT"));
       case 3 -> run(actor.tolerating(RACES), "CREATE SCHEMA " + schema);
       case 4 -> run(actor.tolerating(RACES), "CREATE TABLE " + schema + ".member ()");
@@ -79,7 +79,7 @@ final class CatalogWorkload implements Workload {
     }
   }
 
-  private Fate run(Actor actor, String... statements) {
+  private ClientOutcome run(Actor actor, String... statements) {
     return actor.transact(
         isolation.begin(),
         () -> {
@@ -92,11 +92,11 @@ final class CatalogWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
-    Set<String> acknowledged = new TreeSet<>(fates.keySet());
-    acknowledged.removeIf(name -> fates.get(name) != Fate.COMMITTED);
+    Set<String> acknowledged = new TreeSet<>(outcomes.keySet());
+    acknowledged.removeIf(name -> outcomes.get(name) != ClientOutcome.COMMITTED);
     return actor.tolerating().alone(answer -> check(acknowledged, answer), DEFINED)
-            == Fate.COMMITTED
-        && actor.alone(Actor.expecting("SELECT 0"), BROKEN) == Fate.COMMITTED;
+            == ClientOutcome.COMMITTED
+        && actor.alone(Actor.expecting("SELECT 0"), BROKEN) == ClientOutcome.COMMITTED;
   }
 
   private void check(Set<String> acknowledged, Connection.Answer answer) {
@@ -109,8 +109,8 @@ final class CatalogWorkload implements Workload {
         throw new InvariantViolation("acknowledged DDL is missing: " + name);
       }
     }
-    fates.forEach((name, fate) -> {
-      if (fate == Fate.ABORTED && seen.contains(name)) {
+    outcomes.forEach((name, outcome) -> {
+      if (outcome == ClientOutcome.ABORTED && seen.contains(name)) {
         throw new InvariantViolation("aborted DDL took effect: " + name);
       }
     });

@@ -1,6 +1,6 @@
 package io.massifdb.simulation.workload;
 
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,7 +86,7 @@ final class ChangeHistory {
 
     final long begunTick;
     long endedTick = Long.MAX_VALUE;
-    Fate fate = Fate.UNKNOWN;
+    ClientOutcome outcome = ClientOutcome.UNKNOWN;
 
     /// All rows of all tables, if it read them before it wrote.
     @Nullable Map<Row, Long> saw;
@@ -187,9 +187,10 @@ final class ChangeHistory {
   /// After the stream has passed the last transaction.
   void judge() {
     written.forEach((tag, source) -> {
-      require(source.fate != Fate.ABORTED || !has(tag), "aborted transaction %d came", tag);
       require(
-          source.fate != Fate.COMMITTED || source.rows.isEmpty() || has(tag),
+          source.outcome != ClientOutcome.ABORTED || !has(tag), "aborted transaction %d came", tag);
+      require(
+          source.outcome != ClientOutcome.COMMITTED || source.rows.isEmpty() || has(tag),
           "committed transaction %d never came",
           tag);
     });
@@ -199,7 +200,7 @@ final class ChangeHistory {
     for (long tag : tags.values()) {
       Written source = Objects.requireNonNull(written.get(tag));
       require(
-          source.fate != Fate.COMMITTED || source.endedTick > latestBegin,
+          source.outcome != ClientOutcome.COMMITTED || source.endedTick > latestBegin,
           "transaction %d comes after one that began when it had ended",
           tag);
       latestBegin = Math.max(latestBegin, source.begunTick);

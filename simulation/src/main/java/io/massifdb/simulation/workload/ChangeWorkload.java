@@ -3,7 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.simulation.workload.ChangeHistory.Row;
 import io.massifdb.simulation.workload.ChangeHistory.Written;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,11 +97,11 @@ final class ChangeWorkload implements Workload {
     written.put(tag, writes);
     double luck = random.nextDouble();
     if (luck < 0.3) {
-      writes.fate = updateOne(actor, tag, writes);
+      writes.outcome = updateOne(actor, tag, writes);
     } else if (luck < 0.35) {
-      writes.fate = audit(actor, tag, writes);
+      writes.outcome = audit(actor, tag, writes);
     } else {
-      writes.fate =
+      writes.outcome =
           actor.transact(
               isolation.begin(),
               () -> {
@@ -123,7 +123,7 @@ final class ChangeWorkload implements Workload {
   }
 
   /// A point write.
-  private static Fate updateOne(Actor actor, long tag, Written writes) {
+  private static ClientOutcome updateOne(Actor actor, long tag, Written writes) {
     long id = actor.random().nextInt(IDS);
     writes.note(new Row(CHANGING, id), true);
     return actor.alone(
@@ -183,7 +183,7 @@ final class ChangeWorkload implements Workload {
             "INSERT INTO loaded SELECT g, %d FROM generate_series(0, %d) g".formatted(tag, last));
   }
 
-  private static Fate audit(Actor actor, long tag, Written writes) {
+  private static ClientOutcome audit(Actor actor, long tag, Written writes) {
     note(writes, JOURNAL, tag, tag);
     return actor.transact(
         "BEGIN",
@@ -219,8 +219,8 @@ final class ChangeWorkload implements Workload {
       long tag = ++lastTag;
       Written writes = new Written(actor.tick());
       written.put(tag, writes);
-      writes.fate = audit(actor, tag, writes);
-      finalTag = writes.fate == Fate.COMMITTED ? tag : 0;
+      writes.outcome = audit(actor, tag, writes);
+      finalTag = writes.outcome == ClientOutcome.COMMITTED ? tag : 0;
     }
     if (!feed.has(finalTag)) {
       startConsumer(actor);

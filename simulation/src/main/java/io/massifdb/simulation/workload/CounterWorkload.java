@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,19 +102,19 @@ final class CounterWorkload implements Workload {
     long atLeast = counter.seen + 1;
     long[] taken = {0};
     counter.possible++;
-    Fate fate;
+    ClientOutcome outcome;
     if (actor.random().chance(0.25)) {
-      fate =
+      outcome =
           actor.alone(
               answer -> taken[0] = number(answer), IN_ONE_TEXT.replace("$1", Integer.toString(id)));
     } else if (actor.random().chance(0.5)) {
-      fate =
+      outcome =
           actor.alone(
               answer -> taken[0] = number(answer),
               INCREMENTS.get(actor.random().nextInt(INCREMENTS.size())),
               id);
     } else {
-      fate =
+      outcome =
           actor.transact(
               isolation.begin(),
               () -> {
@@ -126,7 +126,7 @@ final class CounterWorkload implements Workload {
                 return true;
               });
     }
-    switch (fate) {
+    switch (outcome) {
       case COMMITTED -> took(counter, id, taken[0], atLeast, actor.number());
       case ABORTED -> counter.possible--;
       case UNKNOWN -> {}
@@ -167,7 +167,7 @@ final class CounterWorkload implements Workload {
             answer -> see(counter, id, number(answer), atLeast),
             "SELECT n FROM counters WHERE id = $1",
             id)
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override

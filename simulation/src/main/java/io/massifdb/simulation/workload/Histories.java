@@ -1,8 +1,8 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.history.Attempt;
+import io.massifdb.testkit.history.ClientOutcome;
 import io.massifdb.testkit.history.ConsistencyModel;
-import io.massifdb.testkit.history.Fate;
 import io.massifdb.testkit.history.History;
 import io.massifdb.testkit.history.HistoryChecker;
 import io.massifdb.testkit.history.Verdict;
@@ -19,19 +19,19 @@ final class Histories {
   /// Runs a transaction and records it.
   ///
   /// @param body false to roll back
-  Fate record(Actor actor, String begin, Predicate<Attempt> body) {
+  ClientOutcome record(Actor actor, String begin, Predicate<Attempt> body) {
     Attempt attempt = history.begin(actor.number(), actor.tick());
     return end(actor, attempt, actor.transact(begin, () -> body.test(attempt)));
   }
 
-  static Fate end(Actor actor, Attempt attempt, Fate fate) {
+  static ClientOutcome end(Actor actor, Attempt attempt, ClientOutcome outcome) {
     long now = actor.tick();
-    switch (fate) {
+    switch (outcome) {
       case COMMITTED -> attempt.committed(now);
       case ABORTED -> attempt.aborted(now);
       case UNKNOWN -> attempt.unknown(now);
     }
-    return fate;
+    return outcome;
   }
 
   void judge(ConsistencyModel model) {

@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -75,7 +75,7 @@ final class HistoryWorkload implements Workload {
   }
 
   private static boolean audit(Actor actor, int lane, String begin, int pauseMillis) {
-    Fate fate =
+    ClientOutcome outcome =
         actor.transact(
             begin,
             () -> {
@@ -92,7 +92,7 @@ final class HistoryWorkload implements Workload {
               check(actor, lane, ids);
               return true;
             });
-    return fate == Fate.COMMITTED;
+    return outcome == ClientOutcome.COMMITTED;
   }
 
   private static void check(Actor actor, int lane, List<Long> ids) {

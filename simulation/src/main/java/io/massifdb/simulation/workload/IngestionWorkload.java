@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ final class IngestionWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
-    Fate fate =
+    ClientOutcome outcome =
         histories.record(
             actor,
             "BEGIN",
@@ -83,7 +83,7 @@ final class IngestionWorkload implements Workload {
               attempt.readRegister(0, generation(actor));
               return true;
             });
-    return fate == Fate.COMMITTED;
+    return outcome == ClientOutcome.COMMITTED;
   }
 
   @Override

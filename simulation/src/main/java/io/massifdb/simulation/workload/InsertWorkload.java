@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,12 +70,12 @@ final class InsertWorkload implements Workload {
     long key = ++lastKey;
     Attempt attempt = histories.history().begin(actor.number(), actor.tick());
     attempt.write(key, 1);
-    Fate fate =
+    ClientOutcome outcome =
         actor.alone(
             Actor.expecting("INSERT 0 1"),
             "INSERT INTO inserts" + key % tables + " VALUES ($1)",
             key);
-    var _ = Histories.end(actor, attempt, fate);
+    var _ = Histories.end(actor, attempt, outcome);
   }
 
   private void readTogether(Actor actor) {
@@ -106,14 +106,14 @@ final class InsertWorkload implements Workload {
     for (long key = lastKey; key >= from; key--) {
       long wanted = key;
       Attempt attempt = histories.history().begin(actor.number(), actor.tick());
-      Fate fate =
+      ClientOutcome outcome =
           actor.alone(
               answer ->
                   attempt.readRegister(
                       wanted, "1".equals(answer.rows().getFirst().getFirst()) ? 1L : null),
               "SELECT count(*) FROM inserts" + wanted % tables + " WHERE id = $1",
               wanted);
-      var _ = Histories.end(actor, attempt, fate);
+      var _ = Histories.end(actor, attempt, outcome);
     }
   }
 
@@ -132,7 +132,7 @@ final class InsertWorkload implements Workload {
               }
               return true;
             })
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override

@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +106,7 @@ final class LargeTransactionWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
-    Fate fate =
+    ClientOutcome outcome =
         histories.record(
             actor,
             "BEGIN",
@@ -116,7 +116,7 @@ final class LargeTransactionWorkload implements Workload {
               }
               return true;
             });
-    return fate == Fate.COMMITTED;
+    return outcome == ClientOutcome.COMMITTED;
   }
 
   @Override

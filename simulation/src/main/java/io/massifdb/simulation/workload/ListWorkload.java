@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import io.massifdb.testkit.history.History;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +99,7 @@ final class ListWorkload implements Workload {
                   .forEach(key -> attempt.readList(key, all.getOrDefault(key, new long[0])));
               return true;
             })
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override

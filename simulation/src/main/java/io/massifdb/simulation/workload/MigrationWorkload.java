@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -108,7 +108,8 @@ final class MigrationWorkload implements Workload {
                 "DELETE " + ORPHANS,
                 "ALTER TABLE pets VALIDATE CONSTRAINT " + name);
     if (steps.stream()
-        .allMatch(sql -> run(actor, keyIsolation.begin(), List.of(sql)) == Fate.COMMITTED)) {
+        .allMatch(
+            sql -> run(actor, keyIsolation.begin(), List.of(sql)) == ClientOutcome.COMMITTED)) {
       do {
         actor.sleep(Duration.ofMillis(actor.random().nextInt(200)));
         var _ = actor.alone(MigrationWorkload::expectNoOrphan, "SELECT id, owner " + ORPHANS);
@@ -123,7 +124,7 @@ final class MigrationWorkload implements Workload {
     }
   }
 
-  private static Fate run(Actor actor, String begin, List<String> statements) {
+  private static ClientOutcome run(Actor actor, String begin, List<String> statements) {
     return actor.transact(
         begin,
         () -> {
@@ -153,7 +154,7 @@ final class MigrationWorkload implements Workload {
               }
               return true;
             })
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override

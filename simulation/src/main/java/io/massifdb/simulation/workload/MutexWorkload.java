@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,13 +66,13 @@ final class MutexWorkload implements Workload {
 
   /// The lock belongs to the connection, so a client that had to connect again writes nothing.
   private void underSessionLock(Actor actor) {
-    if (actor.alone(_ -> {}, "SELECT pg_advisory_lock(1)") == Fate.COMMITTED) {
+    if (actor.alone(_ -> {}, "SELECT pg_advisory_lock(1)") == ClientOutcome.COMMITTED) {
       int holder = actor.connections();
       do {
         advised.increment(actor, () -> actor.connections() == holder);
       } while (actor.random().chance(0.3));
       if (actor.random().chance(0.8)
-          && actor.alone(_ -> {}, "SELECT pg_advisory_unlock(1)") == Fate.COMMITTED) {
+          && actor.alone(_ -> {}, "SELECT pg_advisory_unlock(1)") == ClientOutcome.COMMITTED) {
         return;
       }
     }
@@ -88,7 +88,7 @@ final class MutexWorkload implements Workload {
               var _ = locked.read(actor);
               return true;
             })
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override
@@ -106,7 +106,7 @@ final class MutexWorkload implements Workload {
     void increment(Actor actor, BooleanSupplier holdsLock) {
       AtomicLong written = new AtomicLong();
       notAborted++;
-      Fate fate =
+      ClientOutcome outcome =
           actor.transact(
               BEGIN,
               () -> {
@@ -121,9 +121,9 @@ final class MutexWorkload implements Workload {
                     "UPDATE 1", "UPDATE " + table + " SET n = $1 WHERE id = 1", written.get());
                 return true;
               });
-      if (fate == Fate.ABORTED) {
+      if (outcome == ClientOutcome.ABORTED) {
         notAborted--;
-      } else if (fate == Fate.COMMITTED) {
+      } else if (outcome == ClientOutcome.COMMITTED) {
         String other = acknowledged.put(written.get(), actor.name());
         if (other != null) {
           throw new InvariantViolation(

@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import java.util.Set;
 
@@ -154,7 +154,7 @@ final class ParcelWorkload implements Workload {
   }
 
   private static boolean audit(Actor actor, int tag, int region) {
-    Fate fate =
+    ClientOutcome outcome =
         actor.transact(
             "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY",
             () -> {
@@ -172,7 +172,7 @@ final class ParcelWorkload implements Workload {
                   "a dock is booked twice");
               return true;
             });
-    return fate == Fate.COMMITTED;
+    return outcome == ClientOutcome.COMMITTED;
   }
 
   @Override
@@ -187,7 +187,7 @@ final class ParcelWorkload implements Workload {
     return actor.alone(
             problems -> expectNone(problems, "CHECK TABLE found"),
             "CHECK TABLE parcels, tallies, bookings")
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   private static void expectNone(Connection.Answer answer, String complaint) {

@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 
 /// Items move between the partitions of their lanes, while one lane's partition is made and
@@ -131,8 +131,9 @@ final class PartitionWorkload implements Workload {
 
   @Override
   public boolean finish(Actor actor) {
-    return actor.alone(PartitionWorkload::expectNone, DISAGREEMENTS) == Fate.COMMITTED
-        && actor.alone(PartitionWorkload::expectNone, "CHECK TABLE items") == Fate.COMMITTED;
+    return actor.alone(PartitionWorkload::expectNone, DISAGREEMENTS) == ClientOutcome.COMMITTED
+        && actor.alone(PartitionWorkload::expectNone, "CHECK TABLE items")
+            == ClientOutcome.COMMITTED;
   }
 
   private static void expectNone(Connection.Answer problems) {

@@ -42,7 +42,7 @@ final class PlacementWorkload implements Workload {
     statements.add(
         "INSERT INTO skewed SELECT generate_series(0, " + ROWS + ") ON CONFLICT DO NOTHING");
     statements.add("ALTER TABLE skewed SPLIT AT VALUES (3), (10)");
-    // A border between ranges that may well lie on the same nodes, which merges must respect.
+    // A boundary between ranges that may well lie on the same nodes, which merges must respect.
     statements.add("CREATE TABLE IF NOT EXISTS kept (id INT PRIMARY KEY)");
     statements.add("ALTER TABLE kept CONFIGURE ZONE USING gc.ttlseconds = 600");
     return statements;

@@ -1,7 +1,7 @@
 package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -90,7 +90,7 @@ final class QueueWorkload implements Workload {
               open.addAll(actor.column("SELECT id FROM jobs WHERE NOT done"));
               return true;
             })
-        != Fate.COMMITTED) {
+        != ClientOutcome.COMMITTED) {
       return false;
     }
     open.forEach(this::took);

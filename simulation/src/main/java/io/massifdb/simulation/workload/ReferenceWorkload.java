@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.simulation.workload.Connection.Call;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -113,7 +113,7 @@ final class ReferenceWorkload implements Workload {
               (SELECT FROM parents p WHERE p.id = c.parent OR p.code = c.code)
             UNION ALL SELECT 'lost update', id FROM parents WHERE n <> twin\
             """)
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   private static void expectNone(Connection.Answer flaws) {

@@ -2,7 +2,7 @@ package io.massifdb.simulation.workload;
 
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.Attempt;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -112,7 +112,7 @@ final class RegisterWorkload implements Workload {
               }
               return true;
             })
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   @Override

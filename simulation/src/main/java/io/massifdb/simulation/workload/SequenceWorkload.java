@@ -3,7 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -119,7 +119,7 @@ final class SequenceWorkload implements Workload {
   /// The values are given even if the transaction rolls back.
   private void insertInTransaction(Actor actor) {
     Set<Long> ids = new TreeSet<>();
-    Fate fate =
+    ClientOutcome outcome =
         actor.transact(
             isolation.begin(),
             () -> {
@@ -129,7 +129,7 @@ final class SequenceWorkload implements Workload {
               }
               return actor.random().chance(0.7);
             });
-    if (fate == Fate.COMMITTED) {
+    if (outcome == ClientOutcome.COMMITTED) {
       inserted.addAll(ids);
     }
   }
@@ -143,7 +143,7 @@ final class SequenceWorkload implements Workload {
         restarts
             ? "ALTER SEQUENCE %s RESTART WITH %d".formatted(SERIAL, target)
             : "SELECT setval('%s', %d, %b)".formatted(SERIAL, target, called);
-    if (actor.alone(_ -> serial.moved(target, actor.tick()), sql) == Fate.COMMITTED) {
+    if (actor.alone(_ -> serial.moved(target, actor.tick()), sql) == ClientOutcome.COMMITTED) {
       cacheEmptyAt.put(actor.number(), began);
     }
   }
@@ -153,7 +153,7 @@ final class SequenceWorkload implements Workload {
     return actor.alone(
             answer -> serial.read(numbers(answer).getFirst(), began, actor.tick()),
             "SELECT last_value FROM " + SERIAL)
-        == Fate.COMMITTED;
+        == ClientOutcome.COMMITTED;
   }
 
   private void takeSeat(Actor actor) {
@@ -186,8 +186,9 @@ final class SequenceWorkload implements Workload {
   @Override
   public boolean finish(Actor actor) {
     return readLastValue(actor)
-        && actor.alone(this::requireInserted, "SELECT id FROM tickets") == Fate.COMMITTED
-        && actor.alone(this::requireSeatsUsed, "SELECT last_value FROM seats") == Fate.COMMITTED;
+        && actor.alone(this::requireInserted, "SELECT id FROM tickets") == ClientOutcome.COMMITTED
+        && actor.alone(this::requireSeatsUsed, "SELECT last_value FROM seats")
+            == ClientOutcome.COMMITTED;
   }
 
   private void requireInserted(Connection.Answer answer) {

@@ -3,7 +3,7 @@ package io.massifdb.simulation.workload;
 import io.massifdb.expression.SqlException;
 import io.massifdb.simulation.workload.Connection.Answer;
 import io.massifdb.testkit.SeededRandom;
-import io.massifdb.testkit.history.Fate;
+import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ final class SetWorkload implements Workload {
   private long lastElement;
   private int columns;
 
-  /// Whether the last change tried to create the index; its outcome may be unknown.
+  /// Whether the last change tried to create the index or to drop it. Its outcome may be unknown.
   private boolean indexed = true;
 
   /// The elements present when the running TRUNCATE was sent, except those already being removed.
@@ -52,7 +52,7 @@ final class SetWorkload implements Workload {
   /// Whether what is inserted now may be taken away by a TRUNCATE that is not over.
   private boolean mayBeTruncated;
 
-  /// A TRUNCATE of unknown fate was followed by another one before anybody saw an effect.
+  /// A TRUNCATE of unknown outcome was followed by another one before anybody saw an effect.
   private boolean mayAlwaysBeTruncated;
 
   /// The kinds of schema changes that one of the clients makes during the run.
@@ -113,11 +113,11 @@ final class SetWorkload implements Workload {
     }
     String name = random.chance(0.3) ? "'n" + random.nextInt(NAMES) + "'" : "NULL";
     String insert = "INSERT INTO elements (id, v, name) VALUES ($1, $2, " + name + ")";
-    Fate fate =
+    ClientOutcome outcome =
         random.chance(0.3)
             ? actor.transact("BEGIN", () -> lookAndInsert(actor, insert, id))
             : actor.alone(Actor.expecting("INSERT 0 1"), insert, id, -id);
-    switch (fate) {
+    switch (outcome) {
       case COMMITTED -> present.add(id);
       case ABORTED -> refused.add(id);
       case UNKNOWN -> {}
@@ -160,7 +160,7 @@ final class SetWorkload implements Workload {
       candidates.remove(id);
     });
     Set<Long> gone = new HashSet<>();
-    Fate fate =
+    ClientOutcome outcome =
         actor.alone(
             answer ->
                 answer
@@ -169,7 +169,7 @@ final class SetWorkload implements Workload {
             "DELETE FROM elements WHERE id BETWEEN $1 AND $2 RETURNING id",
             from,
             from + 2);
-    if (fate == Fate.COMMITTED) {
+    if (outcome == ClientOutcome.COMMITTED) {
       removed.addAll(gone);
     }
   }
@@ -181,7 +181,7 @@ final class SetWorkload implements Workload {
     mustMiss.addAll(removed);
     Set<Long> mayBeGone = new TreeSet<>(truncating);
     List<Set<Long>> ways = new ArrayList<>();
-    Fate fate =
+    ClientOutcome outcome =
         actor.transact(
             "BEGIN READ ONLY",
             () -> {
@@ -193,7 +193,7 @@ final class SetWorkload implements Workload {
               expectOneOwnerEach(actor);
               return true;
             });
-    if (fate != Fate.COMMITTED) {
+    if (outcome != ClientOutcome.COMMITTED) {
       return false;
     }
     Set<Long> seen = ways.getFirst();
@@ -329,7 +329,7 @@ final class SetWorkload implements Workload {
         throw new InvariantViolation("a cancelled job has succeeded: " + job);
       }
       if ("running".equals(job.get(3))
-          && actor.alone(_ -> {}, "CANCEL JOB " + job.getFirst()) == Fate.COMMITTED) {
+          && actor.alone(_ -> {}, "CANCEL JOB " + job.getFirst()) == ClientOutcome.COMMITTED) {
         cancelled.add(job.getFirst());
       }
     }

@@ -391,7 +391,7 @@ class RestoreTest {
     long job = start("RESTORE TABLE t" + latest);
     await(() -> job(job).progress().rows() == 5000);
     assertThat(job(job).progress().fraction()).isBetween(0.5, 0.95);
-    // Once the job has released its borders, such small ranges may be merged at any moment.
+    // Once the job has released its boundaries, such small ranges may be merged at any moment.
     run(session, "CREATE TEMP TABLE during AS TABLE massif_internal.massif_ranges");
     refused("42P01", "does not exist", "TABLE t");
     run(session, "PAUSE JOB " + job);

@@ -62,7 +62,7 @@ class ReadCommittedTest {
     try (Connection connection = CLUSTER.connect(0)) {
       run(
           connection,
-          // A new leaseholder lacks the fates of rows, so a waiting statement would run again.
+          // A new leaseholder lacks the outcomes of rows, so a waiting statement would run again.
           "SET CLUSTER SETTING allocator.home_nodes = off",
           "CREATE TABLE t (id int PRIMARY KEY, code int UNIQUE, kind int, n int)",
           "CREATE INDEX ON t (kind)",

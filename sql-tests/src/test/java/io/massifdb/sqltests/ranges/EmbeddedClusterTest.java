@@ -124,7 +124,7 @@ class EmbeddedClusterTest {
 
   @Test
   @Tag("slow")
-  void bordersByHandGoWhenTheyAreReleased() throws Exception {
+  void manualSplitPointsGoWhenTheyAreReleased() throws Exception {
     try (Connection one = CLUSTER.connect(0)) {
       run(one, "CREATE TABLE cut (a int PRIMARY KEY, n int NOT NULL)");
       run(one, "INSERT INTO cut SELECT i, i FROM generate_series(1, 900) AS g (i)");

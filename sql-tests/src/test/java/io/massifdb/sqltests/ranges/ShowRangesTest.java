@@ -32,7 +32,7 @@ class ShowRangesTest {
     sql.close();
   }
 
-  private static List<String> borders(String statement) throws SQLException {
+  private static List<String> splitPoints(String statement) throws SQLException {
     return rows(sql, statement).stream()
         .map(row -> row.split("\\|", -1))
         .map(columns -> columns[1] + " to " + columns[2])
@@ -46,7 +46,7 @@ class ShowRangesTest {
   }
 
   @Test
-  void bordersAreSqlValues() throws SQLException {
+  void splitPointsAreSqlValues() throws SQLException {
     run(
         sql,
         "CREATE SCHEMA \"It's\"",
@@ -54,7 +54,7 @@ class ShowRangesTest {
         "ALTER TABLE \"It's\".\"a.B\" SPLIT AT VALUES (-5)",
         "ALTER TABLE \"It's\".\"a.B\" SPLIT AT VALUES (7, '42'), (7, 'o''clock')",
         "ALTER TABLE \"It's\".\"a.B\" SPLIT AT VALUES (9, '', '2024-02-29')");
-    assertThat(borders("SHOW RANGES FROM TABLE \"It's\".\"a.B\""))
+    assertThat(splitPoints("SHOW RANGES FROM TABLE \"It's\".\"a.B\""))
         .containsExactly(
             "null to (-5)",
             "(-5) to (7, '42')",
@@ -70,9 +70,9 @@ class ShowRangesTest {
         "CREATE TABLE people (id int PRIMARY KEY, name text)",
         "CREATE INDEX by_name ON people (name)",
         "ALTER TABLE people SPLIT AT VALUES (10)");
-    assertThat(borders("SHOW RANGES FROM INDEX people_pkey"))
+    assertThat(splitPoints("SHOW RANGES FROM INDEX people_pkey"))
         .containsExactly("null to (10)", "(10) to null");
-    assertThat(borders("SHOW RANGES FROM INDEX by_name")).containsExactly("null to null");
+    assertThat(splitPoints("SHOW RANGES FROM INDEX by_name")).containsExactly("null to null");
     assertThatThrownBy(() -> run(sql, "ALTER INDEX by_name SPLIT AT VALUES ('m')"))
         .hasMessageContaining("an index cannot be split");
   }
@@ -80,15 +80,15 @@ class ShowRangesTest {
   @Test
   void aPreparedStatementFollowsTheName() throws SQLException {
     try (PreparedStatement show = sql.prepareStatement("SHOW RANGES FROM TABLE again")) {
-      for (int border = 1; border <= 2; border++) {
+      for (int splitPoint = 1; splitPoint <= 2; splitPoint++) {
         run(
             sql,
             "DROP TABLE IF EXISTS again",
             "CREATE TABLE again (id int PRIMARY KEY)",
-            "ALTER TABLE again SPLIT AT VALUES (" + border + ")");
+            "ALTER TABLE again SPLIT AT VALUES (" + splitPoint + ")");
         try (ResultSet ranges = show.executeQuery()) {
           assertThat(ranges.next()).isTrue();
-          assertThat(ranges.getString("end_key")).isEqualTo("(" + border + ")");
+          assertThat(ranges.getString("end_key")).isEqualTo("(" + splitPoint + ")");
           assertThat(ranges.getString("replicas")).isEqualTo("{1}");
           assertThat(ranges.getString("state")).isEqualTo("ok");
         }

@@ -74,7 +74,7 @@ final class RelationRanges {
   }
 
   private static List<RecordValue> rows(
-      DatabaseView database, Predicate<KeySpan> wanted, Function<Key, @Nullable String> border) {
+      DatabaseView database, Predicate<KeySpan> wanted, Function<Key, @Nullable String> boundary) {
     List<RecordValue> rows = new ArrayList<>();
     for (RangeStatus range : database.state().ranges()) {
       KeySpan span = range.span();
@@ -85,8 +85,8 @@ final class RelationRanges {
                 COLUMNS,
                 Arrays.<@Nullable Object>asList(
                     range.rangeId(),
-                    border.apply(span.start()),
-                    border.apply(span.end()),
+                    boundary.apply(span.start()),
+                    boundary.apply(span.end()),
                     range.leaseholder(),
                     ArrayValue.of(SqlType.INT8, range.replicas()),
                     range.sizeBytes(),

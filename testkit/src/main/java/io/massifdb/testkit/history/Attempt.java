@@ -10,7 +10,7 @@ public final class Attempt {
   private final long begin;
   private final List<Operation> operations = new ArrayList<>();
   private long end;
-  private volatile Fate fate = Fate.UNKNOWN;
+  private volatile ClientOutcome outcome = ClientOutcome.UNKNOWN;
 
   Attempt(int process, long begin) {
     this.process = process;
@@ -37,26 +37,26 @@ public final class Attempt {
 
   /// The commit was acknowledged.
   public void committed(long time) {
-    end(time, Fate.COMMITTED);
+    end(time, ClientOutcome.COMMITTED);
   }
 
   /// It certainly has no effect.
   public void aborted(long time) {
-    end(time, Fate.ABORTED);
+    end(time, ClientOutcome.ABORTED);
   }
 
   /// Whether it took effect is not known; the same holds for an attempt that is never ended.
   public void unknown(long time) {
-    end(time, Fate.UNKNOWN);
+    end(time, ClientOutcome.UNKNOWN);
   }
 
-  private void end(long time, Fate known) {
+  private void end(long time, ClientOutcome known) {
     end = time;
-    fate = known;
+    outcome = known;
   }
 
   RecordedTransaction recorded(int index) {
-    Fate known = fate;
+    ClientOutcome known = outcome;
     return new RecordedTransaction(index, process, begin, end, known, operations);
   }
 }

@@ -43,20 +43,20 @@ public final class Edn {
                       index++,
                       line.time,
                       logical.of[line.transaction.index()],
-                      line.kind == INVOKE ? ":invoke" : type(line.transaction.fate()),
+                      line.kind == INVOKE ? ":invoke" : type(line.transaction.outcome()),
                       operations(line)))
           .append('\n');
     }
   }
 
   private static String operations(Line line) {
-    boolean known = line.kind == COMPLETE && line.transaction.fate() == Fate.COMMITTED;
+    boolean known = line.kind == COMPLETE && line.transaction.outcome() == ClientOutcome.COMMITTED;
     Function<Operation, String> form = known ? Operation::edn : Operation::ednInvocation;
     return line.transaction.operations().stream().map(form).collect(Collectors.joining(" "));
   }
 
-  private static String type(Fate fate) {
-    return switch (fate) {
+  private static String type(ClientOutcome outcome) {
+    return switch (outcome) {
       case COMMITTED -> ":ok";
       case ABORTED -> ":fail";
       case UNKNOWN -> ":info";

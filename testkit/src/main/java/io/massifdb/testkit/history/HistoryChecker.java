@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// Checks a history:
 ///
 /// 1. each transaction against itself ([Footprint]);
-/// 2. each read against what was written ([Lists], [Registers]). A transaction of unknown fate took
-///    effect if one that did read its writes; then its own reads count too;
+/// 2. each read against what was written ([Lists], [Registers]). A transaction of unknown outcome
+///    took effect if one that did read its writes; then its own reads count too;
 /// 3. dependencies and time as edges of one graph ([DependencyGraph], [OrderEdges]);
 /// 4. cycles of it ([CycleSearch]).
 public final class HistoryChecker {
@@ -50,7 +50,7 @@ public final class HistoryChecker {
 
   private Verdict check() {
     for (RecordedTransaction each : transactions) {
-      if (each.fate() == Fate.COMMITTED) {
+      if (each.outcome() == ClientOutcome.COMMITTED) {
         count(each.index());
       }
     }
@@ -67,7 +67,7 @@ public final class HistoryChecker {
     new OrderEdges(transactions, counts, graph).add();
     graph.seal();
     boolean complete = new CycleSearch(graph, findings).run();
-    return new Verdict(model, fates(), findings.anomalies(), complete);
+    return new Verdict(model, outcomes(), findings.anomalies(), complete);
   }
 
   private @Nullable Integer nextSeen() {
@@ -84,9 +84,9 @@ public final class HistoryChecker {
     registers.read(index);
   }
 
-  private Map<Fate, Integer> fates() {
-    Map<Fate, Integer> fates = new EnumMap<>(Fate.class);
-    transactions.forEach(each -> fates.merge(each.fate(), 1, Integer::sum));
-    return fates;
+  private Map<ClientOutcome, Integer> outcomes() {
+    Map<ClientOutcome, Integer> outcomes = new EnumMap<>(ClientOutcome.class);
+    transactions.forEach(each -> outcomes.merge(each.outcome(), 1, Integer::sum));
+    return outcomes;
   }
 }

@@ -66,7 +66,7 @@ final class Lists {
     footprints[reader].appended().keySet().forEach(key -> key(key).committed.add(reader));
   }
 
-  /// A transaction of unknown fate of which something was read; null when there is no further.
+  /// A transaction of unknown outcome of which something was read; null when there is no further.
   @Nullable Integer nextSeen() {
     return unread.poll();
   }
@@ -98,7 +98,7 @@ final class Lists {
         findings.add(Kind.GARBAGE, "nobody wrote " + what, reader);
         continue;
       }
-      switch (transactions.get(writer.transaction()).fate()) {
+      switch (transactions.get(writer.transaction()).outcome()) {
         case ABORTED ->
             findings.add(Kind.G1A, "aborted " + what + " was read", writer.transaction(), reader);
         case UNKNOWN -> {

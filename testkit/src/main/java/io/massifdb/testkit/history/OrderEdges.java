@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /// Which transaction came before which by time. Only edges that do not follow from others are
-/// added: from those that ended last before a transaction began. One whose fate is unknown may take
-/// effect at any time after it began, so nothing comes after it.
+/// added: from those that ended last before a transaction began. One whose outcome is unknown may
+/// take effect at any time after it began, so nothing comes after it.
 final class OrderEdges {
   private final List<RecordedTransaction> transactions;
   private final boolean[] counts;

@@ -8,22 +8,27 @@ import java.util.stream.Collectors;
 /// @param index its place in the history
 /// @param process which client; runs one transaction after another
 /// @param begin when the client asked for it, on one clock for all clients
-/// @param end when the client learned its fate; without meaning when the fate is unknown
+/// @param end when the client learned its outcome; without meaning when the outcome is unknown
 /// @param operations what it did, in its order; reads whose answer the client never got are left
 ///   out
 public record RecordedTransaction(
-    int index, int process, long begin, long end, Fate fate, List<Operation> operations) {
+    int index,
+    int process,
+    long begin,
+    long end,
+    ClientOutcome outcome,
+    List<Operation> operations) {
 
   public RecordedTransaction {
     operations = List.copyOf(operations);
-    if (fate != Fate.UNKNOWN && end < begin) {
+    if (outcome != ClientOutcome.UNKNOWN && end < begin) {
       throw new IllegalArgumentException("transaction " + index + " ended before it began");
     }
   }
 
   /// Whether its effects were all in place at [#end].
   boolean hasEnded() {
-    return fate != Fate.UNKNOWN;
+    return outcome != ClientOutcome.UNKNOWN;
   }
 
   @Override
@@ -32,7 +37,7 @@ public record RecordedTransaction(
         .formatted(
             index,
             process,
-            fate.name().toLowerCase(java.util.Locale.ROOT),
+            outcome.name().toLowerCase(java.util.Locale.ROOT),
             begin,
             hasEnded() ? String.valueOf(end) : "?",
             operations.stream().map(Operation::edn).collect(Collectors.joining(" ")));

@@ -64,7 +64,7 @@ final class Registers {
         });
   }
 
-  /// A transaction of unknown fate of which something was read; null when there is no further.
+  /// A transaction of unknown outcome of which something was read; null when there is no further.
   @Nullable Integer nextSeen() {
     return unread.poll();
   }
@@ -83,7 +83,7 @@ final class Registers {
           writer.transaction(),
           reader);
     }
-    switch (transactions.get(writer.transaction()).fate()) {
+    switch (transactions.get(writer.transaction()).outcome()) {
       case ABORTED ->
           findings.add(Kind.G1A, "aborted " + what + " was read", writer.transaction(), reader);
       case UNKNOWN -> {

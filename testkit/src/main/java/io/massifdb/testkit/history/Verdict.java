@@ -8,11 +8,14 @@ import java.util.stream.Collectors;
 /// The result of checking a history.
 ///
 /// @param model what the history was held against
-/// @param fates how many transactions ended how
+/// @param outcomes how many transactions ended how
 /// @param anomalies everything found, also what the model allows
 /// @param complete whether all was searched: a history with very many anomalies is not
 public record Verdict(
-    ConsistencyModel model, Map<Fate, Integer> fates, List<Anomaly> anomalies, boolean complete) {
+    ConsistencyModel model,
+    Map<ClientOutcome, Integer> outcomes,
+    List<Anomaly> anomalies,
+    boolean complete) {
 
   /// The anomalies that the model does not allow.
   public List<Anomaly> violations() {
@@ -25,14 +28,14 @@ public record Verdict(
 
   /// A few lines for people.
   public String report() {
-    Map<Fate, Integer> counts = new EnumMap<>(fates);
+    Map<ClientOutcome, Integer> counts = new EnumMap<>(outcomes);
     String summary =
         "%d transactions (%d committed, %d aborted, %d unknown): "
             .formatted(
                 counts.values().stream().mapToInt(Integer::intValue).sum(),
-                counts.getOrDefault(Fate.COMMITTED, 0),
-                counts.getOrDefault(Fate.ABORTED, 0),
-                counts.getOrDefault(Fate.UNKNOWN, 0));
+                counts.getOrDefault(ClientOutcome.COMMITTED, 0),
+                counts.getOrDefault(ClientOutcome.ABORTED, 0),
+                counts.getOrDefault(ClientOutcome.UNKNOWN, 0));
     if (isValid()) {
       return summary + "no violation of " + model + (complete ? "" : " found; not all searched");
     }

@@ -44,7 +44,7 @@ class EdnTest {
     attempt.append(1, 2);
     assertThat(history.transactions())
         .singleElement()
-        .satisfies(each -> assertThat(each.fate()).isEqualTo(Fate.UNKNOWN));
+        .satisfies(each -> assertThat(each.outcome()).isEqualTo(ClientOutcome.UNKNOWN));
     attempt.committed(9);
     assertThat(history.transactions().getFirst().end()).isEqualTo(9);
   }

@@ -46,15 +46,20 @@ final class GeneratedHistory {
     List<RecordedTransaction> transactions = new ArrayList<>();
     for (Planned each : planned) {
       double luck = random.nextDouble();
-      Fate fate = luck < 0.9 ? Fate.COMMITTED : luck < 0.95 ? Fate.ABORTED : Fate.UNKNOWN;
-      boolean effective = fate == Fate.COMMITTED || (fate == Fate.UNKNOWN && random.chance(0.5));
+      ClientOutcome outcome =
+          luck < 0.9
+              ? ClientOutcome.COMMITTED
+              : luck < 0.95 ? ClientOutcome.ABORTED : ClientOutcome.UNKNOWN;
+      boolean effective =
+          outcome == ClientOutcome.COMMITTED
+              || (outcome == ClientOutcome.UNKNOWN && random.chance(0.5));
       transactions.add(
           new RecordedTransaction(
               transactions.size(),
               each.process,
               each.begin,
               each.end,
-              fate,
+              outcome,
               operations(effective)));
     }
     return transactions;

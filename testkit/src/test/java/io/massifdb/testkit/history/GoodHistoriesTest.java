@@ -50,7 +50,7 @@ class GoodHistoriesTest {
     while (true) {
       int index = random.nextInt(history.size());
       RecordedTransaction each = history.get(index);
-      if (each.fate() == Fate.COMMITTED
+      if (each.outcome() == ClientOutcome.COMMITTED
           && each.operations().stream()
               .anyMatch(
                   operation -> operation instanceof ReadList(_, long[] read) && read.length > 0)
@@ -66,7 +66,7 @@ class GoodHistoriesTest {
         transaction.process(),
         transaction.begin(),
         transaction.end(),
-        transaction.fate(),
+        transaction.outcome(),
         transaction.operations().stream()
             .map(operation ->
                 operation instanceof ReadList(long key, long[] read) && read.length > 0

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Histories as text, a transaction a line: `process fate begin end operations`. Operations are
+/// Histories as text, a transaction a line: `process outcome begin end operations`. Operations are
 /// `a1=3` (append 3 to list 1), `r1=[3,4]`, `w1=3` (set register 1), `g1=3`, `g1=nil`.
 final class HistoryText {
   private HistoryText() {}
@@ -19,11 +19,11 @@ final class HistoryText {
 
   private static RecordedTransaction transaction(int index, String line) {
     List<String> words = Arrays.asList(line.split(" +"));
-    Fate fate =
+    ClientOutcome outcome =
         switch (words.get(1)) {
-          case "ok" -> Fate.COMMITTED;
-          case "fail" -> Fate.ABORTED;
-          case "info" -> Fate.UNKNOWN;
+          case "ok" -> ClientOutcome.COMMITTED;
+          case "fail" -> ClientOutcome.ABORTED;
+          case "info" -> ClientOutcome.UNKNOWN;
           default -> throw new IllegalArgumentException(line);
         };
     return new RecordedTransaction(
@@ -31,7 +31,7 @@ final class HistoryText {
         Integer.parseInt(words.get(0)),
         Long.parseLong(words.get(2)),
         Long.parseLong(words.get(3)),
-        fate,
+        outcome,
         words.stream().skip(4).map(HistoryText::operation).toList());
   }
 

@@ -461,8 +461,8 @@ final class BufferedTransaction implements Transaction {
   }
 
   @Override
-  public void moved(Key from, RowOutcome fate) {
-    state.left.add(from, fate);
+  public void moved(Key from, RowOutcome outcome) {
+    state.left.add(from, outcome);
     limitBuffer();
   }
 

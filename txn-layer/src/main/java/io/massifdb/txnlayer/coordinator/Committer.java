@@ -58,9 +58,9 @@ final class Committer {
   }
 
   CommitResult commit() {
-    Key laid = state.writeThrough.anchor();
-    if (laid != null) {
-      return writtenThrough(laid);
+    Key flushedAnchor = state.writeThrough.anchor();
+    if (flushedAnchor != null) {
+      return writtenThrough(flushedAnchor);
     }
     if (state.buffer.isEmpty()) {
       // An UPDATE that changes no value writes nothing, but a lost lock must still be detected.
@@ -417,8 +417,8 @@ final class Committer {
     }
 
     /// Ends the commit according to its outcome, and throws `otherwise` if it was aborted.
-    private CommitResult finishWith(TransactionOutcome fate, RuntimeException otherwise) {
-      return switch (fate) {
+    private CommitResult finishWith(TransactionOutcome outcome, RuntimeException otherwise) {
+      return switch (outcome) {
         case TransactionOutcome.Committed(Timestamp at) -> done(at, false);
         case TransactionOutcome.Aborted() -> {
           state.gateway.cleanup().aborted(header, written);

@@ -167,21 +167,21 @@ final class FirstPages {
   /// Records the page's span as read, and returns the rest of the scan.
   private @Nullable KeySpans advance(ScanSpec spec, KeySpans part, @Nullable Key resume) {
     KeySpan hull = part.hull();
-    Key border = resume != null ? resume : spec.reverse() ? hull.start() : hull.end();
-    KeySpans read = spec.reverse() ? from(part, border) : before(part, border);
+    Key boundary = resume != null ? resume : spec.reverse() ? hull.start() : hull.end();
+    KeySpans read = spec.reverse() ? from(part, boundary) : before(part, boundary);
     if (read != null) {
       read.all().forEach(span -> state.noteRead(span, spec.guard()));
     }
-    return spec.reverse() ? before(spec.spans(), border) : from(spec.spans(), border);
+    return spec.reverse() ? before(spec.spans(), boundary) : from(spec.spans(), boundary);
   }
 
-  private static @Nullable KeySpans before(KeySpans spans, Key border) {
+  private static @Nullable KeySpans before(KeySpans spans, Key boundary) {
     Key start = spans.hull().start();
-    return start.compareTo(border) < 0 ? spans.within(new KeySpan(start, border)) : null;
+    return start.compareTo(boundary) < 0 ? spans.within(new KeySpan(start, boundary)) : null;
   }
 
-  private static @Nullable KeySpans from(KeySpans spans, Key border) {
+  private static @Nullable KeySpans from(KeySpans spans, Key boundary) {
     Key end = spans.hull().end();
-    return border.compareTo(end) < 0 ? spans.within(new KeySpan(border, end)) : null;
+    return boundary.compareTo(end) < 0 ? spans.within(new KeySpan(boundary, end)) : null;
   }
 }

@@ -48,15 +48,15 @@ final class OwnRecord {
   /// Tries to abort the record, and reports a commit that came first.
   TransactionOutcome abort() {
     Deadline deadline = deadline();
-    TransactionOutcome fate =
+    TransactionOutcome outcome =
         new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
-      fate = abortOnce(deadline.remaining());
-      if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
-        return fate;
+      outcome = abortOnce(deadline.remaining());
+      if (!(outcome instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
+        return outcome;
       }
     }
-    return fate;
+    return outcome;
   }
 
   private TransactionOutcome abortOnce(Duration budget) {
@@ -89,15 +89,15 @@ final class OwnRecord {
   /// Determines the outcome after STAGING may have been written.
   TransactionOutcome recover() {
     Deadline deadline = deadline();
-    TransactionOutcome fate =
+    TransactionOutcome outcome =
         new TransactionOutcome.Unknown("no reply from the transaction's record");
     while (!deadline.hasPassed()) {
-      fate = recoverOnce(deadline.remainingUpTo(ROUND));
-      if (!(fate instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
-        return fate;
+      outcome = recoverOnce(deadline.remainingUpTo(ROUND));
+      if (!(outcome instanceof TransactionOutcome.Unknown) || !RETRY.tryPause(deadline, 1)) {
+        return outcome;
       }
     }
-    return fate;
+    return outcome;
   }
 
   private TransactionOutcome recoverOnce(Duration budget) {

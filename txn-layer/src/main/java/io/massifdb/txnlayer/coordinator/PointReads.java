@@ -85,7 +85,7 @@ final class PointReads {
             missing, LockStrength.KEY_SHARED, WaitPolicy.WAIT, LockCondition.IF_SAME_ROW);
     if (gets.send(state.header(Integer.MAX_VALUE).at(since), List.of(get)).getFirst().answer()
             instanceof Answer.Outdated outdated
-        && outdated.departures().getFirst().fate() == RowOutcome.Gone.TO_OTHER_PARTITION) {
+        && outdated.departures().getFirst().outcome() == RowOutcome.Gone.TO_OTHER_PARTITION) {
       throw new RowMovedException();
     }
   }

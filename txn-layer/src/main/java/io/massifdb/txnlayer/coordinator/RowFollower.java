@@ -58,11 +58,11 @@ final class RowFollower {
     Timestamp since = foundAt;
     DepartedRow departure = first;
     while (departure != null) {
-      if (departure.fate() == RowOutcome.Gone.TO_OTHER_PARTITION) {
+      if (departure.outcome() == RowOutcome.Gone.TO_OTHER_PARTITION) {
         throw new RowMovedException();
       }
-      if (!(departure.fate() instanceof RowOutcome.Moved(Key to))) {
-        if (departure.fate() == RowOutcome.Gone.UNKNOWN) {
+      if (!(departure.outcome() instanceof RowOutcome.Moved(Key to))) {
+        if (departure.outcome() == RowOutcome.Gone.UNKNOWN) {
           vanished();
         }
         stays.add(new Stay(key, since, departure.at()));

@@ -245,13 +245,13 @@ final class TransactionState {
 
   /// Adopts the begin timestamp that the leaseholder of the first read allocated after receiving
   /// that read (R6).
-  void begin(Timestamp drawn) {
+  void begin(Timestamp allocated) {
     if (id != null) {
       throw new AssertionError("a second begin");
     }
-    id = new TransactionId(drawn);
-    moveSnapshot(drawn);
-    gateway.registry().register(id, drawn);
+    id = new TransactionId(allocated);
+    moveSnapshot(allocated);
+    gateway.registry().register(id, allocated);
     watcher.begun(id);
   }
 
@@ -275,12 +275,12 @@ final class TransactionState {
     return fixedSnapshot != null || keptSnapshot != null;
   }
 
-  private Timestamp withinLimit(Timestamp drawn) {
-    if (!drawn.isBefore(limit.get())) {
+  private Timestamp withinLimit(Timestamp allocated) {
+    if (!allocated.isBefore(limit.get())) {
       throw new TransactionRetryException(
           "a lease that the transaction relies on has ended", TransactionException.Origin.LEASE);
     }
-    return drawn;
+    return allocated;
   }
 
   /// Sets the read timestamp. The caller must have validated the earlier reads there.

@@ -18,21 +18,21 @@ final class VacatedKeys {
 
   /// A move is first recorded as a deletion, since an UPDATE frees all old keys before it takes new
   /// ones.
-  private record Event(Key key, RowOutcome fate, int position) {}
+  private record Event(Key key, RowOutcome outcome, int position) {}
 
   VacatedKeys(TransactionState state) {
     this.state = state;
   }
 
-  void add(Key key, RowOutcome fate) {
+  void add(Key key, RowOutcome outcome) {
     if (!TransactionState.isOfTable(key)) {
       return;
     }
     // A flushed write cannot know where its row finally ends up, so only a trace is written.
     if (state.writeThrough.hasBegun()) {
-      trace(key, fate);
+      trace(key, outcome);
     } else {
-      events.add(new Event(key, fate, state.buffer.position()));
+      events.add(new Event(key, outcome, state.buffer.position()));
     }
   }
 
@@ -44,8 +44,8 @@ final class VacatedKeys {
     }
   }
 
-  private void trace(Key key, RowOutcome fate) {
-    if (fate != RowOutcome.Gone.DELETED && state.hasMoveTraces) {
+  private void trace(Key key, RowOutcome outcome) {
+    if (outcome != RowOutcome.Gone.DELETED && state.hasMoveTraces) {
       state.buffer.put(MoveTraces.of(key), null, null);
     }
   }
@@ -58,14 +58,14 @@ final class VacatedKeys {
 
   /// Returns what finally happened to each row, by its original key.
   Map<Key, RowOutcome> outcomes() {
-    Map<Key, RowOutcome> fates = new HashMap<>();
+    Map<Key, RowOutcome> outcomes = new HashMap<>();
     Map<Key, Key> originOfArrived = new HashMap<>();
     Map<Key, Key> originOfLeft = new HashMap<>();
     for (Event event : events) {
       Key origin = originOfLeft.remove(event.key);
-      if (event.fate == RowOutcome.Gone.DELETED) {
+      if (event.outcome == RowOutcome.Gone.DELETED) {
         origin = originOfArrived.remove(event.key);
-        if (origin == null && !fates.containsKey(event.key)) {
+        if (origin == null && !outcomes.containsKey(event.key)) {
           origin = event.key;
         }
         if (origin != null) {
@@ -73,13 +73,13 @@ final class VacatedKeys {
         }
       }
       if (origin != null) {
-        fates.put(origin, event.fate);
-        if (event.fate instanceof RowOutcome.Moved(Key to)) {
+        outcomes.put(origin, event.outcome);
+        if (event.outcome instanceof RowOutcome.Moved(Key to)) {
           originOfArrived.put(to, origin);
         }
       }
     }
-    fates.entrySet().removeIf(it -> it.getValue().equals(new RowOutcome.Moved(it.getKey())));
-    return fates;
+    outcomes.entrySet().removeIf(it -> it.getValue().equals(new RowOutcome.Moved(it.getKey())));
+    return outcomes;
   }
 }

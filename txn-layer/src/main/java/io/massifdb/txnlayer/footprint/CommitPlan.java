@@ -27,7 +27,7 @@ public record CommitPlan(
   }
 
   public static CommitPlan of(
-      WriteBuffer buffer, Map<Key, RowOutcome> fates, Map<Key, Timestamp> lockedSince) {
+      WriteBuffer buffer, Map<Key, RowOutcome> outcomes, Map<Key, Timestamp> lockedSince) {
     Key anchor = buffer.firstKey();
     if (anchor == null) {
       throw new AssertionError("a commit without writes");
@@ -39,7 +39,7 @@ public record CommitPlan(
     long valueBytes = 0;
     for (Write write : buffer.writes()) {
       byte[] value = write.value();
-      Request request = request(write, fates.get(write.key()), lockedSince.get(write.key()));
+      Request request = request(write, outcomes.get(write.key()), lockedSince.get(write.key()));
       if (write.key().equals(anchor)) {
         last = request;
       } else {
@@ -57,14 +57,16 @@ public record CommitPlan(
   }
 
   public static Request request(
-      Write write, @Nullable RowOutcome fate, @Nullable Timestamp lockedSince) {
+      Write write, @Nullable RowOutcome outcome, @Nullable Timestamp lockedSince) {
     byte[] value = write.value();
     if (value == null) {
-      return new Request.Delete(write.key(), write.sequence(), write.readAt(), fate, lockedSince);
+      return new Request.Delete(
+          write.key(), write.sequence(), write.readAt(), outcome, lockedSince);
     }
     return write.onlyIfAbsent()
         ? new Request.ConditionalPut(write.key(), value, write.sequence())
-        : new Request.Put(write.key(), value, write.sequence(), write.readAt(), fate, lockedSince);
+        : new Request.Put(
+            write.key(), value, write.sequence(), write.readAt(), outcome, lockedSince);
   }
 
   public List<Request> with(CommitForm form) {

@@ -151,15 +151,15 @@ public final class Ingester implements AutoCloseable {
   }
 
   private List<KeyValue> ingestInParts(SortedEntries entries, Deadline deadline) {
-    Key border;
+    Key splitPoint;
     try {
-      border =
+      splitPoint =
           sender.locate(entries.span().start(), deadline, cancellation).descriptor().span().end();
     } catch (RoutingUnavailableException e) {
       throw new TransactionUnavailableException(String.valueOf(e.getMessage()));
     }
     List<KeyValue> collisions = new ArrayList<>();
-    entries.splitAt(border).forEach(part -> collisions.addAll(ingest(part)));
+    entries.splitAt(splitPoint).forEach(part -> collisions.addAll(ingest(part)));
     return collisions;
   }
 

@@ -59,8 +59,8 @@ public final class OracleServer {
   private final TimestampOracle core;
   private final ReentrantLock lock = new ReentrantLock();
   private final ReentrantLock windowLock = new ReentrantLock();
-  private final LongAdder drawnHere = new LongAdder();
-  private final Map<NodeId, LongAdder> drawnElsewhere = new ConcurrentHashMap<>();
+  private final LongAdder issuedHere = new LongAdder();
+  private final Map<NodeId, LongAdder> issuedElsewhere = new ConcurrentHashMap<>();
   private boolean extending;
   private boolean jumpTold;
 
@@ -92,21 +92,22 @@ public final class OracleServer {
       try {
         count = MessageCodec.allocationCount(payload);
       } catch (RuntimeException e) {
-        reply.error("malformed draw");
+        reply.error("malformed timestamp request");
         return;
       }
-      drawnElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(count);
+      issuedElsewhere.computeIfAbsent(from, _ -> new LongAdder()).add(count);
       CompletableFuture<LeaderReply> fast = tryAllocate(count);
       if (fast != null) {
         var _ =
-            fast.thenAccept(drawn -> reply.ok(MessageCodec.encode(withHint(drawn, leaderHint))));
+            fast.thenAccept(
+                allocated -> reply.ok(MessageCodec.encode(withHint(allocated, leaderHint))));
         return;
       }
       scheduler.spawn(
           "oracle-draw",
           () -> {
-            LeaderReply drawn = allocateBlocking(count, Deadline.in(clock, WINDOW_BUDGET));
-            reply.ok(MessageCodec.encode(withHint(drawn, leaderHint)));
+            LeaderReply allocated = allocateBlocking(count, Deadline.in(clock, WINDOW_BUDGET));
+            reply.ok(MessageCodec.encode(withHint(allocated, leaderHint)));
           });
     };
   }
@@ -119,15 +120,15 @@ public final class OracleServer {
 
   /// Allocates `count` timestamps for this node. It blocks while a window is made durable.
   public LeaderReply allocate(int count, Deadline deadline) {
-    drawnHere.add(count);
+    issuedHere.add(count);
     return allocateBlocking(count, deadline);
   }
 
   /// Returns the counts by node. The oracle is best placed on the node that requests the most.
   public IssuedTimestamps issued() {
     Map<NodeId, Long> elsewhere = new HashMap<>();
-    drawnElsewhere.forEach((node, count) -> elsewhere.put(node, count.sum()));
-    return new IssuedTimestamps(drawnHere.sum(), elsewhere);
+    issuedElsewhere.forEach((node, count) -> elsewhere.put(node, count.sum()));
+    return new IssuedTimestamps(issuedHere.sum(), elsewhere);
   }
 
   private LeaderReply allocateBlocking(int count, Deadline deadline) {
@@ -171,18 +172,18 @@ public final class OracleServer {
   private @Nullable CompletableFuture<LeaderReply> tryAllocate(int count) {
     if (count < 1 || count > COUNT_MAX) {
       return CompletableFuture.completedFuture(
-          new LeaderReply.Unavailable("a draw of " + count + " timestamps"));
+          new LeaderReply.Unavailable("a request for " + count + " timestamps"));
     }
     OptionalLong term = lease.leaseTerm(RangeId.SYSTEM);
     if (term.isEmpty()) {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
-    Allocation draw;
+    Allocation allocation;
     boolean extend;
     lock.lock();
     try {
       long millis = presentMillis();
-      draw = core.allocate(term.getAsLong(), count, millis);
+      allocation = core.allocate(term.getAsLong(), count, millis);
       extend = !extending && core.wantsExtension(term.getAsLong(), millis);
       extending |= extend;
     } finally {
@@ -196,7 +197,7 @@ public final class OracleServer {
     if (!lease.leaseTerm(RangeId.SYSTEM).equals(term)) {
       return CompletableFuture.completedFuture(new LeaderReply.NotLeader(null));
     }
-    return switch (draw) {
+    return switch (allocation) {
       case Allocation.Issued(Timestamp first, int issued) ->
           lease
               .confirmLeadership(RangeId.SYSTEM, term.getAsLong())

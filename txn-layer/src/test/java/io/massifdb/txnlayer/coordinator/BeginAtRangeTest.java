@@ -20,7 +20,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// A transaction lets the range of its first read by key draw its begin timestamp.
+/// A transaction lets the range of its first read by key allocate its begin timestamp.
 @ExtendWith(InWorld.class)
 class BeginAtRangeTest implements InWorld.Inhabited {
   private final World world = new World(7);

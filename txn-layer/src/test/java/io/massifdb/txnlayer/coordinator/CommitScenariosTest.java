@@ -370,7 +370,7 @@ class CommitScenariosTest implements InWorld.Inhabited {
               assertThat(e.token().id()).isEqualTo(transaction.id());
               assertThat(TransactionToken.decode(e.token().encode())).isEqualTo(e.token());
             });
-    assertThat(token).isNull(); // nothing was read, so no begin was drawn yet
+    assertThat(token).isNull(); // nothing was read, so no begin was allocated yet
   }
 
   @Test

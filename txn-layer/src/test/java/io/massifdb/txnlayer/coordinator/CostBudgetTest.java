@@ -14,9 +14,9 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/// What one statement may cost, counted: draws from the oracle, rounds to ranges (by the virtual
-/// time that they take: what is sent at once is one round) and rounds that write, each of which is
-/// one consensus with one sync of the log. Each line is a row of the design's table.
+/// What one statement may cost, counted: allocations from the oracle, rounds to ranges (by the
+/// virtual time that they take: what is sent at once is one round) and rounds that write, each of
+/// which is one consensus with one sync of the log. Each line is a row of the design's table.
 @ExtendWith(InWorld.class)
 class CostBudgetTest implements InWorld.Inhabited {
   private static final int HOP_MILLIS = 10;
@@ -28,7 +28,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     return world;
   }
 
-  private record Cost(long draws, long rounds, long writingRounds) {}
+  private record Cost(long allocations, long rounds, long writingRounds) {}
 
   private Cost cost(Runnable statement) {
     world.ranges.split(key("m"));
@@ -39,7 +39,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     world.settle();
     world.ranges.log.clear();
     world.ranges.hops = HOP_MILLIS;
-    long draws = world.draws();
+    long allocations = world.allocations();
     long begun = world.clock.monotonicNanos();
     statement.run();
     long rounds = (world.clock.monotonicNanos() - begun) / 1_000_000 / HOP_MILLIS;
@@ -47,7 +47,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     long writing = world.ranges.log.stream().filter(batch -> !batch.isReadOnly()).count();
     List<BatchRequest> sent = List.copyOf(world.ranges.log);
     long parallel = sent.size() - rounds;
-    return new Cost(world.draws() - draws, rounds, writing - parallel);
+    return new Cost(world.allocations() - allocations, rounds, writing - parallel);
   }
 
   @Test
@@ -55,7 +55,7 @@ class CostBudgetTest implements InWorld.Inhabited {
     assertThat(cost(() -> world.begin().get(key("a")))).isEqualTo(new Cost(1, 1, 0));
   }
 
-  /// The one that draws is the leaseholder: there is no round to the oracle before.
+  /// The one that allocates is the leaseholder: there is no round to the oracle before.
   @Test
   void pointReadOfATransactionThatOnlyReads() {
     Runnable read =
@@ -150,7 +150,7 @@ class CostBudgetTest implements InWorld.Inhabited {
           transaction.commit();
         };
     Cost cost = cost(update);
-    assertThat(cost.draws()).isEqualTo(1);
+    assertThat(cost.allocations()).isEqualTo(1);
     assertThat(cost.rounds()).isEqualTo(2);
   }
 
@@ -194,7 +194,7 @@ class CostBudgetTest implements InWorld.Inhabited {
                 .begin(IsolationLevel.SERIALIZABLE, true)
                 .get(List.of(key("a"), key("x")));
     Cost cost = cost(read);
-    assertThat(cost.draws()).isEqualTo(1);
+    assertThat(cost.allocations()).isEqualTo(1);
     assertThat(cost.rounds()).isEqualTo(1);
   }
 }

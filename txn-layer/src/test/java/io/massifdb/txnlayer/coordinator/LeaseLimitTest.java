@@ -40,17 +40,17 @@ class LeaseLimitTest implements InWorld.Inhabited {
   @Test
   void aReaderThatBeginsAtHomeAfterTheEndIsRefused() {
     world.write("a", "1");
-    end.set(world.draw());
+    end.set(world.allocate());
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, false);
     assertEnded(() -> reader.get(key("a")));
   }
 
   @Test
-  void aReaderWhoseRangeDrawsItsBeginAfterTheEndIsRefused() {
+  void aReaderWhoseRangeAllocatesItsBeginAfterTheEndIsRefused() {
     world.write("a", "1");
     assertThat(world.read("a")).isEqualTo("1");
     world.forgetWhereTheOracleIs();
-    end.set(world.draw());
+    end.set(world.allocate());
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, true);
     assertEnded(() -> reader.get(key("a")));
     reader.rollback();
@@ -60,7 +60,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
   /// Seed 301753 of the simulation: the rollback failed, and with it the statement as XX000.
   @Test
   void aWriterWhoseBufferIsFullAfterTheEndIsRefusedAndRollsBack() {
-    end.set(world.draw());
+    end.set(world.allocate());
     Transaction writer = begin(IsolationLevel.SERIALIZABLE, false);
     assertEnded(() -> writer.put(key("a"), new byte[200], null));
     writer.rollback();
@@ -73,7 +73,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
     world.write("b", "1");
     Transaction reader = begin(IsolationLevel.SERIALIZABLE, true);
     assertThat(text(reader.get(key("a")))).isEqualTo("1");
-    end.set(world.draw());
+    end.set(world.allocate());
     world.write("b", "2");
     assertThat(text(reader.get(key("b")))).isEqualTo("1");
   }
@@ -84,7 +84,7 @@ class LeaseLimitTest implements InWorld.Inhabited {
     Transaction reader = begin(IsolationLevel.READ_COMMITTED, true);
     reader.beginStatement();
     assertThat(text(reader.get(key("a")))).isEqualTo("1");
-    end.set(world.draw());
+    end.set(world.allocate());
     reader.beginStatement();
     assertEnded(() -> reader.get(key("a")));
   }

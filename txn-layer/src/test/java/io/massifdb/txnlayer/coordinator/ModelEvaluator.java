@@ -273,7 +273,7 @@ final class ModelEvaluator {
     return new Answer.Output(new byte[] {(byte) rows}, rows, rows, found.subList(0, rows), resume);
   }
 
-  /// What the transaction itself laid at the key, as its statement may see it.
+  /// What the transaction itself wrote at the key, as its statement may see it.
   private @Nullable Provisional ownValue(TransactionHeader header, Key key) {
     Intent intent = store.intents.get(key);
     return intent == null || !intent.transaction().equals(header.id())
@@ -448,7 +448,7 @@ final class ModelEvaluator {
     TransactionHeader header = header(batch.transaction());
     List<Plan> plans = plans(header, batch.requests());
     List<Answer> ended = ended(plans, batch.requests().size());
-    return ended != null ? ended : lay(header, batch.requests(), plans);
+    return ended != null ? ended : writeIntents(header, batch.requests(), plans);
   }
 
   private List<Plan> plans(TransactionHeader header, List<Request> requests) {
@@ -474,7 +474,8 @@ final class ModelEvaluator {
     return answers;
   }
 
-  private List<Answer> lay(TransactionHeader header, List<Request> requests, List<Plan> plans) {
+  private List<Answer> writeIntents(
+      TransactionHeader header, List<Request> requests, List<Plan> plans) {
     List<Answer> answers = new ArrayList<>();
     for (int i = 0; i < plans.size(); i++) {
       Request request = requests.get(i);
@@ -598,19 +599,19 @@ final class ModelEvaluator {
         case CommitForm.OnePhase form -> onePhase(form, fits, at);
         case CommitForm.Stage form -> {
           if (record != null && record.finishing()) {
-            yield laid(new Answer.Pushed(record.at()));
+            yield withIntents(new Answer.Pushed(record.at()));
           }
           if (!fits) {
             yield pushed(oracle.get());
           }
           put(Status.STAGING, at, false, form.writes());
-          yield laid(new Answer.Staged());
+          yield withIntents(new Answer.Staged());
         }
         case CommitForm.Prepare() -> {
           if (record == null) {
             put(Status.PENDING, at, false, List.of());
           }
-          yield laid(new Answer.Done());
+          yield withIntents(new Answer.Done());
         }
         case CommitForm.Commit form -> {
           Timestamp floor = store.floors.getOrDefault(header.id(), Timestamp.ZERO);
@@ -623,21 +624,21 @@ final class ModelEvaluator {
             yield pushed(oracle.get());
           }
           if (record.finishing() && form.at().isBefore(record.at())) {
-            yield laid(new Answer.Pushed(record.at()));
+            yield withIntents(new Answer.Pushed(record.at()));
           }
           put(Status.COMMITTED, form.at(), false, List.of());
-          yield laid(new Answer.Committed(form.at()));
+          yield withIntents(new Answer.Committed(form.at()));
         }
         case CommitForm.Abort _ -> {
           put(Status.ABORTED, at, false, List.of());
-          yield laid(new Answer.Aborted());
+          yield withIntents(new Answer.Aborted());
         }
       };
     }
 
     private List<Answer> onePhase(CommitForm.OnePhase form, boolean fits, Timestamp wanted) {
       if (record != null && record.finishing()) {
-        return laid(new Answer.Pushed(record.at()));
+        return withIntents(new Answer.Pushed(record.at()));
       }
       Timestamp at = wanted;
       if (!fits) {
@@ -664,11 +665,11 @@ final class ModelEvaluator {
 
     private List<Answer> pushed(Timestamp fresh) {
       put(Status.PENDING, fresh, true, List.of());
-      return laid(new Answer.Pushed(fresh));
+      return withIntents(new Answer.Pushed(fresh));
     }
 
-    private List<Answer> laid(Answer end) {
-      List<Answer> answers = lay(header, requests, plans);
+    private List<Answer> withIntents(Answer end) {
+      List<Answer> answers = writeIntents(header, requests, plans);
       answers.add(end);
       return answers;
     }

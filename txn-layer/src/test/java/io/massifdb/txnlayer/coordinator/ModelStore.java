@@ -145,12 +145,12 @@ final class ModelStore {
   /// In place = own intent with the sequence at or below C, or own version at C (recovery).
   boolean inPlace(Key key, TransactionId transaction, int sequence, Timestamp at) {
     Intent intent = intents.get(key);
-    boolean laid =
+    boolean hasIntent =
         intent != null
             && intent.transaction().equals(transaction)
             && intent.holds(sequence)
             && !intent.at().isAfter(at);
-    return laid || at.equals(ownVersion(key, transaction));
+    return hasIntent || at.equals(ownVersion(key, transaction));
   }
 
   /// What is committed now, for final checks.

@@ -210,7 +210,7 @@ class TransactionTest implements InWorld.Inhabited {
   }
 
   @Test
-  void f15BeginIsDrawnAtTheFirstAccess() {
+  void f15BeginIsAllocatedAtTheFirstAccess() {
     Transaction late = world.begin();
     world.write("a", "1");
     assertThat(text(late.get(key("a")))).isEqualTo("1");
@@ -219,8 +219,8 @@ class TransactionTest implements InWorld.Inhabited {
   @Test
   void f16AsOfReadsThePastAtATimestampThatIsNeverIssued() {
     world.write("a", "old");
-    long millis = world.draw().millis();
-    world.draw();
+    long millis = world.allocate().millis();
+    world.allocate();
     world.write("a", "new");
     Transaction past = world.transactions.beginAsOf(millis);
     assertThat(past.readTimestamp().counter()).isEqualTo((1 << 18) - 1);
@@ -313,7 +313,7 @@ class TransactionTest implements InWorld.Inhabited {
   }
 
   @Test
-  void theFateOfATokenIsMadeDefinite() {
+  void theOutcomeOfATokenIsMadeDefinite() {
     Transaction committed = world.begin();
     committed.put(key("a"), bytes("1"), null);
     committed.id();

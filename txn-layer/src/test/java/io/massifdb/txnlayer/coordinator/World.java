@@ -47,7 +47,7 @@ final class World {
     timeline = new Timeline(random.split("timeline"));
     scheduler = new SimulatedScheduler(timeline, "n1");
     clock = new VirtualClock(timeline, scheduler);
-    ranges = new ModelRanges(clock, this::draw);
+    ranges = new ModelRanges(clock, this::allocate);
     sender =
         new RangeSender(
             ModelRanges.NODE,
@@ -62,7 +62,7 @@ final class World {
             sender,
             _ -> {
               askedOracle++;
-              return draw();
+              return allocate();
             },
             clock,
             scheduler,
@@ -74,13 +74,13 @@ final class World {
             limits.withBudgets(Duration.ofSeconds(2), Duration.ofSeconds(2)));
   }
 
-  /// The model's oracle: every draw is a millisecond later.
-  Timestamp draw() {
+  /// The model's oracle: every allocation is a millisecond later.
+  Timestamp allocate() {
     return new Timestamp(issued.addAndGet(Timestamp.ofMillis(1).value()));
   }
 
   /// Timestamps issued so far.
-  long draws() {
+  long allocations() {
     return issued.get() / Timestamp.ofMillis(1).value();
   }
 

@@ -252,7 +252,7 @@ class WriteThroughTest implements InWorld.Inhabited {
   }
 
   @Test
-  void theFateOfATransactionWhoseAnchorWasRolledBackIsStillKnown() {
+  void theOutcomeOfATransactionWhoseAnchorWasRolledBackIsStillKnown() {
     Transaction transaction = world.begin();
     Savepoint savepoint = transaction.savepoint();
     fill(transaction, "a", 60);

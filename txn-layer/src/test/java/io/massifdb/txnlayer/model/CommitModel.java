@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /// every message for ever and delivers it whenever and as often as it likes (R4, R5, R9, R10).
 ///
 /// The transaction begins at 1 and stages at C = 1. It writes an anchor, which holds its record,
-/// and other keys in ranges of their own. Values from 2 on are drawn by pushed writes, readers and
-/// one foreign writer. Replies are read by the coordinator at any later time or never.
+/// and other keys in ranges of their own. Values from 2 on are allocated by pushed writes, readers
+/// and one foreign writer. Replies are read by the coordinator at any later time or never.
 final class CommitModel implements Model {
   /// Mistakes that the search must find.
   enum Bug {
@@ -84,13 +84,13 @@ final class CommitModel implements Model {
   private static final int NOT_COMMITTED = -1;
 
   private final int keys;
-  private final int lastDraw;
+  private final int lastTimestamp;
   private final Bug bug;
 
-  /// `others`: keys beside the anchor; `draws`: values the oracle may issue.
-  CommitModel(int others, int draws, Bug bug) {
+  /// `others`: keys beside the anchor; `allocations`: values the oracle may issue.
+  CommitModel(int others, int allocations, Bug bug) {
     this.keys = others + 1;
-    this.lastDraw = C + draws;
+    this.lastTimestamp = C + allocations;
     this.bug = bug;
   }
 
@@ -107,14 +107,14 @@ final class CommitModel implements Model {
     return RECOVERER + number * RECOVERER_CELLS + cell;
   }
 
-  private static boolean mayDraw(Cells state, int last) {
+  private static boolean mayAllocate(Cells state, int last) {
     return state.get(NEXT) <= last;
   }
 
-  private static int draw(Cells state) {
-    int drawn = state.get(NEXT);
-    state.set(NEXT, drawn + 1);
-    return drawn;
+  private static int allocate(Cells state) {
+    int allocated = state.get(NEXT);
+    state.set(NEXT, allocated + 1);
+    return allocated;
   }
 
   /// Somebody relies on an outcome from now on.
@@ -244,9 +244,9 @@ final class CommitModel implements Model {
         } else if (state.get(key(0, CACHE)) < C) {
           Cells next = state.copy().set(RECORD, STAGING).set(RECORD_AT, C).set(key(0, INTENT), C);
           reply(next, 0, PLACED, C, "STAGING arrives", steps);
-        } else if (mayDraw(state, lastDraw)) {
+        } else if (mayAllocate(state, lastTimestamp)) {
           Cells next = state.copy();
-          int fresh = draw(next);
+          int fresh = allocate(next);
           next.set(RECORD, PENDING).set(RECORD_AT, fresh).set(key(0, INTENT), fresh);
           reply(next, 0, PUSHED, fresh, "STAGING arrives and is pushed", steps);
         }
@@ -276,11 +276,11 @@ final class CommitModel implements Model {
     } else if (state.get(key(k, FOREIGN)) > C || own > 0) {
       reply(next, k, REFUSED, 0, "put " + k + " finds a newer version", steps);
     } else if (cache < C || (cache == C && bug == Bug.OWNED_BARRIER)) {
-      reply(next.set(key(k, INTENT), C), k, PLACED, C, "put " + k + " is laid at C", steps);
-    } else if (mayDraw(state, lastDraw)) {
-      int fresh = draw(next);
+      reply(next.set(key(k, INTENT), C), k, PLACED, C, "put " + k + " is written at C", steps);
+    } else if (mayAllocate(state, lastTimestamp)) {
+      int fresh = allocate(next);
       next.set(key(k, INTENT), fresh);
-      reply(next, k, PLACED, fresh, "put " + k + " is laid above C", steps);
+      reply(next, k, PLACED, fresh, "put " + k + " is written above C", steps);
     }
   }
 
@@ -445,11 +445,11 @@ final class CommitModel implements Model {
 
   private void others(Cells state, Steps steps) {
     for (int k = 0; k < keys; k++) {
-      if (state.get(key(k, INTENT)) > 0 || !mayDraw(state, lastDraw)) {
+      if (state.get(key(k, INTENT)) > 0 || !mayAllocate(state, lastTimestamp)) {
         continue;
       }
       Cells read = state.copy();
-      int at = draw(read);
+      int at = allocate(read);
       read.raise(key(k, CACHE), at);
       if (state.get(key(k, OWN)) == 0) {
         read.raise(key(k, NOT_SEEN), at);
@@ -457,7 +457,7 @@ final class CommitModel implements Model {
       steps.add("another transaction reads key " + k, read);
       if (k > 0 && state.get(key(k, FOREIGN)) == 0) {
         Cells written = state.copy();
-        written.set(key(k, FOREIGN), draw(written));
+        written.set(key(k, FOREIGN), allocate(written));
         steps.add("another transaction writes key " + k, written);
       }
     }

@@ -11,7 +11,7 @@ final class MergeModel implements Model {
     NONE,
     /// The left leaseholder serves the right span under its old low-water mark (F22).
     NO_MARK_ON_THE_LEFT,
-    /// The mark is drawn before the right range is frozen.
+    /// The mark is allocated before the right range is frozen.
     MARK_BEFORE_FREEZE,
     /// The freeze is known to the leaseholder alone, not to its range.
     FREEZE_NOT_REPLICATED,
@@ -27,7 +27,7 @@ final class MergeModel implements Model {
   private static final int HOLDER = 5; // 1 + replica; 0: nobody
   private static final int RIGHT_FLOOR = 6;
   private static final int LEFT_COVERS = 7;
-  private static final int LEFT_MARK = 8; // 0: not drawn
+  private static final int LEFT_MARK = 8; // 0: not allocated
   private static final int LEFT_FLOOR = 9;
   private static final int WRITER = 10;
   private static final int RIGHT_VALUE = 11;
@@ -40,11 +40,11 @@ final class MergeModel implements Model {
   private static final int COMMITTED = 1;
   private static final int ABORTED = 2;
 
-  private final int lastDraw;
+  private final int lastTimestamp;
   private final Bug bug;
 
-  MergeModel(int draws, Bug bug) {
-    this.lastDraw = draws;
+  MergeModel(int allocations, Bug bug) {
+    this.lastTimestamp = allocations;
     this.bug = bug;
   }
 
@@ -53,14 +53,14 @@ final class MergeModel implements Model {
     return new Cells(CELLS).set(NEXT, 1).set(HOLDER, 1);
   }
 
-  private boolean mayDraw(Cells state) {
-    return state.get(NEXT) <= lastDraw;
+  private boolean mayAllocate(Cells state) {
+    return state.get(NEXT) <= lastTimestamp;
   }
 
-  private static int draw(Cells state) {
-    int drawn = state.get(NEXT);
-    state.set(NEXT, drawn + 1);
-    return drawn;
+  private static int allocate(Cells state) {
+    int allocated = state.get(NEXT);
+    state.set(NEXT, allocated + 1);
+    return allocated;
   }
 
   @Override
@@ -69,9 +69,9 @@ final class MergeModel implements Model {
     freeze(state, steps);
     rightLease(state, steps);
     leftTakesOver(state, steps);
-    if (mayDraw(state) && !state.is(WRITER)) {
+    if (mayAllocate(state) && !state.is(WRITER)) {
       Cells next = state.copy();
-      next.set(WRITER, draw(next));
+      next.set(WRITER, allocate(next));
       steps.add("a writer begins", next);
     }
     if (state.is(HOLDER) && !state.is(FROZEN)) {
@@ -113,14 +113,14 @@ final class MergeModel implements Model {
   private void rightLease(Cells state, Steps steps) {
     if (state.is(HOLDER)) {
       steps.add("the right lease ends", state.copy().set(HOLDER, 0));
-    } else if (mayDraw(state)) {
+    } else if (mayAllocate(state)) {
       for (int i = 1; i <= 2; i++) {
         Cells next = state.copy().set(HOLDER, i);
-        next.set(RIGHT_FLOOR, draw(next));
+        next.set(RIGHT_FLOOR, allocate(next));
         if (bug == Bug.FREEZE_NOT_REPLICATED) {
           next.set(FROZEN, 0);
         }
-        steps.add("replica " + i + " holds the right lease and draws its mark", next);
+        steps.add("replica " + i + " holds the right lease and allocates its mark", next);
       }
     }
   }
@@ -131,10 +131,10 @@ final class MergeModel implements Model {
     }
     boolean committed = state.get(MERGE) == COMMITTED;
     boolean mayMark = committed || bug == Bug.MARK_BEFORE_FREEZE;
-    if (mayMark && !state.is(LEFT_MARK) && mayDraw(state)) {
+    if (mayMark && !state.is(LEFT_MARK) && mayAllocate(state)) {
       Cells next = state.copy();
-      next.set(LEFT_MARK, draw(next));
-      steps.add("the left leaseholder draws a mark for the right span", next);
+      next.set(LEFT_MARK, allocate(next));
+      steps.add("the left leaseholder allocates a mark for the right span", next);
     }
     if (committed && (state.is(LEFT_MARK) || bug == Bug.NO_MARK_ON_THE_LEFT)) {
       Cells next = state.copy().set(LEFT_COVERS, 1).set(LEFT_VALUE, state.get(RIGHT_VALUE));
@@ -144,9 +144,9 @@ final class MergeModel implements Model {
   }
 
   private void serve(Cells state, String side, int floor, int value, Steps steps) {
-    if (mayDraw(state)) {
+    if (mayAllocate(state)) {
       Cells next = state.copy();
-      int at = draw(next);
+      int at = allocate(next);
       next.raise(READ, at).raise(floor, at);
       if (state.get(value) < Math.max(state.get(LEFT_VALUE), state.get(RIGHT_VALUE))) {
         next.set(WRONG, 1);
@@ -156,9 +156,9 @@ final class MergeModel implements Model {
     int wanted = state.get(WRITER);
     if (wanted > 0) {
       boolean fits = wanted > state.get(floor) && wanted > state.get(value);
-      if (fits || mayDraw(state)) {
+      if (fits || mayAllocate(state)) {
         Cells next = state.copy().set(WRITER, 0);
-        int at = fits ? wanted : draw(next);
+        int at = fits ? wanted : allocate(next);
         if (at <= state.get(READ)) {
           next.set(WRONG, 2);
         }

@@ -3,8 +3,8 @@ package io.massifdb.txnlayer.model;
 import org.jspecify.annotations.Nullable;
 
 /// The oracle over a change of its leader, and the low-water mark that a new leaseholder of a range
-/// draws from it (R2, R6, R7). Two voters that are alike may lead; two callers that are alike draw,
-/// again and again, and read at the range; a caller of a third kind is the range's next
+/// allocates from it (R2, R6, R7). Two voters that are alike may lead; two callers that are alike
+/// allocate, again and again, and read at the range; a caller of a third kind is the range's next
 /// leaseholder. An old leader does not notice that its lease has ended; requests and replies take
 /// any time.
 final class OracleModel implements Model {
@@ -13,12 +13,12 @@ final class OracleModel implements Model {
     NONE,
     /// The window is used before it is durable.
     WINDOW_BEFORE_DURABLE,
-    /// The lease is not looked at again between draw and answer.
+    /// The lease is not looked at again between allocation and answer.
     LEASE_NOT_CHECKED,
     /// A caller joins a request that is on its way (F13).
     JOINS_A_BATCH_IN_FLIGHT,
-    /// The low-water mark is drawn while the old lease still holds.
-    MARK_DRAWN_EARLY,
+    /// The low-water mark is allocated while the old lease still holds.
+    MARK_ALLOCATED_EARLY,
     /// All callers of a batch get the same value (F14).
     ONE_VALUE_FOR_ALL
   }
@@ -40,7 +40,7 @@ final class OracleModel implements Model {
   private static final int LEASE = 1; // is so
   private static final int NEXT = 2;
   private static final int END = 3;
-  private static final int DRAWN = 4; // not answered yet; 0: nothing
+  private static final int ALLOCATED = 4; // not answered yet; 0: nothing
   private static final int VOTER_CELLS = 5;
 
   private static final int CALLER = VOTER + 2 * VOTER_CELLS;
@@ -100,7 +100,7 @@ final class OracleModel implements Model {
     for (int c = 0; c < CALLERS; c++) {
       if (state.is(caller(c, WAITS))) {
         waiting |= 1 << c;
-      } else if (c != HOLDER || mayDrawMark(state)) {
+      } else if (c != HOLDER || mayAllocateMark(state)) {
         steps.add(
             c == HOLDER ? "the next leaseholder wants its mark" : "a caller wants a timestamp",
             state
@@ -115,8 +115,8 @@ final class OracleModel implements Model {
     }
   }
 
-  private boolean mayDrawMark(Cells state) {
-    return !state.is(MARK) && (state.is(OLD_LEASE_ENDED) || bug == Bug.MARK_DRAWN_EARLY);
+  private boolean mayAllocateMark(Cells state) {
+    return !state.is(MARK) && (state.is(OLD_LEASE_ENDED) || bug == Bug.MARK_ALLOCATED_EARLY);
   }
 
   private void leader(Cells state, int v, Steps steps) {
@@ -141,23 +141,25 @@ final class OracleModel implements Model {
     }
     int first = state.get(voter(v, NEXT));
     int count = bug == Bug.ONE_VALUE_FOR_ALL ? 1 : Integer.bitCount(state.get(REQUEST));
-    if (state.is(REQUEST) && !state.is(REPLY) && !state.is(voter(v, DRAWN))) {
+    if (state.is(REQUEST) && !state.is(REPLY) && !state.is(voter(v, ALLOCATED))) {
       int spare = bug == Bug.JOINS_A_BATCH_IN_FLIGHT ? 1 : 0;
       if (first + count + spare <= end) {
-        Cells next = state.copy().set(voter(v, DRAWN), first).add(voter(v, NEXT), count + spare);
-        steps.add("leader " + v + " draws", next);
+        Cells next =
+            state.copy().set(voter(v, ALLOCATED), first).add(voter(v, NEXT), count + spare);
+        steps.add("leader " + v + " allocates", next);
       }
     }
-    if (state.is(voter(v, DRAWN)) && !state.is(REPLY)) {
+    if (state.is(voter(v, ALLOCATED)) && !state.is(REPLY)) {
       if (leased || bug == Bug.LEASE_NOT_CHECKED) {
-        Cells next = state.copy().set(REPLY, state.get(voter(v, DRAWN))).set(voter(v, DRAWN), 0);
+        Cells next =
+            state.copy().set(REPLY, state.get(voter(v, ALLOCATED))).set(voter(v, ALLOCATED), 0);
         steps.add("leader " + v + " answers", next);
       }
     }
     if (!leased) {
       steps.add(
           "leader " + v + " notices that its lease has ended",
-          state.copy().set(voter(v, LEADS), 0).set(voter(v, DRAWN), 0));
+          state.copy().set(voter(v, LEADS), 0).set(voter(v, ALLOCATED), 0));
     }
   }
 
@@ -186,7 +188,7 @@ final class OracleModel implements Model {
                   .set(voter(v, LEASE), 1)
                   .set(voter(v, NEXT), from)
                   .set(voter(v, END), from)
-                  .set(voter(v, DRAWN), 0));
+                  .set(voter(v, ALLOCATED), 0));
         }
       }
     }

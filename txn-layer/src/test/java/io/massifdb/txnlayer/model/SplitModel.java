@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A split whose command is applied late by the leaseholder that made it (R7, R8, R11): one key
 /// that goes from the left range to the right, three replicas of which two are alike, one writer
-/// whose timestamp is drawn early, readers that draw theirs when they come.
+/// whose timestamp is allocated early, readers that allocate theirs when they come.
 final class SplitModel implements Model {
   /// Mistakes that the search must find.
   enum Bug {
@@ -37,11 +37,11 @@ final class SplitModel implements Model {
   private static final int PROPOSED = 1;
   private static final int COMMITTED = 2;
 
-  private final int lastDraw;
+  private final int lastTimestamp;
   private final Bug bug;
 
-  SplitModel(int draws, Bug bug) {
-    this.lastDraw = draws;
+  SplitModel(int allocations, Bug bug) {
+    this.lastTimestamp = allocations;
     this.bug = bug;
   }
 
@@ -50,23 +50,23 @@ final class SplitModel implements Model {
     return new Cells(CELLS).set(NEXT, 1).set(LEFT_LEADER, 1);
   }
 
-  private boolean mayDraw(Cells state) {
-    return state.get(NEXT) <= lastDraw;
+  private boolean mayAllocate(Cells state) {
+    return state.get(NEXT) <= lastTimestamp;
   }
 
-  private static int draw(Cells state) {
-    int drawn = state.get(NEXT);
-    state.set(NEXT, drawn + 1);
-    return drawn;
+  private static int allocate(Cells state) {
+    int allocated = state.get(NEXT);
+    state.set(NEXT, allocated + 1);
+    return allocated;
   }
 
   @Override
   public void steps(Cells state, Steps steps) {
     split(state, steps);
     leaders(state, steps);
-    if (mayDraw(state) && !state.is(WRITER)) {
+    if (mayAllocate(state) && !state.is(WRITER)) {
       Cells next = state.copy();
-      next.set(WRITER, draw(next));
+      next.set(WRITER, allocate(next));
       steps.add("a writer begins", next);
     }
     if (servesLeft(state)) {
@@ -103,25 +103,25 @@ final class SplitModel implements Model {
       if (state.get(LOG) == PROPOSED) {
         steps.add("the left lease ends, the split is lost", lost.copy().set(LOG, NOT_SPLIT));
       }
-    } else if (mayDraw(state)) {
+    } else if (mayAllocate(state)) {
       for (int i = 0; i < 3; i++) {
         Cells next = state.copy().set(LEFT_LEADER, i + 1);
         if (next.get(LOG) == PROPOSED) {
           next.set(LOG, COMMITTED); // beneath the new leader's first entry
         }
-        next.set(LEFT_FLOOR, draw(next));
-        steps.add("replica " + i + " leads the left range and draws its mark", next);
+        next.set(LEFT_FLOOR, allocate(next));
+        steps.add("replica " + i + " leads the left range and allocates its mark", next);
       }
     }
     int applied = state.get(APPLIED) + state.get(APPLIED + 1) + state.get(APPLIED + 2);
-    if (!state.is(RIGHT_LEADER) && applied >= 2 && mayDraw(state)) {
+    if (!state.is(RIGHT_LEADER) && applied >= 2 && mayAllocate(state)) {
       for (int i = 0; i < 3; i++) {
         if (state.is(APPLIED + i)) {
           Cells next = state.copy().set(RIGHT_LEADER, i + 1);
           next.raise(RIGHT_VALUE, state.get(LEFT_VALUE));
-          int mark = draw(next);
+          int mark = allocate(next);
           next.set(RIGHT_FLOOR, bug == Bug.NO_MARK_ON_THE_RIGHT ? 0 : mark);
-          steps.add("replica " + i + " leads the right range and draws its mark", next);
+          steps.add("replica " + i + " leads the right range and allocates its mark", next);
         }
       }
     }
@@ -140,9 +140,9 @@ final class SplitModel implements Model {
   }
 
   private void serve(Cells state, String side, int floor, int value, Steps steps) {
-    if (mayDraw(state)) {
+    if (mayAllocate(state)) {
       Cells next = state.copy();
-      int at = draw(next);
+      int at = allocate(next);
       next.raise(READ, at).raise(floor, at);
       int newest = Math.max(state.get(LEFT_VALUE), state.get(RIGHT_VALUE));
       if (state.get(value) < newest) {
@@ -153,9 +153,9 @@ final class SplitModel implements Model {
     int wanted = state.get(WRITER);
     if (wanted > 0) {
       boolean fits = wanted > state.get(floor) && wanted > state.get(value);
-      if (fits || mayDraw(state)) {
+      if (fits || mayAllocate(state)) {
         Cells next = state.copy().set(WRITER, 0);
-        int at = fits ? wanted : draw(next);
+        int at = fits ? wanted : allocate(next);
         if (at <= state.get(READ)) {
           next.set(STALE, 2);
         }

@@ -17,7 +17,7 @@ final class StrictnessModel implements Model {
     REFRESH_LEAVES_CACHE,
     /// A refresh looks at intents above S only (F26).
     REFRESH_IGNORES_OLD_INTENTS,
-    /// The begin timestamp was drawn before the client asked.
+    /// The begin timestamp was allocated before the client asked.
     PREFETCHED_BEGIN,
     /// Two transactions may get the same timestamp, and equality means "mine" (F14).
     SHARED_TIMESTAMP,
@@ -52,7 +52,7 @@ final class StrictnessModel implements Model {
   private static final int IDLE = 0;
   private static final int BEGUN = 1;
   private static final int HAS_READ = 2;
-  private static final int LAID = 3;
+  private static final int INTENT_WRITTEN = 3;
   private static final int DONE = 4;
   private static final int FAILED = 5;
   private static final int PREFETCHED = 6;
@@ -61,12 +61,12 @@ final class StrictnessModel implements Model {
 
   private final int transactions = 3;
   private final boolean thirdWrites;
-  private final int lastDraw;
+  private final int lastTimestamp;
   private final Bug bug;
 
-  StrictnessModel(boolean thirdWrites, int draws, Bug bug) {
+  StrictnessModel(boolean thirdWrites, int allocations, Bug bug) {
     this.thirdWrites = thirdWrites;
-    this.lastDraw = draws;
+    this.lastTimestamp = allocations;
     this.bug = bug;
   }
 
@@ -93,14 +93,14 @@ final class StrictnessModel implements Model {
     return new Cells(TRANSACTION + transactions * TRANSACTION_CELLS).set(NEXT, 1);
   }
 
-  private boolean mayDraw(Cells state) {
-    return state.get(NEXT) <= lastDraw;
+  private boolean mayAllocate(Cells state) {
+    return state.get(NEXT) <= lastTimestamp;
   }
 
-  private static int draw(Cells state) {
-    int drawn = state.get(NEXT);
-    state.set(NEXT, drawn + 1);
-    return drawn;
+  private static int allocate(Cells state) {
+    int allocated = state.get(NEXT);
+    state.set(NEXT, allocated + 1);
+    return allocated;
   }
 
   @Override
@@ -109,17 +109,17 @@ final class StrictnessModel implements Model {
       switch (state.get(of(t, PHASE))) {
         case IDLE, PREFETCHED -> begin(state, t, steps);
         case BEGUN -> read(state, t, steps);
-        case HAS_READ -> lay(state, t, steps);
-        case LAID -> finish(state, t, steps);
+        case HAS_READ -> writeIntent(state, t, steps);
+        case INTENT_WRITTEN -> finish(state, t, steps);
         case FINISHING -> refresh(state, t, steps);
         case REFRESHED -> steps.add("T" + t + " commits", committed(state, t));
         default -> {}
       }
     }
     for (int k = 0; k < 2; k++) {
-      if (!state.is(key(k, LEASES)) && mayDraw(state)) {
+      if (!state.is(key(k, LEASES)) && mayAllocate(state)) {
         Cells next = state.copy().set(key(k, LEASES), 1).set(key(k, OWNER), 0);
-        int mark = draw(next);
+        int mark = allocate(next);
         next.set(key(k, CACHE), bug == Bug.NO_LOW_WATER_MARK ? 0 : mark);
         steps.add("the lease of key " + k + " changes", next);
       }
@@ -128,17 +128,17 @@ final class StrictnessModel implements Model {
 
   private void begin(Cells state, int t, Steps steps) {
     boolean prefetched = state.get(of(t, PHASE)) == PREFETCHED;
-    if (prefetched || mayDraw(state)) {
+    if (prefetched || mayAllocate(state)) {
       Cells next = state.copy().set(of(t, PHASE), BEGUN);
       next.set(of(t, AFTER), state.get(ACKNOWLEDGED));
       if (!prefetched) {
-        next.set(of(t, BEGIN), draw(next));
+        next.set(of(t, BEGIN), allocate(next));
       }
       steps.add("T" + t + " begins", next);
     }
-    if (!prefetched && bug == Bug.PREFETCHED_BEGIN && mayDraw(state)) {
+    if (!prefetched && bug == Bug.PREFETCHED_BEGIN && mayAllocate(state)) {
       Cells next = state.copy().set(of(t, PHASE), PREFETCHED);
-      next.set(of(t, BEGIN), draw(next));
+      next.set(of(t, BEGIN), allocate(next));
       steps.add("a timestamp is kept for T" + t, next);
     }
     if (bug == Bug.SHARED_TIMESTAMP && state.get(NEXT) > 1) {
@@ -157,8 +157,8 @@ final class StrictnessModel implements Model {
     for (int u = 0; u < transactions; u++) {
       int at = state.get(of(u, AT));
       int phase = state.get(of(u, PHASE));
-      boolean laid = phase == LAID || phase == FINISHING || phase == REFRESHED;
-      if (u != t && writes(u) == k && laid && at > from && at <= to) {
+      boolean hasIntent = phase == INTENT_WRITTEN || phase == FINISHING || phase == REFRESHED;
+      if (u != t && writes(u) == k && hasIntent && at > from && at <= to) {
         return u;
       }
     }
@@ -191,7 +191,7 @@ final class StrictnessModel implements Model {
     int k = reads(t);
     int at = state.get(of(t, BEGIN));
     int met = intentOf(state, t, k, 0, at);
-    if (met >= 0 && state.get(of(met, PHASE)) != LAID) {
+    if (met >= 0 && state.get(of(met, PHASE)) != INTENT_WRITTEN) {
       return; // it is finishing: the reader waits
     }
     Cells next = state.copy().set(of(t, PHASE), HAS_READ);
@@ -207,7 +207,7 @@ final class StrictnessModel implements Model {
     steps.add("T" + t + how, next);
   }
 
-  private void lay(Cells state, int t, Steps steps) {
+  private void writeIntent(Cells state, int t, Steps steps) {
     int k = writes(t);
     int begin = state.get(of(t, BEGIN));
     if (hasIntent(state, t, k, 0, Byte.MAX_VALUE)) {
@@ -217,15 +217,15 @@ final class StrictnessModel implements Model {
     int version = newest(state, t, k, Byte.MAX_VALUE);
     boolean own = state.get(key(k, OWNER)) == t + 1 || bug == Bug.SHARED_TIMESTAMP;
     boolean fits = begin > version && (begin > cached || (begin == cached && own));
-    Cells next = state.copy().set(of(t, PHASE), LAID);
+    Cells next = state.copy().set(of(t, PHASE), INTENT_WRITTEN);
     if (fits) {
-      steps.add("T" + t + " lays its intent at S", next.set(of(t, AT), begin));
+      steps.add("T" + t + " writes its intent at S", next.set(of(t, AT), begin));
     } else if (bug == Bug.PLUS_ONE) {
       next.set(of(t, AT), Math.max(cached, version) + 1);
-      steps.add("T" + t + " lays its intent one above the last read", next);
-    } else if (mayDraw(state)) {
-      next.set(of(t, AT), draw(next));
-      steps.add("T" + t + " lays its intent at F", next);
+      steps.add("T" + t + " writes its intent one above the last read", next);
+    } else if (mayAllocate(state)) {
+      next.set(of(t, AT), allocate(next));
+      steps.add("T" + t + " writes its intent at F", next);
     }
   }
 
@@ -235,9 +235,9 @@ final class StrictnessModel implements Model {
     if (state.get(of(t, AT)) > state.get(of(t, FLOOR))) {
       steps.add(
           "T" + t + " will commit where it wrote", next.set(of(t, COMMIT), next.get(of(t, AT))));
-    } else if (mayDraw(state)) {
-      next.set(of(t, COMMIT), draw(next));
-      steps.add("T" + t + " was pushed and draws its commit timestamp", next);
+    } else if (mayAllocate(state)) {
+      next.set(of(t, COMMIT), allocate(next));
+      steps.add("T" + t + " was pushed and allocates its commit timestamp", next);
     }
   }
 

@@ -66,7 +66,7 @@ class OracleTest {
       for (int i = 0; i < 50; i++) {
         tasks.add(
             remote.scheduler.spawn(
-                "drawer", () -> values.add(remote.client.allocate(Duration.ofSeconds(5)))));
+                "allocator", () -> values.add(remote.client.allocate(Duration.ofSeconds(5)))));
       }
       for (Scheduler.Task task : tasks) {
         try {
@@ -91,7 +91,7 @@ class OracleTest {
       Set<Timestamp> values = new TreeSet<>();
       for (int i = 0; i < 100; i++) {
         remote.scheduler.spawn(
-            "drawer",
+            "allocator",
             () -> {
               for (int j = 0; j < 20; j++) {
                 values.add(remote.client.allocate(Duration.ofSeconds(5)));
@@ -113,14 +113,14 @@ class OracleTest {
     world.run(() -> {
       OracleNode node = world.nodes.getFirst();
       Deadline deadline = Deadline.in(node.clock, Duration.ofSeconds(1));
-      Timestamp before = drawn(node.server.allocate(1, deadline));
+      Timestamp before = allocated(node.server.allocate(1, deadline));
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
       assertThat(node.server.allocate(1, deadline)).isInstanceOf(LeaderReply.Unavailable.class);
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(-10_000)));
-      assertThat(drawn(node.server.allocate(1, deadline))).isGreaterThan(before);
+      assertThat(allocated(node.server.allocate(1, deadline))).isGreaterThan(before);
       world.nodes.forEach(each -> each.clock.setWallOffset(Duration.ofDays(10_000)));
       node.server.confirmClock(node.clock.wallMillis());
-      assertThat(drawn(node.server.allocate(1, Deadline.in(node.clock, Duration.ofSeconds(1)))))
+      assertThat(allocated(node.server.allocate(1, Deadline.in(node.clock, Duration.ofSeconds(1)))))
           .isGreaterThan(before);
     });
   }
@@ -141,22 +141,22 @@ class OracleTest {
 
   /// Its window reaches beyond the end of the lease, and the next oracle issues values above it.
   @Test
-  void whoHasLostTheLeaseDrawsNothing() {
+  void anOracleThatLostItsLeaseAllocatesNothing() {
     world.run(() -> {
       OracleNode before = world.nodes.getFirst();
       Deadline deadline = Deadline.in(before.clock, Duration.ofSeconds(1));
-      Timestamp last = drawn(before.server.allocate(1, deadline));
+      Timestamp last = allocated(before.server.allocate(1, deadline));
       world.leader = 1;
       world.term++;
-      assertThat(drawn(world.nodes.get(1).server.allocate(1, deadline))).isGreaterThan(last);
+      assertThat(allocated(world.nodes.get(1).server.allocate(1, deadline))).isGreaterThan(last);
       assertThat(before.server.allocate(1, deadline)).isInstanceOf(LeaderReply.NotLeader.class);
     });
   }
 
-  private static Timestamp drawn(LeaderReply reply) {
+  private static Timestamp allocated(LeaderReply reply) {
     if (reply instanceof LeaderReply.Allocated(Timestamp first, int _)) {
       return first;
     }
-    throw new AssertionError("not drawn: " + reply);
+    throw new AssertionError("not allocated: " + reply);
   }
 }

@@ -155,7 +155,7 @@ final class OracleWorld {
     assertThat(ended).isTrue();
   }
 
-  /// Every value drawn after another was received is greater; none is issued twice.
+  /// Every value allocated after another was received is greater; none is issued twice.
   void failovers() {
     network.setUsual(
         new SimulatedNetwork.Link(Duration.ofNanos(50_000), Duration.ofMillis(3), 0.02, 0));
@@ -164,14 +164,14 @@ final class OracleWorld {
     }
     Set<Timestamp> all = new TreeSet<>();
     long[] received = {0};
-    int[] drawn = {0};
+    int[] allocated = {0};
     run(() -> {
       List<Scheduler.Task> tasks = new ArrayList<>();
       for (int i = 0; i < 6; i++) {
         OracleNode node = nodes.get(i % NODES);
         tasks.add(
             node.scheduler.spawn(
-                "drawer",
+                "allocator",
                 () -> {
                   for (int j = 0; j < 25; j++) {
                     long floor = received[0];
@@ -181,7 +181,7 @@ final class OracleWorld {
                       assertThat(all.add(value)).isTrue();
                       assertThat(value.counter()).isNotEqualTo((1 << 18) - 1);
                       received[0] = Math.max(received[0], value.value());
-                      drawn[0]++;
+                      allocated[0]++;
                     } catch (TimestampUnavailableException _) {
                       // Nothing was issued to this caller.
                     }
@@ -202,6 +202,6 @@ final class OracleWorld {
         }
       }
     });
-    assertThat(drawn[0]).isGreaterThan(100);
+    assertThat(allocated[0]).isGreaterThan(100);
   }
 }

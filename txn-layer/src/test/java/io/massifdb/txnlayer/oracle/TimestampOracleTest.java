@@ -17,12 +17,12 @@ class TimestampOracleTest {
       Timestamp end = oracle.windowEnd(durable, oracle.presentMillis(wall, 0));
       oracle.grant(term, durable, end);
       durable = end;
-      Timestamp drawn =
+      Timestamp allocated =
           ((TimestampOracle.Allocation.Issued)
                   oracle.allocate(term, 1, oracle.presentMillis(wall, 0)))
               .first();
-      assertThat(drawn).isGreaterThan(last);
-      last = drawn;
+      assertThat(allocated).isGreaterThan(last);
+      last = allocated;
       assertThat(oracle.wantsExtension(term, oracle.presentMillis(wall, 0))).isFalse();
     }
     // A catalog lease has at least seven seconds left.

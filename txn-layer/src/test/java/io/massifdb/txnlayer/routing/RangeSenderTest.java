@@ -99,9 +99,9 @@ class RangeSenderTest {
   @Test
   void aSilentNodeCostsOneTimeoutForAllItsRanges() {
     NodeId silent = new NodeId(2);
-    Key border = Key.of(4, 5);
+    Key boundary = Key.of(4, 5);
     for (RangeDescriptor range :
-        List.of(range(1, Key.MIN, border, 2), range(2, border, Key.MAX, 2))) {
+        List.of(range(1, Key.MIN, boundary, 2), range(2, boundary, Key.MAX, 2))) {
       cache.insert(range);
       cache.noteLeaseholder(range, silent);
     }
@@ -131,7 +131,7 @@ class RangeSenderTest {
         new RangeSender(new NodeId(1), new Client(), clock, scheduler, random, cache);
     assertThat(send(sender, PUT, 5_000)).isEqualTo(new Answer.Done());
     asked.clear();
-    assertThat(send(sender, new Request.MetaGet(border), 5_000)).isEqualTo(new Answer.Done());
+    assertThat(send(sender, new Request.MetaGet(boundary), 5_000)).isEqualTo(new Answer.Done());
     assertThat(asked).extracting(NodeId::value).containsExactly(1, 3);
   }
 
@@ -194,7 +194,7 @@ class RangeSenderTest {
   }
 
   @Test
-  void spansAreCutAtBordersFoundOnTheWay() {
+  void spansAreCutAtBoundariesFoundOnTheWay() {
     RangeDescriptor left = range(1, Key.MIN, Key.of(4, 1), 2);
     RangeDescriptor right = range(2, Key.of(4, 1), Key.MAX, 2);
     RangeSender sender =

@@ -59,7 +59,7 @@ public final class RestoreCodec {
               .addAllOwners(
                   Each.map(load.owners(), it -> ByteString.copyFrom(DescriptorCodec.encode(it))))
               .setIds(encode(load.ids()));
-      Optional.ofNullable(load.border()).map(RestoreCodec::bytes).ifPresent(part::setBorder);
+      Optional.ofNullable(load.splitPoint()).map(RestoreCodec::bytes).ifPresent(part::setBorder);
     }
     return message.build().toByteArray();
   }

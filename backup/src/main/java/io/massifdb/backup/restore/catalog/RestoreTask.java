@@ -17,8 +17,8 @@ public record RestoreTask(
   ///
   /// @param span a span of the backup's keys; the files may reach beyond it
   /// @param owners the restored tables and databases in the span
-  /// @param border the split point made for this load, or null
-  public record Load(KeySpan span, List<Descriptor> owners, IdMap ids, @Nullable Key border) {}
+  /// @param splitPoint the split point made for this load, or null
+  public record Load(KeySpan span, List<Descriptor> owners, IdMap ids, @Nullable Key splitPoint) {}
 
   /// Estimates the task's cost in bytes.
   public long weight() {

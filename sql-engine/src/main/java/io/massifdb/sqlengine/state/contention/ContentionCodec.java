@@ -18,12 +18,12 @@ import java.util.TreeMap;
 final class ContentionCodec {
   private ContentionCodec() {}
 
-  static byte[] encodeClues(List<BlockerHint> clues) {
-    return Wire.bytes(out -> Wire.writeList(clues, out, ContentionCodec::write));
+  static byte[] encodeHints(List<BlockerHint> hints) {
+    return Wire.bytes(out -> Wire.writeList(hints, out, ContentionCodec::write));
   }
 
-  static List<BlockerHint> decodeClues(byte[] bytes) {
-    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readClue));
+  static List<BlockerHint> decodeHints(byte[] bytes) {
+    return Wire.read(bytes, in -> Wire.readList(in, ContentionCodec::readHint));
   }
 
   static byte[] encodeFound(Map<Integer, BlockerHint.Found> found) {
@@ -72,7 +72,7 @@ final class ContentionCodec {
     Wire.writeNullable(incident.key(), out, Wire::writeKey);
     out.writeLong(incident.objectId());
     write(incident.party(), out);
-    Wire.<BlockerHint>writeNullable(incident.clue(), out, ContentionCodec::write);
+    Wire.<BlockerHint>writeNullable(incident.hint(), out, ContentionCodec::write);
     Wire.<Party>writeNullable(incident.other(), out, ContentionCodec::write);
   }
 
@@ -85,13 +85,13 @@ final class ContentionCodec {
         in.readBoolean() ? Wire.readKey(in) : null,
         in.readLong(),
         readParty(in),
-        in.readBoolean() ? readClue(in) : null,
+        in.readBoolean() ? readHint(in) : null,
         in.readBoolean() ? readParty(in) : null);
   }
 
-  private static void write(BlockerHint clue, DataOutputStream out) throws IOException {
-    out.writeBoolean(clue instanceof BlockerHint.Row);
-    switch (clue) {
+  private static void write(BlockerHint hint, DataOutputStream out) throws IOException {
+    out.writeBoolean(hint instanceof BlockerHint.Row);
+    switch (hint) {
       case BlockerHint.Row(TransactionId transaction, Key key, BlockerHint.Act act) -> {
         Wire.writeTransaction(transaction, out);
         Wire.writeKey(key, out);
@@ -104,7 +104,7 @@ final class ContentionCodec {
     }
   }
 
-  private static BlockerHint readClue(DataInputStream in) throws IOException {
+  private static BlockerHint readHint(DataInputStream in) throws IOException {
     return in.readBoolean()
         ? new BlockerHint.Row(
             Wire.readTransaction(in), Wire.readKey(in), BlockerHint.Act.valueOf(in.readUTF()))

@@ -76,7 +76,7 @@ public final class ContentionLog {
       if (kept.size() > KEPT) {
         kept.removeFirst();
       }
-      startsSearch = incident.clue() != null && !searchIsDue;
+      startsSearch = incident.hint() != null && !searchIsDue;
       searchIsDue |= startsSearch;
     } finally {
       lock.unlock();
@@ -107,14 +107,14 @@ public final class ContentionLog {
   }
 
   private Map<BlockerHint, BlockerHint.Found> resolveHints(List<Incident> incidents) {
-    List<BlockerHint> clues = new ArrayList<>();
+    List<BlockerHint> hints = new ArrayList<>();
     for (Incident incident : incidents) {
-      BlockerHint clue = incident.clue();
-      if (clue != null) {
-        clues.add(clue);
+      BlockerHint hint = incident.hint();
+      if (hint != null) {
+        hints.add(hint);
       }
     }
-    return search.find(clues);
+    return search.find(hints);
   }
 
   private List<Entry> entries() {

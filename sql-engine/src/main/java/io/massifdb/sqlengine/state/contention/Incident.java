@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param key null if it is unknown, or no row was the cause
 /// @param objectId the catalog object that was the cause, or 0
-/// @param clue identifies the other statement; null once it is resolved, or if there is none
+/// @param hint identifies the other statement; null once it is resolved, or if there is none
 public record Incident(
     long atMillis,
     Kind kind,
@@ -22,7 +22,7 @@ public record Incident(
     @Nullable Key key,
     long objectId,
     Party party,
-    @Nullable BlockerHint clue,
+    @Nullable BlockerHint hint,
     @Nullable Party other) {
   public enum Kind {
     LOCK_WAIT,
@@ -36,15 +36,15 @@ public record Incident(
   }
 
   public Incident as(Kind another) {
-    return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, clue, other);
+    return new Incident(atMillis, another, retried, waitNanos, key, objectId, party, hint, other);
   }
 
   /// Returns this incident with its hint resolved from a search result.
   public Incident with(Map<BlockerHint, BlockerHint.Found> result) {
-    if (clue == null) {
+    if (hint == null) {
       return this;
     }
-    BlockerHint.Found found = result.get(clue);
+    BlockerHint.Found found = result.get(hint);
     return new Incident(
         atMillis,
         kind,

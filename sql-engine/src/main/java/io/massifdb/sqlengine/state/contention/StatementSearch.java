@@ -25,14 +25,14 @@ public final class StatementSearch {
     questions.answer(
         TOPIC,
         question ->
-            ContentionCodec.encodeFound(findLocally(ContentionCodec.decodeClues(question))));
+            ContentionCodec.encodeFound(findLocally(ContentionCodec.decodeHints(question))));
   }
 
   /// Resolves hints on this node. The result is keyed by index and omits unknown hints.
-  private Map<Integer, BlockerHint.Found> findLocally(List<BlockerHint> clues) {
+  private Map<Integer, BlockerHint.Found> findLocally(List<BlockerHint> hints) {
     Map<Integer, BlockerHint.Found> found = new TreeMap<>();
-    for (int i = 0; i < clues.size(); i++) {
-      BlockerHint.Found one = recent.find(clues.get(i));
+    for (int i = 0; i < hints.size(); i++) {
+      BlockerHint.Found one = recent.find(hints.get(i));
       if (one != null) {
         found.put(i, one);
       }
@@ -41,12 +41,12 @@ public final class StatementSearch {
   }
 
   /// Omits the hints that no node resolves in time.
-  public Map<BlockerHint, BlockerHint.Found> find(List<BlockerHint> clues) {
+  public Map<BlockerHint, BlockerHint.Found> find(List<BlockerHint> hints) {
     Map<BlockerHint, BlockerHint.Found> found = new HashMap<>();
-    findLocally(clues).forEach((at, one) -> found.put(clues.get(at), one));
+    findLocally(hints).forEach((at, one) -> found.put(hints.get(at), one));
     // A transaction has one gateway, but any node may know of later DDL.
     List<BlockerHint> open =
-        clues.stream()
+        hints.stream()
             .distinct()
             .filter(it -> it instanceof BlockerHint.Ddl || !found.containsKey(it))
             .toList();
@@ -57,7 +57,7 @@ public final class StatementSearch {
     NodeQuestions.Answers answers =
         questions.askOthers(
             TOPIC,
-            ContentionCodec.encodeClues(open),
+            ContentionCodec.encodeHints(open),
             TIMEOUT,
             answer -> rows && ContentionCodec.countFound(answer) == open.size());
     for (byte[] answer : answers.byNode().values()) {

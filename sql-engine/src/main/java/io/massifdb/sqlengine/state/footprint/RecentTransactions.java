@@ -66,10 +66,10 @@ public final class RecentTransactions {
     }
   }
 
-  public BlockerHint.@Nullable Found find(BlockerHint clue) {
+  public BlockerHint.@Nullable Found find(BlockerHint hint) {
     lock.lock();
     try {
-      return switch (clue) {
+      return switch (hint) {
         case BlockerHint.Row(TransactionId id, Key key, BlockerHint.Act act) -> {
           Footprint footprint = running.containsKey(id) ? running.get(id) : ended.get(id);
           Party party = footprint == null ? null : footprint.at(key, act);

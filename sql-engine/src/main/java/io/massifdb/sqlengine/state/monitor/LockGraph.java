@@ -258,14 +258,14 @@ final class LockGraph {
   /// @param search finds the statements that took the locks
   List<Activity.LockWait> lockWaits(
       Function<List<BlockerHint>, Map<BlockerHint, BlockerHint.Found>> search) {
-    List<BlockerHint> clues = new ArrayList<>();
+    List<BlockerHint> hints = new ArrayList<>();
     for (SessionReport session : sessions) {
       Blocked wait = blocked.get(session.pid());
       if (wait != null) {
-        clues.addAll(clues(wait));
+        hints.addAll(hints(wait));
       }
     }
-    Map<BlockerHint, BlockerHint.Found> found = search.apply(clues);
+    Map<BlockerHint, BlockerHint.Found> found = search.apply(hints);
     List<Activity.LockWait> waits = new ArrayList<>();
     for (SessionReport session : sessions) {
       Blocked wait = blocked.get(session.pid());
@@ -273,8 +273,8 @@ final class LockGraph {
         continue;
       }
       Map<Integer, String> locking = new HashMap<>();
-      clues(wait).stream()
-          .flatMap(clue -> Stream.ofNullable(found.get(clue)))
+      hints(wait).stream()
+          .flatMap(hint -> Stream.ofNullable(found.get(hint)))
           .forEach(one -> locking.put(one.party().pid(), one.party().statement()));
       if (wait.queue() == null) {
         wait.blockers()
@@ -300,7 +300,7 @@ final class LockGraph {
     return waits;
   }
 
-  private static List<BlockerHint> clues(Blocked wait) {
+  private static List<BlockerHint> hints(Blocked wait) {
     KeyLock queue = wait.queue();
     return queue == null
         ? List.of()

@@ -131,8 +131,8 @@ public final class SessionContention {
       log.add(incident); // NOWAIT must fail at once, so skip the search
       return ConflictDetail.namingRelation(error, incident, rights);
     }
-    BlockerHint clue = incident.clue();
-    Incident known = clue == null ? incident : incident.with(log.search().find(List.of(clue)));
+    BlockerHint hint = incident.hint();
+    Incident known = hint == null ? incident : incident.with(log.search().find(List.of(hint)));
     log.add(known);
     boolean changed =
         failure instanceof TransactionException it
@@ -209,8 +209,8 @@ public final class SessionContention {
       return new Incident(now, kind, retried, cause.nanos(), null, table, party, null, null);
     }
     TransactionId other = cause.other();
-    BlockerHint clue = other == null ? null : new BlockerHint.Row(other, key, act(cause));
-    return new Incident(now, kind, retried, cause.nanos(), key, 0, party, clue, null);
+    BlockerHint hint = other == null ? null : new BlockerHint.Row(other, key, act(cause));
+    return new Incident(now, kind, retried, cause.nanos(), key, 0, party, hint, null);
   }
 
   private static BlockerHint.Act act(Contention cause) {
@@ -221,7 +221,7 @@ public final class SessionContention {
   }
 
   private Incident ofDdl(boolean retried, long objectId, List<Long> suspects) {
-    BlockerHint clue =
+    BlockerHint hint =
         suspects.isEmpty()
             ? null
             : new BlockerHint.Ddl(suspects, shown.startedMillis() - SKEW_MILLIS);
@@ -233,7 +233,7 @@ public final class SessionContention {
         null,
         objectId,
         shown.party(),
-        clue,
+        hint,
         null);
   }
 }

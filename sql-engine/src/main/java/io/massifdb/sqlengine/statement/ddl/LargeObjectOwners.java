@@ -47,14 +47,14 @@ public record LargeObjectOwners(
 
   private void dropOrReassign(Ddl.Owned statement, DdlContext context) {
     List<String> owners = Each.map(statement.roles(), context::roleName);
-    SqlIdentifier heir = statement.newOwner();
+    SqlIdentifier newOwner = statement.newOwner();
     StoredLargeObjects objects = new StoredLargeObjects(transaction.open(), context.databaseId());
     find(context.databaseId(), it -> owners.contains(it.owner(context.catalog())))
         .forEach((oid, entry) -> {
-          if (heir == null) {
+          if (newOwner == null) {
             objects.remove(oid, entry.length());
           } else {
-            objects.put(oid, owned(entry, context.roleName(heir), context.catalog()));
+            objects.put(oid, owned(entry, context.roleName(newOwner), context.catalog()));
           }
         });
   }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The outcome of a transaction whose connection was lost during COMMIT. The server reports a token
 /// as soon as a transaction block has written. Given that token, any other host can report the
 /// outcome, and decides it if it was still open.
-enum CommitFate {
+enum CommitOutcome {
   COMMITTED,
   ABORTED,
   UNKNOWN;
@@ -30,7 +30,7 @@ enum CommitFate {
   }
 
   /// Asks for the outcome over a new connection, which may go to any host.
-  static CommitFate ask(Cluster cluster, String token, SQLException loss) {
+  static CommitOutcome ask(Cluster cluster, String token, SQLException loss) {
     try {
       try (Connection connection = cluster.connect().connection();
           PreparedStatement question =
@@ -46,7 +46,7 @@ enum CommitFate {
     }
   }
 
-  private static CommitFate of(String answer) {
+  private static CommitOutcome of(String answer) {
     return switch (answer) {
       case "committed" -> COMMITTED;
       case "aborted" -> ABORTED;

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A border that a load has left among tables moves away when they are written together.
+/// A boundary that a load has left among tables moves away when they are written together.
 @Tag("slow")
-class CrossedBorderTest {
+class CrossedBoundaryTest {
   private final ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
   private SimulatedClient client;
 
@@ -67,7 +67,7 @@ class CrossedBorderTest {
 
   @ParameterizedTest
   @CsvSource({"700, 200, 50, 50, 2", "600, 300, 50, 500, 3"})
-  void theBorderMovesToTheEdgeOfTheTables(int before, int debit, int credit, int after, int all) {
+  void theBoundaryMovesToTheEdgeOfTheTables(int before, int debit, int credit, int after, int all) {
     world.play(() -> {
       load(before, debit, credit, after);
       assertThat(ranges("debit", "credit")).isEqualTo(2);
@@ -90,7 +90,7 @@ class CrossedBorderTest {
   }
 
   @Test
-  void aBorderMadeByHandStays() {
+  void aManualSplitPointStays() {
     world.play(() -> {
       load(50, 50, 50, 50);
       client.query("ALTER TABLE debit SPLIT AT VALUES (10)");

@@ -1,7 +1,7 @@
 package io.massifdb.testkit.history;
 
 /// The outcome of a transaction as far as its client knows.
-public enum Fate {
+public enum ClientOutcome {
   /// The commit was acknowledged.
   COMMITTED,
   /// The database said that nothing of it will ever be seen.

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// A statement that cannot run again does not miss a row whose move has left no note.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("slow")
-class LostRowFateTest {
+class LostRowOutcomeTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
   private static final String FILL =
