@@ -127,7 +127,7 @@ class TelemetryTest {
     Map<String, String> whole = bundle("whole.zip", rpc.get(0));
     assertThat(whole.get("README.txt")).contains("All nodes have answered");
     assertThat(whole.get("node2/metrics.txt")).contains("massif_sql_statements_total");
-    assertThat(whole.get("node2/threads.txt")).contains("health-probe");
+    assertThat(whole.get("node2/threads.txt")).contains("\"store-repair\" virtual");
     assertThat(whole.get("ranges.txt")).contains("begins=system", "begins=table-");
     assertThat(whole.toString())
         .doesNotContain(
