@@ -1,4 +1,4 @@
-/// The Prometheus metrics of a node.
+/// Collects the metrics of a node, and writes them in Prometheus's text format.
 @NullMarked
 package io.massifdb.cluster.metrics;
 

@@ -1,4 +1,4 @@
-/// Databases and their schemas.
+/// Creates, alters and drops databases and their schemas.
 @NullMarked
 package io.massifdb.ddl.database;
 

@@ -1,4 +1,4 @@
-/// Views and materialized views.
+/// Creates, replaces and alters views and materialized views.
 @NullMarked
 package io.massifdb.ddl.view;
 

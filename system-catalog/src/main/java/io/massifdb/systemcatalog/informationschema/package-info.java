@@ -1,4 +1,4 @@
-/// The views of `information_schema`.
+/// The views of `information_schema`, which the SQL standard defines.
 @NullMarked
 package io.massifdb.systemcatalog.informationschema;
 

@@ -1,4 +1,4 @@
-/// Window functions and their frames.
+/// Computes window functions over the frames of sorted partitions.
 @NullMarked
 package io.massifdb.execution.operator.window;
 
