@@ -233,4 +233,17 @@ class LargeTransactionTest {
     harness.clock.advance(silence);
     assertThat(client.push(Timestamp.ZERO)).isEqualTo(new Answer.State(new RecordState.Aborted()));
   }
+
+  /// An intent that outlived the record of its commit could no longer be told from an aborted one.
+  @Test
+  void garbageCollectionResolvesEveryPageBeforeItRemovesTheRecord() throws InterruptedException {
+    Client client = loaded();
+    commit(client);
+    harness
+        .at(key("x"))
+        .collectGarbage(new GcThresholds(Timestamp.ZERO, Timestamp.ZERO, Timestamp.MAX, 0));
+    assertThat(harness.at(key("x")).reader().record(key("x"), client.id)).isNull();
+    assertThat(replica.reader().intents().entries()).isZero();
+    assertThat(count(harness.begin())).isEqualTo(ROWS);
+  }
 }

@@ -503,4 +503,32 @@ class ProtocolScenariosTest {
             Command.Effects.thresholds(gc, record))
         .join();
   }
+
+  /// The gateway has yet to refresh its reads, so the resent request must not commit.
+  @Test
+  void aResentOnePhaseCommitThatWasPushedStaysUncommitted() {
+    h.write("a", "old");
+    Client writer = h.begin();
+    h.begin().read("a");
+    Request.Put put = writer.put("a", "new");
+    Answer pushed = writer.onePhase(List.of(), true, put);
+    assertThat(pushed).isInstanceOf(Answer.Pushed.class);
+    assertThat(writer.onePhase(List.of(), true, put)).isEqualTo(pushed);
+    assertThat(writer.end(new CommitForm.Abort(List.of()))).isEqualTo(new Answer.Aborted());
+    assertThat(h.begin().read("a")).isEqualTo("old");
+  }
+
+  @Test
+  void aLateRecoveryDoesNotCommitAnAbortedTransaction() {
+    h.write("a", "old");
+    Client client = h.begin();
+    Request.Put put = client.put("a", "new");
+    client.stage(List.of(put), put);
+    Answer aborted = new Answer.State(new RecordState.Aborted());
+    assertThat(h.ask(new Request.RecoverTransaction(key("a"), client.id, client.s, false)))
+        .isEqualTo(aborted);
+    assertThat(h.ask(new Request.RecoverTransaction(key("a"), client.id, client.s, true)))
+        .isEqualTo(aborted);
+    assertThat(h.begin().read("a")).isEqualTo("old");
+  }
 }

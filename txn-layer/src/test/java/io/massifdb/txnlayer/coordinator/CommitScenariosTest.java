@@ -19,6 +19,7 @@ import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionCancelledException;
+import io.massifdb.txnlayer.TransactionLimits;
 import io.massifdb.txnlayer.TransactionRetryException;
 import io.massifdb.txnlayer.TransactionToken;
 import io.massifdb.txnlayer.coordinator.ModelRanges.Fault;
@@ -394,5 +395,45 @@ class CommitScenariosTest implements InWorld.Inhabited {
       }
     }
     assertThat(committed).isEqualTo(1);
+  }
+
+  /// Writes `a` and `z` with too many other keys to stage, so that the commit takes two rounds.
+  private Transaction tooLargeToStage() {
+    twoRanges();
+    Transaction transaction = world.begin();
+    transaction.put(key("a"), bytes("new"), null);
+    for (int i = 0; i < TransactionLimits.DEFAULT.stagedKeysMax(); i++) {
+      transaction.put(key("b" + i), bytes("new"), null);
+    }
+    transaction.insert(key("z"), bytes("new"));
+    return transaction;
+  }
+
+  @Test
+  void aSecondRoundWhoseRepliesAreLostIsReportedAsCommitted() {
+    Transaction transaction = tooLargeToStage();
+    world.ranges.faults =
+        batch -> ends(batch, CommitForm.Commit.class) ? Fault.LOSE_REPLY : Fault.NONE;
+    assertThat(transaction.commit()).isInstanceOf(CommitResult.Committed.class);
+    assertThat(world.read("a")).isEqualTo("new");
+    assertThat(world.read("z")).isEqualTo("new");
+  }
+
+  @Test
+  void aSecondRoundThatArrivesAfterTheReportedAbortCommitsNothing() {
+    Transaction transaction = tooLargeToStage();
+    world.ranges.faults = batch -> ends(batch, CommitForm.Commit.class) ? Fault.DELAY : Fault.NONE;
+    assertThatThrownBy(transaction::commit).isInstanceOf(TransactionRetryException.class);
+    world.ranges.deliverLate();
+    assertThat(world.read("a")).isNull();
+    assertThat(world.read("z")).isNull();
+  }
+
+  @Test
+  void aWriteThatIsRefusedInTheFirstRoundAbortsAllOthers() {
+    world.write("z", "old");
+    assertThatThrownBy(tooLargeToStage()::commit).isInstanceOf(ConditionFailedException.class);
+    assertThat(world.read("a")).isNull();
+    assertThat(world.read("z")).isEqualTo("old");
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.kvapi.Request;
+import io.massifdb.txnlayer.CommitAmbiguousException;
 import io.massifdb.txnlayer.ConditionFailedException;
 import io.massifdb.txnlayer.PointWriteResult;
 import io.massifdb.txnlayer.Transaction;
@@ -156,5 +157,33 @@ class PointWriterTest implements InWorld.Inhabited {
     transaction.put(key("b"), bytes("1"), null);
     assertThatThrownBy(() -> rewrite(transaction, "a", "+2")).isInstanceOf(AssertionError.class);
     assertThat(List.of(transaction.hasWrites())).containsExactly(true);
+  }
+
+  @Test
+  void aCommitThatOnlyTheAbortFindsIsReportedWithItsOutput() {
+    world.write("a", "1");
+    world.ranges.log.clear();
+    // Replies get through again once the coordinator has given up and sent its abort.
+    world.ranges.faults =
+        _ ->
+            world.ranges.log.stream()
+                    .allMatch(batch -> batch.requests().getFirst() instanceof Request.PointWrite)
+                ? Fault.LOSE_REPLY
+                : Fault.NONE;
+    PointWriteResult result = rewrite(world.begin(), "a", "+2");
+    assertThat(rows(result)).isEqualTo(1);
+    assertThat(World.text(((PointWriteResult.Done) result).output())).isEqualTo("+2");
+    assertThat(world.read("a")).isEqualTo("12");
+  }
+
+  /// A client that was told to retry would apply the write twice.
+  @Test
+  void aCommitWithoutAnyReplyIsAmbiguous() {
+    world.write("a", "1");
+    world.ranges.faults = _ -> Fault.LOSE_REPLY;
+    assertThatThrownBy(() -> rewrite(world.begin(), "a", "+2"))
+        .isInstanceOf(CommitAmbiguousException.class);
+    world.ranges.faults = _ -> Fault.NONE;
+    assertThat(world.read("a")).isEqualTo("12");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
@@ -16,6 +17,7 @@ import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.TransactionHeader;
 import io.massifdb.kvapi.TransactionId;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.port.RangeClient;
@@ -274,5 +276,38 @@ class RangeSenderTest {
             notDone -> assertThat(notDone.reason()).isEqualTo(Answer.Reason.CANCELLED));
     assertThat(interrupted[0]).isFalse();
     scheduler.rethrowFailure();
+  }
+
+  @Test
+  void aBatchThatIsTooLargeIsHalvedUnlessItCommitsInOnePhase() {
+    List<Request> applied = new ArrayList<>();
+    Answer tooLarge = new Answer.Refused(Answer.Reason.TOO_LARGE, "too large");
+    RangeSender sender =
+        sender((_, batch, _) -> {
+          if (batch.requests().size() > 2) {
+            return new BatchResult.Answers(Collections.nCopies(batch.requests().size(), tooLarge));
+          }
+          applied.addAll(batch.requests());
+          return done(batch);
+        });
+    TransactionHeader header =
+        new TransactionHeader(new TransactionId(Timestamp.MAX), KEY, new NodeId(1), Timestamp.MAX);
+    List<Request> writes = new ArrayList<>();
+    for (int i = 1; i <= 5; i++) {
+      writes.add(new Request.Put(Key.of(4, i), new byte[1], i, null));
+    }
+    assertThat(sender.sendAcross(header, writes, Duration.ofSeconds(1), null))
+        .extracting(RoutedAnswer::answer)
+        .hasSize(5)
+        .containsOnly(new Answer.Done());
+    assertThat(applied).isEqualTo(writes);
+
+    applied.clear();
+    writes.add(
+        new Request.EndTransaction(KEY, new CommitForm.OnePhase(List.of(), false, Timestamp.MAX)));
+    assertThat(sender.sendAcross(header, writes, Duration.ofSeconds(1), null))
+        .extracting(RoutedAnswer::answer)
+        .containsOnly(tooLarge);
+    assertThat(applied).isEmpty();
   }
 }
