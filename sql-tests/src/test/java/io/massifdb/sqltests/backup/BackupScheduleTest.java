@@ -12,6 +12,7 @@ import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.schedule.Schedule;
 import io.massifdb.backup.schedule.ScheduleState;
 import io.massifdb.backup.schedule.ScheduleStore;
+import io.massifdb.backup.schedule.ScheduleStore.Folders;
 import io.massifdb.backup.schedule.Schedules;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.job.Job;
@@ -194,6 +195,46 @@ class BackupScheduleTest {
     await(() -> destination.list(first).isEmpty());
     assertThat(collection("d").chains()).containsExactly(manual, second, damaged, newest);
     assertThat(holds()).noneMatch(name -> name.startsWith("schedule"));
+  }
+
+  @Test
+  void retentionDeletesNothingWhileItCannotReadTheNewerBackup() throws SQLException {
+    run(sql, "BACKUP TABLE t INTO 'scheduled://k'", "BACKUP TABLE t INTO 'scheduled://k'");
+    List<String> old = collection("k").chains();
+    create("k", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 second'");
+    old.forEach(chain -> remember("k", Folders.CHAINS, chain));
+    STORAGE.beforeEach((operation, name) -> {
+      if (operation == Operation.GET && name.startsWith(old.getLast())) {
+        throw new ArchiveException(ArchiveException.Kind.FORBIDDEN, "not readable");
+      }
+    });
+    long expiry = BackupNames.end(old.getLast()).millis() + 1000;
+    await(() -> services.transactions().now().millis() > expiry);
+    String newest = runOnce("k").chain();
+
+    // The failure is the mark that the deletion has run.
+    await(() -> state("k").cleanupError().contains("not readable"));
+    assertThat(collection("k").chains()).containsExactly(old.getFirst(), old.getLast(), newest);
+  }
+
+  @Test
+  void aBackupThatAFailedJobHadPublishedIsKept() throws SQLException {
+    run(
+        sql,
+        "CREATE TABLE l AS SELECT 1 AS id",
+        "BACKUP TABLE l INTO 'scheduled://l'",
+        "INSERT INTO l VALUES (2)",
+        "BACKUP TABLE l INTO LATEST IN 'scheduled://l'",
+        "DROP TABLE l");
+    String chain = collection("l").chains().getFirst();
+    create("l", " RECURRING '@yearly' WITH SCHEDULE OPTIONS retention = '1 day'");
+    remember("l", Folders.LEFTOVERS, BackupNames.folder(chain, chain));
+    String newest = runOnce("l").chain();
+    await(() -> store.folders(schedule("l").id(), Folders.LEFTOVERS).isEmpty());
+
+    run(sql, "RESTORE TABLE l FROM '" + chain + "' IN 'scheduled://l'");
+    assertThat(rows(sql, "SELECT id FROM l ORDER BY id")).containsExactly("1", "2");
+    assertThat(store.folders(schedule("l").id(), Folders.CHAINS)).containsExactly(chain, newest);
   }
 
   @Test
@@ -380,6 +421,17 @@ class BackupScheduleTest {
     run(
         sql,
         "CREATE SCHEDULE %1$s FOR BACKUP TABLE t INTO 'scheduled://%1$s'".formatted(name) + rest);
+  }
+
+  /// Records a folder as one that the schedule has written.
+  private static void remember(String name, Folders kind, String folder) {
+    long id = schedule(name).id();
+    store.update(
+        id,
+        (transaction, state) -> {
+          kind.add(transaction, id, folder);
+          return state;
+        });
   }
 
   /// As if every run since 1970 had been missed.

@@ -81,6 +81,12 @@ class RestoreClusterTest {
       assertThat(rows(target, "SHOW BACKUP FROM LATEST IN " + uri + " WITH check_files"))
           .isNotEmpty();
 
+      for (String kind : List.of("database", "schema", "role")) {
+        run(target, "CREATE " + kind + " early");
+        assertThatThrownBy(() -> run(target, "RESTORE FROM LATEST IN " + uri))
+            .hasMessageContaining("has " + kind + " \"early\"");
+        run(target, "DROP " + kind + " early");
+      }
       // The node now holds hidden keys that the backup's rows have too.
       run(target, "CREATE TABLE early (a int)", "INSERT INTO early VALUES (1)");
       assertThatThrownBy(() -> run(target, "RESTORE FROM LATEST IN " + uri))

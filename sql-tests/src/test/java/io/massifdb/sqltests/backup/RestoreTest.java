@@ -320,6 +320,46 @@ class RestoreTest {
   }
 
   @Test
+  void onlyWhatNeedsATemporaryObjectIsLeftOut() throws SQLException {
+    run(
+        session,
+        "CREATE FUNCTION pg_temp.small(int) RETURNS boolean IMMUTABLE RETURN $1 < 10",
+        "CREATE FUNCTION pg_temp.ignored() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL;"
+            + " END'",
+        "CREATE TABLE t (n int, CONSTRAINT a CHECK (pg_temp.small(n)), CONSTRAINT b CHECK (n > 0),"
+            + " CONSTRAINT c CHECK (pg_temp.small(n + 1)), CONSTRAINT d CHECK (n <> 5))",
+        "INSERT INTO t VALUES (1)",
+        "CREATE TRIGGER ignored BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION"
+            + " pg_temp.ignored()");
+    backUp("");
+    run(session, "DROP TABLE t", "RESTORE TABLE t" + latest, "INSERT INTO t VALUES (20)");
+    refused("23514", "\"b\"", "INSERT INTO t VALUES (0)");
+    refused("23514", "\"d\"", "INSERT INTO t VALUES (5)");
+    assertThat(rows(session, "SELECT n FROM t ORDER BY n")).containsExactly("1", "20");
+  }
+
+  @Test
+  void arraysOfDomainsAndOfIdsFollowTheNewIds() throws SQLException {
+    run(
+        session,
+        "CREATE TYPE mood AS ENUM ('sad', 'calm')",
+        "CREATE DOMAIN good AS mood CHECK (coalesce(VALUE, 'calm') = ANY (ARRAY[CASE WHEN VALUE IS"
+            + " NULL THEN 'calm'::mood ELSE enum_last(VALUE) END]))",
+        "CREATE TABLE t (id int PRIMARY KEY, moods good[], tables regclass[])",
+        "INSERT INTO t VALUES (1, '{calm,NULL}', '{NULL,t}')");
+    backUp("");
+    run(session, "RESTORE DATABASE " + database + latest + " WITH new_db_name = 'renumbered'");
+    run(session, "DROP TABLE t", "DROP TYPE mood CASCADE");
+    try (Connection copy = CLUSTER.connect(2, "massif", "renumbered")) {
+      run(copy, "ALTER TYPE mood RENAME VALUE 'sad' TO 'low'");
+      assertThat(rows(copy, "SELECT *, pg_typeof(moods) = 'good[]'::regtype FROM t"))
+          .containsExactly("1|{calm,NULL}|{NULL,t}|t");
+      assertThatThrownBy(() -> run(copy, "INSERT INTO t VALUES (2, '{low}')"))
+          .hasMessageContaining("good_check");
+    }
+  }
+
+  @Test
   void aDamagedBackupIsRefusedBeforeAnythingIsWritten() throws SQLException {
     run(session, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1)");
     backUp("");

@@ -5,7 +5,15 @@ import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.changefeed.slot.Lsn;
+import io.massifdb.changefeed.slot.SlotLease;
+import io.massifdb.changefeed.slot.Slots;
+import io.massifdb.cluster.meta.MetaEntries;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.settings.ClusterSettings;
+import io.massifdb.server.node.Node;
 import io.massifdb.sqltests.TestCluster;
+import io.massifdb.txnlayer.changes.ChangeReader;
 import java.io.StringReader;
 import java.io.StringWriter;
 import java.sql.Connection;
@@ -203,6 +211,81 @@ class ChangeStreamTest {
   }
 
   @Test
+  void aRewriteWithoutAJournalSendsTheRowsThatDiffer() throws Exception {
+    run(admin, "INSERT INTO t SELECT g, repeat('x', 100) FROM generate_series(-100, 100) g");
+    ClusterSettings settings = FeedReading.node(CLUSTER, 0).services().settings();
+    settings.override(ChangeReader.PAGE_BYTES, 2_000L);
+    try {
+      commitWithoutJournal(
+          "",
+          "DELETE FROM t WHERE id IN (-100, 1, 100); UPDATE t SET v = 'two' WHERE id = 2",
+          "ALTER TABLE t ALTER id TYPE bigint; INSERT INTO t VALUES (5000000000, 'new')");
+      // The update is split, because the type of its key has changed.
+      assertThat(changes())
+          .containsExactly(
+              "D t K[-100, -]",
+              "D t K[1, -]",
+              "D t K[2, -]",
+              "D t K[100, -]",
+              "I t N[2, two]",
+              "I t N[5000000000, new]");
+    } finally {
+      settings.override(ChangeReader.PAGE_BYTES, ChangeReader.PAGE_BYTES.defaultValue());
+    }
+  }
+
+  @Test
+  void aRewriteWithoutAJournalOrAnIdentitySendsTheTableAgain() throws Exception {
+    run(admin, "ALTER TABLE t REPLICA IDENTITY NOTHING", "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+    commitWithoutJournal(
+        "", "UPDATE t SET v = 'c' WHERE id = 2", "ALTER TABLE t ALTER id TYPE bigint");
+    assertThat(changes()).containsExactly("T0 t", "I t N[1, a]", "I t N[2, c]");
+  }
+
+  @Test
+  void anOldKeyIsSentInTheColumnsOfTheNewTable() throws Exception {
+    run(
+        admin,
+        "ALTER TABLE t ADD code text NOT NULL CONSTRAINT code UNIQUE",
+        "ALTER TABLE t REPLICA IDENTITY USING INDEX code",
+        "INSERT INTO t VALUES (1, 'dropped', 'old')");
+    commitWithoutJournal("", "UPDATE t SET code = 'new'", "ALTER TABLE t DROP v, ADD n int");
+    assertThat(changes()).containsExactly("U t K[-, old, -] N[1, new, -]");
+  }
+
+  @Test
+  void changesBeforeAnUnpublishedTruncationAreSent() throws Exception {
+    run(admin, "INSERT INTO t VALUES (1, 'a'), (2, 'b')");
+    commitWithoutJournal(
+        "WITH (publish = 'insert, update, delete')",
+        "DELETE FROM t WHERE id = 1; UPDATE t SET v = 'c'",
+        "TRUNCATE t; INSERT INTO t VALUES (3, 'd')");
+    assertThat(changes()).containsExactly("D t K[1, -]", "U t N[2, c]", "I t N[3, d]");
+  }
+
+  @Test
+  void aReplacedHolderCannotMoveTheSlot() throws Exception {
+    createSlot();
+    run(admin, "INSERT INTO t VALUES (1, 'unread')");
+    Node node = FeedReading.node(CLUSTER, 0);
+    Slots slots = node.streams().slots();
+    MetaEntries entries = node.services().catalog().entries();
+    Key entry = Key.of(0x01, 0xA8, 's');
+    byte[] free = entries.get(entry);
+    try (SlotLease replaced = slots.acquire("s", 1, false, () -> {})) {
+      // This frees the slot as the expiry of the lease would, five seconds sooner.
+      while (!entries.compareAndSet(entry, entries.get(entry), free)) {
+        Thread.onSpinWait();
+      }
+      try (SlotLease _ = slots.acquire("s", 2, false, () -> {})) {
+        replaced.confirm(Lsn.of(node.services().transactions().now()));
+        assertThatThrownBy(replaced::store).hasMessageContaining("taken over");
+      }
+    }
+    assertThat(changes()).containsExactly("I t N[1, unread]");
+  }
+
+  @Test
   void batchesAndCopiesKeepTheirPlaceInTheTransaction() throws Exception {
     createSlot();
     try (Connection session = CLUSTER.connect(1);
@@ -388,6 +471,17 @@ class ChangeStreamTest {
 
   private void createSlot() throws SQLException {
     run(admin, "SELECT pg_create_logical_replication_slot('s', 'pgoutput')");
+  }
+
+  /// Commits a transaction that wrote `first` before the publication and the slot were created.
+  private void commitWithoutJournal(String options, String first, String then) throws SQLException {
+    run(admin, "DROP PUBLICATION p");
+    try (Connection early = CLUSTER.connect(1)) {
+      run(early, "BEGIN ISOLATION LEVEL READ COMMITTED", first);
+      run(admin, "CREATE PUBLICATION p FOR ALL TABLES " + options);
+      createSlot();
+      run(early, then, "COMMIT");
+    }
   }
 
   private List<String> changes() throws SQLException {

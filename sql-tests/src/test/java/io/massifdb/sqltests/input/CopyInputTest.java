@@ -68,6 +68,19 @@ final class CopyInputTest {
   }
 
   @Test
+  void controlCharactersAndDelimitersSurviveADumpAndALoad() throws IOException {
+    try (ByteClient client = SERVERS.massif()) {
+      client.values(TABLE);
+      String value = "\b\f\n\r\t\u000b\\|";
+      String line =
+          client.values("COPY (SELECT '" + value + "', 'x') TO STDOUT (DELIMITER '|')").getFirst();
+      assertThat(line).isEqualTo("\\b\\f\\n\\r\\t\\v\\\\\\||x\n");
+      assertThat(client.copy("COPY t FROM STDIN (DELIMITER '|')", line).error()).isEmpty();
+      assertThat(client.values("TABLE t")).containsExactly(value, "x");
+    }
+  }
+
+  @Test
   void aValueKeepsItsOwnByteOrderMark() throws IOException {
     try (ByteClient client = SERVERS.massif()) {
       client.values(TABLE);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.archive.ArchiveException.Kind;
 import io.massifdb.kvapi.archive.Destination;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +34,17 @@ class DirectoryDestinationTest extends DestinationContract {
     assertThat(Files.getPosixFilePermissions(top.resolve("back ups/a/1.mbk")))
         .isEqualTo(PosixFilePermissions.fromString("rw-------"));
     assertThat(top.resolve("back ups/a").toFile().list()).containsExactly("1.mbk");
+  }
+
+  /// A zip file stands in for such a file system.
+  @Test
+  void aFileIsNotReplacedWhereThereAreNoHardLinks() throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(top.resolve("a.zip"), Map.of("create", true))) {
+      Path folder = zip.getPath("/chain");
+      assertThat(DurableFiles.write(folder, "manifest.mbk", bytes("first"), false)).isTrue();
+      assertThat(DurableFiles.write(folder, "manifest.mbk", bytes("second"), false)).isFalse();
+      assertThat(folder.resolve("manifest.mbk")).hasContent("first");
+    }
   }
 
   @Test
