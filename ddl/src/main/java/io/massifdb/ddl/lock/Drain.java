@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/// Polls the live gateways until each has answered that none of its owners blocks the caller.
+/// Polls the live gateways until each is clear: no lock owner there blocks the caller any more.
 final class Drain {
   private final Gateways gateways;
   private final Waits waits;
@@ -71,6 +71,7 @@ final class Drain {
     return clearEntries;
   }
 
+  /// Returns, from the last answer of each gateway, the owners that block its first blocked entry.
   List<LockAnswer.Owner> owners() {
     return owners;
   }

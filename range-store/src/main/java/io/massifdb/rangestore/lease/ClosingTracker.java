@@ -9,9 +9,9 @@ import java.util.concurrent.locks.ReentrantLock;
 /// it.
 ///
 /// An evaluation that may write calls [#enter] first. It must then write above the current closed
-/// timestamp, and keeps that from reaching the timestamp at which it may write. It ends its hold
-/// when its command is ordered among the proposals, or when it writes nothing. Each command carries
-/// the closed timestamp of that moment, so closed timestamps reach every replica in log order.
+/// timestamp, and its [Hold] keeps the closed timestamp below that write. It ends the hold when its
+/// command is ordered among the proposals, or when it writes nothing. Each command carries the
+/// closed timestamp of that moment, so closed timestamps reach every replica in log order.
 ///
 /// Earlier leases need no tracking: their closed timestamps were at or below issued ones, and the
 /// low-water mark M was allocated later. Guarded by `lock`.

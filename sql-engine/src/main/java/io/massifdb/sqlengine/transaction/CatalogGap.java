@@ -34,6 +34,8 @@ record CatalogGap(
     LongUnaryOperator settled,
     LongPredicate wasInUse,
     boolean keepsSnapshot) {
+  /// Whether the locked table is still alike enough for this use. While an index job waits for the
+  /// transaction, an index may be one [#step] ahead of what the transaction knows.
   boolean permits(LockRequest lock) {
     long id = lock.name().id();
     if (!lock.name().hasFastPath()

@@ -34,7 +34,8 @@ final class CommandHandler {
     return this;
   }
 
-  /// Says whether the command is no part of a transaction, so that a routine may not run it.
+  /// Says whether routines are forbidden to run the command. This does not forbid it in a
+  /// transaction block; the action must check that itself.
   CommandHandler standalone(boolean is) {
     standalone = is;
     return this;
