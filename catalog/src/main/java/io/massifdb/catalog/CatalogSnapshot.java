@@ -475,12 +475,12 @@ public final class CatalogSnapshot implements Owner.Roles {
     return Optional.empty();
   }
 
-  /// As {@link #relation(long, String, String)}, tables and views only.
+  /// As [#relation(long, String, String)], tables and views only.
   public Optional<TableDescriptor> table(long databaseId, String schemaName, String name) {
     return asTable(relation(databaseId, schemaName, name));
   }
 
-  /// As {@link #relation(long, List, String)}, tables and views only.
+  /// As [#relation(long, List, String)], tables and views only.
   public Optional<TableDescriptor> table(long databaseId, List<String> searchPath, String name) {
     return asTable(relation(databaseId, searchPath, name));
   }

@@ -38,7 +38,7 @@ public record RoleDescriptor(
     implements Descriptor {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
-  /// rights there, see {@link Rights#owner}.
+  /// rights there, see [Rights#owner].
   public static final String DATABASE_OWNER = "pg_database_owner";
 
   /// The id of the superuser that a cluster starts with, as in PostgreSQL.

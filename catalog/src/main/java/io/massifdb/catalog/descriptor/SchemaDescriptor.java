@@ -7,7 +7,7 @@ import io.massifdb.catalog.grant.Privilege;
 import java.util.List;
 
 /// A schema of one database. `pg_catalog` and `information_schema` have no descriptor: they are
-/// part of the program, see {@link SystemSchemas}.
+/// part of the program, see [SystemSchemas].
 public record SchemaDescriptor(
     long id,
     long databaseId,

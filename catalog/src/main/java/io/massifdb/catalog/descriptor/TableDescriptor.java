@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Immutable; each change makes a new descriptor with the next version.
 ///
 /// Invariants: column ids and names are unique; every index names existing columns; a table has a
-/// primary index (over a hidden column if the user gave no primary key), a view has {@link
-/// IndexDescriptor#NONE} and its query's text.
+/// primary index (over a hidden column if the user gave no primary key), a view has
+/// [IndexDescriptor#NONE] and its query's text.
 ///
 /// @param id unique in the cluster, also the pg_class oid and the table part of every key
 /// @param columns in the order of creation, hidden and not yet public ones included
@@ -243,7 +243,7 @@ public record TableDescriptor(
     return growing ? columnId : found;
   }
 
-  /// The position of a column in {@link #columns()}, -1 if there is none with this id.
+  /// The position of a column in [#columns()], -1 if there is none with this id.
   public int ordinal(int columnId) {
     for (int i = 0; i < columns.size(); i++) {
       if (columns.get(i).id() == columnId) {

@@ -8,7 +8,7 @@ import java.util.function.LongUnaryOperator;
 
 /// Something that a role may do with an object.
 ///
-/// @param roleId who; {@link #PUBLIC} for everybody
+/// @param roleId who; [#PUBLIC] for everybody
 /// @param name lower case: `select`, `insert`, `usage` ...
 /// @param columnId the column of a table that it is about, 0 for the whole object
 /// @param grantable WITH GRANT OPTION

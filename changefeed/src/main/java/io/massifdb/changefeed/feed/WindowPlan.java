@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// so a backlog with many DDL commits does not scan a table once per commit.
 ///
 /// @param triggers the commits in the window that wrote to the scope's trigger span, ascending
-/// @param spans the spans in scope from each commit on; the first entry is at `from` @param queries
-///   a query of mode LIVE reads the spans that were bulk-loaded at its `to`
+/// @param spans the spans in scope from each commit on; the first entry is at `from`
+/// @param queries a query of mode LIVE reads the spans that were bulk-loaded at its `to`
 record WindowPlan(
     Timestamp to,
     List<Timestamp> triggers,

@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
 /// Implements [DataAccess] on a transaction.
 ///
 /// @param checksAtCommit true for a single-statement transaction, whose commit checks that inserted
-///   keys are free and so saves a round trip @param guards true for statements that enforce
-///   constraints; their reads are validated at commit at every isolation level @param flows null if
-///   everything runs at the gateway
+///   keys are free and so saves a round trip
+/// @param guards true for statements that enforce constraints; their reads are validated at commit
+///   at every isolation level
+/// @param flows null if everything runs at the gateway
 public record TransactionAccess(
     Transaction transaction,
     boolean checksAtCommit,

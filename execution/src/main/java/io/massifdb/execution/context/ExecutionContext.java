@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The services and state that a running plan uses.
 ///
-/// @param evaluation session and parameters; its `checkCancelled` is called once per batch @param
-///   spill takes the rows that do not fit in memory @param rowIds keys for tables without a primary
-///   key @param references collects changes to keys that take part in foreign keys @param system
-///   the session's view for system tables; called only when a plan reads one @param profile
-///   collects statistics per plan node; null if not profiling @param order says which plan nodes
-///   run row by row @param partitions locks partitions when rows turn out to need them @param parts
-///   caches what earlier runs derived from the plan
+/// @param evaluation session and parameters; its `checkCancelled` is called once per batch
+/// @param spill takes the rows that do not fit in memory
+/// @param rowIds keys for tables without a primary key
+/// @param references collects changes to keys that take part in foreign keys
+/// @param system the session's view for system tables; called only when a plan reads one
+/// @param profile collects statistics per plan node; null if not profiling
+/// @param order says which plan nodes run row by row
+/// @param partitions locks partitions when rows turn out to need them
+/// @param parts caches what earlier runs derived from the plan
 public record ExecutionContext(
     DataAccess data,
     EvaluationContext evaluation,

@@ -21,8 +21,8 @@ public record FlowRequest(Id flow, Action action) {
   /// How a flow is connected to the shuffles of its query.
   ///
   /// @param partitions the number of partitions that it feeds; 0 if its rows go to the gateway
-  /// @param partition the partition that it reads of each input @param inputs for each shuffle that
-  ///   it reads, the flows that feed it
+  /// @param partition the partition that it reads of each input
+  /// @param inputs for each shuffle that it reads, the flows that feed it
   public record Wiring(int partitions, int partition, List<List<Address>> inputs) {
     public static final int PARTITIONS_MAX = 16;
     public static final Wiring NONE = new Wiring(0, 0, List.of());
@@ -38,9 +38,9 @@ public record FlowRequest(Id flow, Action action) {
 
   /// Starts the flow.
   ///
-  /// @param spans null when the fragment has no scan @param creditBytes the flow pauses while this
-  ///   many bytes wait to be pulled @param operatorBytes defines its [MemoryBudget], together with
-  ///   `limitBytes`
+  /// @param spans null when the fragment has no scan
+  /// @param creditBytes the flow pauses while this many bytes wait to be pulled
+  /// @param operatorBytes defines its [MemoryBudget], together with `limitBytes`
 
   public record Open(
       Timestamp snapshot,

@@ -7,8 +7,8 @@ import java.util.List;
 /// transaction, so they commit and roll back with its rows.
 ///
 /// @param descriptors the descriptors that decide how the table is published, if the transaction
-///   had changed them by then; no committed catalog version shows such intermediate states @param
-///   earlierDescriptors the same descriptors before a [Kind#REWRITE]
+///   had changed them by then; no committed catalog version shows such intermediate states
+/// @param earlierDescriptors the same descriptors before a [Kind#REWRITE]
 public record JournalEntry(
     Kind kind,
     List<RowChange> changes,

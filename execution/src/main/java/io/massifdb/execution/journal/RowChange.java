@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /// One change of one row. Both sides are entries of the table's primary index.
 ///
-/// @param before null for an insert @param after null for a delete @param update whether
-///   publications treat it as an update. An update that a consumer could not apply in one piece is
-///   recorded as two halves, each with one side
+/// @param before null for an insert
+/// @param after null for a delete
+/// @param update whether publications treat it as an update. An update that a consumer could not
+///   apply in one piece is recorded as two halves, each with one side
 public record RowChange(@Nullable KeyValue before, @Nullable KeyValue after, boolean update) {
   public Publication.Action action() {
     if (update) {

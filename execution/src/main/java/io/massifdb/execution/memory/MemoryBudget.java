@@ -22,8 +22,8 @@ public final class MemoryBudget implements MemoryAccount {
   private long usedBytes;
   private long takenBytes;
 
-  /// @param operatorBytes an operator that can spill does so above this size @param limitBytes the
-  ///   query fails if it would hold more
+  /// @param operatorBytes an operator that can spill does so above this size
+  /// @param limitBytes the query fails if it would hold more
   public MemoryBudget(long operatorBytes, long limitBytes, MemoryPool pool) {
     this.operatorBytes = operatorBytes;
     this.limitBytes = limitBytes;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The arguments of a trigger function.
 ///
-/// @param oldRow null for INSERT and for a statement trigger @param newRow null for DELETE and for
-///   a statement trigger
+/// @param oldRow null for INSERT and for a statement trigger
+/// @param newRow null for DELETE and for a statement trigger
 public record TriggerCall(
     TriggerSite site,
     @Nullable RecordValue oldRow,

@@ -76,8 +76,8 @@ public final class WriteTriggers {
 
   /// Fires the BEFORE or INSTEAD OF triggers of a row.
   ///
-  /// @param row the new row, or the old one for a DELETE @return the row to continue with; null if
-  ///   a trigger skipped it
+  /// @param row the new row, or the old one for a DELETE
+  /// @return the row to continue with; null if a trigger skipped it
   public @Nullable Object @Nullable [] before(
       Trigger.Event event, @Nullable Object @Nullable [] oldRow, @Nullable Object[] row) {
     boolean deletes = event == Trigger.Event.DELETE;

@@ -13,8 +13,8 @@ public interface TableUsage {
     DELETE
   }
 
-  /// @param scans the scans started; each key lookup counts as one @param entries the entries
-  ///   examined, whether or not they passed a filter
+  /// @param scans the scans started; each key lookup counts as one
+  /// @param entries the entries examined, whether or not they passed a filter
   default void read(long tableId, int indexId, long scans, long entries) {}
 
   default void fetched(long tableId, int indexId, long rows) {}

@@ -18,9 +18,9 @@ public interface SlotAccess {
 
   /// Returns rows of `lsn`, `xid` and `data`.
   ///
-  /// @param uptoLsn only transactions that commit before it; 0 for no limit @param uptoRows no
-  ///   further transaction starts after this many rows; 0 for no limit @param consume whether the
-  ///   slot moves past the changes
+  /// @param uptoLsn only transactions that commit before it; 0 for no limit
+  /// @param uptoRows no further transaction starts after this many rows; 0 for no limit
+  /// @param consume whether the slot moves past the changes
   Iterator<RecordValue> changes(
       String slot, long uptoLsn, long uptoRows, Map<String, String> options, boolean consume);
 }

@@ -75,6 +75,13 @@ public final class FunctionRegistry {
       return this;
     }
 
+    /// Says what a node needs to know this function. Until that is active, only the gateway runs
+    /// it. Every new function must say this.
+    public Entry since(FormatFeature added) {
+      feature = added;
+      return this;
+    }
+
     /// A function that takes or returns a type of an extension belongs to that extension.
     private Function build() {
       Extension owner = extension != null ? extension : Extension.of(result);

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The table behind {@link PostgresSetting}. A line has the name, type and default of PostgreSQL
-/// 15's `pg_settings`, then the words of an enum, or the bounds and unit of a number.
+/// The table behind [PostgresSetting]. A line has the name, type and default of PostgreSQL 15's
+/// `pg_settings`, then the words of an enum, or the bounds and unit of a number.
 final class PostgresSettings {
   private static final String C_LOCALE = "|C|POSIX|C\\.UTF-?8";
   private static final String C_OR_ENGLISH = C_LOCALE + "|en_US(\\.UTF-?8)?";

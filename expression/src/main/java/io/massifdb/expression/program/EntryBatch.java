@@ -36,8 +36,9 @@ final class EntryBatch {
   private byte[][] values = new byte[FIRST_CAPACITY][];
   private int size;
 
-  /// @param joinKeys tested first, because a join is more often selective than a condition @param
-  ///   conditions all must be true; each is tested only on the rows that passed the earlier ones
+  /// @param joinKeys tested first, because a join is more often selective than a condition
+  /// @param conditions all must be true; each is tested only on the rows that passed the earlier
+  ///   ones
   EntryBatch(ScanProgram program, List<ScanProgram.JoinKey> joinKeys, List<Expression> conditions) {
     this.program = program;
     this.reader = new EntryReader(program);

@@ -16,8 +16,8 @@ public sealed interface Dictionary {
 
   /// Lowercases a token.
   ///
-  /// @param stopWords the language of its stop word list; empty for none @param accepts false if it
-  ///   leaves all other words to the next dictionary
+  /// @param stopWords the language of its stop word list; empty for none
+  /// @param accepts false if it leaves all other words to the next dictionary
   record Simple(long oid, String name, String stopWords, boolean accepts) implements Dictionary {
     @Override
     public @Nullable String lexize(String token) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// the base type, so code that handles the base type handles the domain too. Only a cast to the
 /// domain checks the constraints.
 ///
-/// @param base never a domain @param defaultSql the default of columns of this domain
+/// @param base never a domain
+/// @param defaultSql the default of columns of this domain
 public record DomainType(
     int oid,
     int arrayOid,

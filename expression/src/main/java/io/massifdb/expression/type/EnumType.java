@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Instances are immutable, so a plan from an older catalog may know fewer labels.
 ///
-/// @param name as `format_type` shows it, quoted and qualified where needed @param labels in sort
-///   order
+/// @param name as `format_type` shows it, quoted and qualified where needed
+/// @param labels in sort order
 public record EnumType(int oid, int arrayOid, String name, List<Label> labels) implements UserType {
   /// Room for 32 labels, one after the other, between two neighbours.
   private static final long DISTANCE = 1L << 32;

@@ -155,8 +155,8 @@ public record SqlType(
     return kind == null ? null : of(kind);
   }
 
-  /// As [#fromName], but null where only the catalog can tell: users may own the names of the types
-  /// of format version 6.
+  /// As [#fromName], but null where only the catalog can tell: users may own the names of all types
+  /// that came after the first release.
   public static @Nullable SqlType fromSettledName(String name) {
     SqlType type = fromName(name);
     return type == null || type.feature() != FormatFeature.BASE ? null : type;

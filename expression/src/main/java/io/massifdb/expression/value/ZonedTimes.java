@@ -23,7 +23,8 @@ public final class ZonedTimes {
 
   private ZonedTimes() {}
 
-  /// @param time the local time of day in µs @param offset seconds east of Greenwich
+  /// @param time the local time of day in µs
+  /// @param offset seconds east of Greenwich
   public static long of(long time, int offset) {
     if (offset <= -OFFSET_BIAS || offset > OFFSET_BIAS) {
       throw new SqlException(

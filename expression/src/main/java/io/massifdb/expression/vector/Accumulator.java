@@ -13,8 +13,8 @@ public interface Accumulator {
 
   /// Adds the selected rows of the batch.
   ///
-  /// @param arguments one vector for each argument, aligned with the batch's physical rows @param
-  ///   groups the group of the i-th selected row
+  /// @param arguments one vector for each argument, aligned with the batch's physical rows
+  /// @param groups the group of the i-th selected row
   void add(Batch batch, Vector[] arguments, int[] groups);
 
   void addRow(int group, @Nullable Object[] arguments);

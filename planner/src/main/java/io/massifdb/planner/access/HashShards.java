@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// The hidden first key column of a hash-sharded index. No query names it, so its value is either
 /// derived from the following columns or all shards are read.
 ///
-/// @param column ordinal of the hidden column @param shard the expression that it holds, over the
-///   ordinals
+/// @param column ordinal of the hidden column
+/// @param shard the expression that it holds, over the ordinals
 public record HashShards(int column, Call shard) {
   /// Returns null if the index is not sharded.
   ///

@@ -32,8 +32,8 @@ final class NearestPaths {
   /// Returns a plan for an unordered superset of the first rows, or null if no index finds one
   /// below `costMax`.
   ///
-  /// @param read its output includes the columns of the order @param rows the number of rows that
-  ///   pass its conditions
+  /// @param read its output includes the columns of the order
+  /// @param rows the number of rows that pass its conditions
   static @Nullable PhysicalPlan plan(
       TableRead read,
       FirstRows first,

@@ -239,8 +239,8 @@ public final class CardinalityEstimator {
   /// times do with serial numbers, the matching rows are clustered and come on average after half
   /// of the others.
   ///
-  /// @param correlation between the column and the index @param passing the share of the entries
-  ///   that pass
+  /// @param correlation between the column and the index
+  /// @param passing the share of the entries that pass
   public static double passedOver(double correlation, double passing) {
     return correlation * correlation * Math.max(0, 1 - passing) / 2;
   }

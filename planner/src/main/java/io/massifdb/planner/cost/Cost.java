@@ -2,8 +2,8 @@ package io.massifdb.planner.cost;
 
 /// The cost of a plan, in the unit of [JoinCosts].
 ///
-/// @param startup the cost until the first row is delivered @param total the cost until the last
-///   row is delivered
+/// @param startup the cost until the first row is delivered
+/// @param total the cost until the last row is delivered
 public record Cost(double startup, double total) {
   static Cost blocking(double total) {
     return new Cost(total, total);

@@ -368,8 +368,8 @@ public final class GuardedSubQueryRule extends RewriteRule<SingleRel> {
 
     /// Adds the value of a subquery as an extra column.
     ///
-    /// @param source replaces the query's rows @param around wraps the relation that computes the
-    ///   value
+    /// @param source replaces the query's rows
+    /// @param around wraps the relation that computes the value
     private RexNode perRow(RexSubQuery query, RelNode source, UnaryOperator<RelNode> around) {
       List<RexNode> operands = Each.map(query.operands, this::outer);
       RelNode value = around.apply(SubQueryValues.of(query, source, operands));

@@ -19,8 +19,8 @@ import org.apache.calcite.tools.RelBuilder;
 final class SubQueryValues {
   private SubQueryValues() {}
 
-  /// @param rows replaces the query's rows @param operands replace the query's operands; they read
-  ///   no input column
+  /// @param rows replaces the query's rows
+  /// @param operands replace the query's operands; they read no input column
   static RelNode of(RexSubQuery query, RelNode rows, List<RexNode> operands) {
     RelBuilder builder = RewriteRule.BUILDER.create(rows.getCluster(), null);
     return switch (query.getKind()) {

@@ -16,7 +16,8 @@ import io.massifdb.planner.plan.ExpressionTree;
 final class Immutability {
   private Immutability() {}
 
-  /// @param column a generated column, or the hidden column of an index @throws SqlException 42P17
+  /// @param column a generated column, or the hidden column of an index
+  /// @throws SqlException 42P17
   static void require(Expression value, ColumnDescriptor column) {
     if (ExpressionTree.any(value, node -> readsSession(node) && ExpressionTree.hasColumns(node))
         || ExpressionTree.any(value, Immutability::isMutableRoutine)) {

@@ -5,8 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A plan node as EXPLAIN shows it, independent of the output format.
 ///
-/// @param title the operation and its object @param properties in display order; one with an empty
-///   text is shown as its name alone @param run the actual statistics; null if the plan was not run
+/// @param title the operation and its object
+/// @param properties in display order; one with an empty text is shown as its name alone
+/// @param run the actual statistics; null if the plan was not run
 record ExplainNode(
     String title,
     List<Property> properties,

@@ -22,8 +22,9 @@ public final class Explanation {
     this.estimates = estimates;
   }
 
-  /// @param estimator the estimated rows of a node @param runs the statistics of a node; null for
-  ///   one that never ran @param estimates whether estimates are shown
+  /// @param estimator the estimated rows of a node
+  /// @param runs the statistics of a node; null for one that never ran
+  /// @param estimates whether estimates are shown
   public static Explanation of(
       PhysicalPlan plan,
       ToDoubleFunction<PhysicalPlan> estimator,

@@ -11,8 +11,8 @@ import java.util.function.IntPredicate;
 
 /// How much of a wanted order the spans of an index provide, and in which direction to read them.
 ///
-/// @param keys the number of leading sort keys that are satisfied @param places the key columns of
-///   the index that satisfy them and have more than one value
+/// @param keys the number of leading sort keys that are satisfied
+/// @param places the key columns of the index that satisfy them and have more than one value
 public record IndexOrder(int keys, List<Integer> places, boolean backward) {
   /// @param keys over the ordinals of the table; -1 for a key that is not a column
   public static IndexOrder of(

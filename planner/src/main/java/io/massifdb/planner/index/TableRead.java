@@ -13,9 +13,11 @@ import java.util.Set;
 
 /// A read of a table, before its access path is chosen.
 ///
-/// @param output ordinals of the columns to deliver @param conjuncts over the ordinals @param
-///   generated the expressions of the indexes' hidden columns, by ordinal @param exactPredicates
-///   the ordinals of the predicates that every entry of their index is sure to satisfy
+/// @param output ordinals of the columns to deliver
+/// @param conjuncts over the ordinals
+/// @param generated the expressions of the indexes' hidden columns, by ordinal
+/// @param exactPredicates the ordinals of the predicates that every entry of their index is sure to
+///   satisfy
 public record TableRead(
     TableLayout table,
     List<Integer> output,

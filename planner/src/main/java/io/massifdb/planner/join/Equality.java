@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An equality between the two sides of a join.
 ///
-/// @param nullEqual whether two NULLs match @param conjunct the original condition
+/// @param nullEqual whether two NULLs match
+/// @param conjunct the original condition
 record Equality(Expression left, Expression right, boolean nullEqual, Expression conjunct) {
   Equality mirrored() {
     return new Equality(/* left= */ right, /* right= */ left, nullEqual, conjunct);

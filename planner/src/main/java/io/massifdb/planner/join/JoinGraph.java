@@ -19,8 +19,8 @@ import java.util.TreeSet;
 /// The relations of a join and the conditions that connect them. For each set of relations that
 /// conditions refer to, it holds their selectivity. Sets are bit masks.
 final class JoinGraph {
-  /// @param relations the relations that the conditions refer to @param share the selectivity of
-  ///   the conditions
+  /// @param relations the relations that the conditions refer to
+  /// @param share the selectivity of the conditions
   record Edge(long relations, double share) {}
 
   /// An equality that supplies a lookup key for a column of a relation.

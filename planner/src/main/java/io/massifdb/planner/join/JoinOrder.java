@@ -28,8 +28,8 @@ public final class JoinOrder {
     this.searchMax = Math.min(searchMax, 12);
   }
 
-  /// @param leaves pieces with the same column numbering and their own conditions applied @param
-  ///   conjuncts conditions over several leaves
+  /// @param leaves pieces with the same column numbering and their own conditions applied
+  /// @param conjuncts conditions over several leaves
   public Piece order(List<Piece> leaves, List<Expression> conjuncts) {
     List<Expression> open = new ArrayList<>(conjuncts);
     Piece ordered =

@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
 public final class LookupPaths {
   /// An index through which a row's matches can be looked up.
   ///
-  /// @param keys how many of the first key columns have a value @param covering whether the entries
-  ///   hold all needed columns; otherwise the table's row is fetched for each @param entries the
-  ///   entries that one row finds
+  /// @param keys how many of the first key columns have a value
+  /// @param covering whether the entries hold all needed columns; otherwise the table's row is
+  ///   fetched for each
+  /// @param entries the entries that one row finds
   record Path(IndexLayout index, int keys, boolean covering, double entries) {
     /// Returns the cost of looking up the matches of one row.
     double cost() {

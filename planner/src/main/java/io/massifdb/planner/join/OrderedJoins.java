@@ -29,7 +29,8 @@ public final class OrderedJoins {
   private final List<Expression> joining;
   private final List<Expression> constant;
 
-  /// @param joining the conditions between inputs @param constant the conditions without columns
+  /// @param joining the conditions between inputs
+  /// @param constant the conditions without columns
   public OrderedJoins(
       JoinBuilder builder,
       JoinOrder order,

@@ -31,13 +31,14 @@ import org.apache.calcite.rex.RexShuttle;
 /// row that changed before it was locked.
 ///
 /// @param rows finds the rows without locking them, and also delivers the columns of the pins
-/// @param shown the indexes of the part's own columns in `rows` @param retest the same part over
-///   one row of each table
+/// @param shown the indexes of the part's own columns in `rows`
+/// @param retest the same part over one row of each table
 record Candidates(RelNode rows, List<Integer> shown, RelNode retest, List<PinnedRow> pins) {
   /// The context of a part.
   ///
-  /// @param padded whether an outer join above may replace the part by NULLs @param hidden whether
-  ///   a security barrier is above it @param lateral the rows of lateral joins that it may read
+  /// @param padded whether an outer join above may replace the part by NULLs
+  /// @param hidden whether a security barrier is above it
+  /// @param lateral the rows of lateral joins that it may read
   private record Context(boolean padded, boolean hidden, Set<CorrelationId> lateral) {
     Context side(boolean pads, Set<CorrelationId> more) {
       Set<CorrelationId> all = new HashSet<>(lateral);

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 /// Columns of a candidate row that its retest reads as an outer row. They are followed by one more
 /// field, which tells whether a locked row exists.
 ///
-/// @param columns their indexes in the candidate @param scan the scan whose row is locked and
-///   replaced by its newest version; null if the values are kept @param optional whether an outer
-///   join can do without that row
+/// @param columns their indexes in the candidate
+/// @param scan the scan whose row is locked and replaced by its newest version; null if the values
+///   are kept
+/// @param optional whether an outer join can do without that row
 public record PinnedRow(
     RexCorrelVariable row, List<Integer> columns, @Nullable LockingScan scan, boolean optional) {
   /// Pins all columns of the node.

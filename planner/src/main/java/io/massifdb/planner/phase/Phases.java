@@ -72,8 +72,8 @@ public final class Phases {
   private final boolean decorrelates;
   private final Consumer<String> trace;
 
-  /// @param decorrelates false makes every correlated subquery run for each outer row @param trace
-  ///   receives `phase: rule` for each change
+  /// @param decorrelates false makes every correlated subquery run for each outer row
+  /// @param trace receives `phase: rule` for each change
   public Phases(boolean decorrelates, Consumer<String> trace) {
     this.decorrelates = decorrelates;
     this.trace = trace;

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// rows, because a join or a filter above decides how many it needs; the goal is then only an
 /// estimate.
 ///
-/// @param keys empty if any rows will do @param limit references no columns; nor does the offset
+/// @param keys empty if any rows will do
+/// @param limit references no columns; nor does the offset
 /// @param count the estimated number of rows that will be requested, including skipped ones
 public record FirstRows(
     List<Key> keys, @Nullable Expression limit, @Nullable Expression offset, double count) {

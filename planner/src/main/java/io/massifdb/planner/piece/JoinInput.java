@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// An input of a join with everything needed to translate it, so that the join can plan it again in
 /// a given order or with the values of an outer row. Columns are numbered as in the join.
 ///
-/// @param offset the index of the input's first column @param width the number of columns of all
-///   inputs @param carried the needed columns of all inputs @param conditions the conditions over
-///   this input alone
+/// @param offset the index of the input's first column
+/// @param width the number of columns of all inputs
+/// @param carried the needed columns of all inputs
+/// @param conditions the conditions over this input alone
 public record JoinInput(
     Translator translator,
     RelNode node,

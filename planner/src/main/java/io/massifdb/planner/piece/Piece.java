@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /// plan's output. Only needed columns are carried, in any order.
 ///
 /// @param positions for each logical column its index in the plan's output, or [#ABSENT] if it is
-///   not carried @param rows the estimated number of rows @param lookup set if the piece is a plain
-///   table read, which a join may replace by lookups @param input set if the piece is an input of a
-///   join, which may plan it again for its own rows
+///   not carried
+/// @param rows the estimated number of rows
+/// @param lookup set if the piece is a plain table read, which a join may replace by lookups
+/// @param input set if the piece is an input of a join, which may plan it again for its own rows
 public record Piece(
     PhysicalPlan plan,
     int[] positions,

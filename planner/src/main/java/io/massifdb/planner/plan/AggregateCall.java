@@ -6,9 +6,10 @@ import java.util.List;
 
 /// An aggregate over columns of the input.
 ///
-/// @param arguments the columns that hold the arguments @param distinct whether each combination of
-///   arguments counts once in a group @param filterColumn a boolean column that selects the rows;
-///   -1 for all rows @param order the order in which a group's rows are fed; empty for any order
+/// @param arguments the columns that hold the arguments
+/// @param distinct whether each combination of arguments counts once in a group
+/// @param filterColumn a boolean column that selects the rows; -1 for all rows
+/// @param order the order in which a group's rows are fed; empty for any order
 /// @param merges whether the argument holds partial states of the same aggregate, from a
 ///   [PhysicalPlan.PartialAggregate], instead of values
 public record AggregateCall(

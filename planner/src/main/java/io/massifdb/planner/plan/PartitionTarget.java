@@ -11,11 +11,13 @@ import org.jspecify.annotations.Nullable;
 /// written rows in the same form.
 ///
 /// @param insert null for DELETE; for an UPDATE it inserts the rows that move in. With ON CONFLICT
-///   it returns `new row ++ replaced row` @param update reads `new row ++ input row`, and returns
-///   it with the new row as written @param delete reads and returns the input row; for an UPDATE it
-///   reads `new row ++ input row` and deletes the rows that move out @param before null unless
-///   triggers fire before a row is updated @param pinnedBy a table between the leaf and the
-///   statement's table that a foreign key refers to; that key would treat a moved row as deleted
+///   it returns `new row ++ replaced row`
+/// @param update reads `new row ++ input row`, and returns it with the new row as written
+/// @param delete reads and returns the input row; for an UPDATE it reads `new row ++ input row` and
+///   deletes the rows that move out
+/// @param before null unless triggers fire before a row is updated
+/// @param pinnedBy a table between the leaf and the statement's table that a foreign key refers to;
+///   that key would treat a moved row as deleted
 public record PartitionTarget(
     TableLayout table,
     PhysicalPlan.@Nullable Insert insert,
@@ -26,8 +28,8 @@ public record PartitionTarget(
   /// The BEFORE UPDATE triggers of the leaf. They fire outside its plans, because the row that they
   /// return decides the target leaf.
   ///
-  /// @param fromParent computes the leaf's row from the partitioned table's @param toParent the
-  ///   reverse
+  /// @param fromParent computes the leaf's row from the partitioned table's
+  /// @param toParent the reverse
   public record BeforeUpdate(
       WriteDuties duties, List<Expression> fromParent, List<Expression> toParent) {}
 

@@ -42,9 +42,10 @@ public sealed interface PhysicalPlan {
 
   /// Reads spans of an index. Filter, projections and limit run at the ranges.
   ///
-  /// @param sources the wanted columns of the entry; filter and projections see these @param filter
-  ///   null = all rows @param projections empty = the wanted columns @param limit the most rows, as
-  ///   an expression without columns; null = all
+  /// @param sources the wanted columns of the entry; filter and projections see these
+  /// @param filter null = all rows
+  /// @param projections empty = the wanted columns
+  /// @param limit the most rows, as an expression without columns; null = all
   record IndexScan(
       List<OutputColumn> columns,
       String tableName,
@@ -80,10 +81,11 @@ public sealed interface PhysicalPlan {
 
   /// Gives the result of a full table scan, but tests only the rows that inverted indexes find.
   ///
-  /// @param table that scan, without locks and without a limit @param shown the conditions behind
-  ///   `terms`, for EXPLAIN, over the columns that `names` lists @param rows the estimated rows
-  ///   that the indexes find @param nearest null when all rows are wanted @param recheck conditions
-  ///   that `table` does not test
+  /// @param table that scan, without locks and without a limit
+  /// @param shown the conditions behind `terms`, for EXPLAIN, over the columns that `names` lists
+  /// @param rows the estimated rows that the indexes find
+  /// @param nearest null when all rows are wanted
+  /// @param recheck conditions that `table` does not test
   record InvertedScan(
       IndexScan table,
       TermCondition terms,
@@ -122,8 +124,8 @@ public sealed interface PhysicalPlan {
   /// give. Delivers the input columns followed by the fetched ones. A lookup without locks is a
   /// [LookupJoin].
   ///
-  /// @param keys over the input, one for each key column and of its type @param condition over
-  ///   input and fetched columns; null = none
+  /// @param keys over the input, one for each key column and of its type
+  /// @param condition over input and fetched columns; null = none
   record KeyLookup(
       List<OutputColumn> columns,
       PhysicalPlan input,
@@ -149,9 +151,10 @@ public sealed interface PhysicalPlan {
   /// Reads a partitioned table. It has one input per leaf, and reads those that run-time pruning
   /// keeps.
   ///
-  /// @param single whether a run reads at most one input @param reverse whether the inputs are read
-  ///   from last to first @param mergeKeys the order in which each input delivers its rows, and in
-  ///   which they are merged; empty to read one input after the other
+  /// @param single whether a run reads at most one input
+  /// @param reverse whether the inputs are read from last to first
+  /// @param mergeKeys the order in which each input delivers its rows, and in which they are
+  ///   merged; empty to read one input after the other
   record Append(
       List<OutputColumn> columns,
       String tableName,

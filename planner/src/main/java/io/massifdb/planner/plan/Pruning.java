@@ -21,8 +21,10 @@ import org.jspecify.annotations.Nullable;
 /// The restrictions that conditions put on the key of one partitioned table, and so on the
 /// partitions to read.
 ///
-/// @param facts all of them hold @param excluded values that a single-column key cannot have; if
-///   there are any, it is also not NULL @param alternatives at least one element of each list holds
+/// @param facts all of them hold
+/// @param excluded values that a single-column key cannot have; if there are any, it is also not
+///   NULL
+/// @param alternatives at least one element of each list holds
 public record Pruning(
     List<Fact> facts, List<Expression> excluded, List<List<Pruning>> alternatives) {
   /// Beyond this many combinations of values, further key columns are ignored.

@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
 /// A foreign key as seen by a write to the referencing table: the key that the new row refers to
 /// must exist.
 ///
-/// @param keyOid the constraint's oid @param columns ordinals of the referencing columns, in the
-///   constraint's order @param values over the new table row: the key of `parent`, in its order and
-///   of its types @param parentColumns names of the referenced columns, for messages @param
-///   partitions null unless the referenced table is partitioned
+/// @param keyOid the constraint's oid
+/// @param columns ordinals of the referencing columns, in the constraint's order
+/// @param values over the new table row: the key of `parent`, in its order and of its types
+/// @param parentColumns names of the referenced columns, for messages
+/// @param partitions null unless the referenced table is partitioned
 public record ReferenceCheck(
     long keyOid,
     String name,

@@ -12,8 +12,8 @@ public sealed interface Routing {
 
   /// A partitioned table.
   ///
-  /// @param keys over the row of the table at the top @param partitions in the order of the
-  ///   scheme's partitions
+  /// @param keys over the row of the table at the top
+  /// @param partitions in the order of the scheme's partitions
   record Level(
       long tableId,
       String schemaName,

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 public sealed interface TermCondition {
   /// An operator between an indexed column and an operand without columns.
   ///
-  /// @param place the column's position in the index @param anyElement whether the operand is an
-  ///   array and the operator must hold for one of its elements
+  /// @param place the column's position in the index
+  /// @param anyElement whether the operand is an array and the operator must hold for one of its
+  ///   elements
   record Match(
       IndexLayout index,
       int place,

@@ -31,7 +31,8 @@ public record WindowFrame(Unit unit, Bound start, Bound end, Exclude exclude) {
   /// A RANGE bound with an offset. The frame of row `r` ends at the last row whose `position` is
   /// not beyond the `value` of `r`.
   ///
-  /// @param position a column of the input @param value a column of the input, of the same type
+  /// @param position a column of the input
+  /// @param value a column of the input, of the same type
   public record Limit(int position, int value) {}
 
   public enum Kind {

@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /// The work that a write must do besides storing rows and enforcing foreign keys.
 ///
-/// @param triggers the triggers that may fire, in name order @param rowType the type of OLD and NEW
-/// @param ofView whether nothing is stored, and INSTEAD OF triggers do the work @param keys the
-///   deferrable keys whose values may change
+/// @param triggers the triggers that may fire, in name order
+/// @param rowType the type of OLD and NEW
+/// @param ofView whether nothing is stored, and INSTEAD OF triggers do the work
+/// @param keys the deferrable keys whose values may change
 public record WriteDuties(
     List<PlannedTrigger> triggers, SqlType rowType, boolean ofView, List<DeferrableKey> keys) {
   public static final WriteDuties NONE =
@@ -29,8 +30,9 @@ public record WriteDuties(
   public record PlannedTrigger(
       Trigger trigger, Trigger.Event event, @Nullable Expression condition) {}
 
-  /// @param oid the oid of the key's index @param columns ordinals in the table row @param
-  ///   condition the ordinal of its predicate; -1 for none
+  /// @param oid the oid of the key's index
+  /// @param columns ordinals in the table row
+  /// @param condition the ordinal of its predicate; -1 for none
   public record DeferrableKey(
       long oid, List<Integer> columns, int condition, boolean nullsConflict) {
     /// Whether the table row can conflict with another.

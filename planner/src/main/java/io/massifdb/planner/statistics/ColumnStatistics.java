@@ -6,9 +6,10 @@ import java.util.List;
 /// The statistics of a column, like PostgreSQL's pg_stats. Values are stored as index keys
 /// ([ValueKey]), which sort like the values.
 ///
-/// @param nullFraction the share of rows that are NULL @param distinct the number of distinct
-///   non-NULL values @param correlation between the values and the order of the primary key, -1 to
-///   1 @param common the most common values, most frequent first; all values if there are few
+/// @param nullFraction the share of rows that are NULL
+/// @param distinct the number of distinct non-NULL values
+/// @param correlation between the values and the order of the primary key, -1 to 1
+/// @param common the most common values, most frequent first; all values if there are few
 /// @param bounds ascending bounds of an equi-depth histogram of the other values; empty if there
 ///   are none
 public record ColumnStatistics(

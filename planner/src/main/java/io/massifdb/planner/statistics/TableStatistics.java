@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The statistics of a table.
 ///
-/// @param rows the estimated number of rows @param columns by column id
+/// @param rows the estimated number of rows
+/// @param columns by column id
 public record TableStatistics(double rows, Map<Integer, ColumnStatistics> columns) {
   /// The default for tables that were never analyzed.
   public static final TableStatistics UNKNOWN = ofRows(1000);

@@ -11,8 +11,9 @@ import io.massifdb.planner.scalar.Calls;
 /// The offset of a RANGE frame. A row's value and its frame bound are both computed before the
 /// window, in a type that is wide enough for them.
 ///
-/// @param position the row's value @param value the row's value plus or minus the offset @param
-///   offset the converted offset, which the frame validates
+/// @param position the row's value
+/// @param value the row's value plus or minus the offset
+/// @param offset the converted offset, which the frame validates
 record RangeOffset(Expression position, Expression value, Expression offset) {
   static RangeOffset create(Expression ordered, Expression offset, boolean subtract) {
     SqlType scale = scale(ordered.type());

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// Recognizes window functions whose result for a row depends on no later row, such as `row_number`
 /// and running sums. The first results then need only the first rows.
 ///
-/// @param order the order that all the windows share @param needsPeers whether a result depends on
-///   the later rows that tie with its row
+/// @param order the order that all the windows share
+/// @param needsPeers whether a result depends on the later rows that tie with its row
 record RunningWindows(List<FirstRows.Key> order, boolean needsPeers) {
   /// Null unless all windows of the projection are running ones, in one order and over a single
   /// partition.

@@ -23,8 +23,8 @@ import org.apache.calcite.sql.type.SqlTypeName;
 import org.apache.calcite.sql.validate.SqlValidatorUtil;
 import org.jspecify.annotations.Nullable;
 
-/// Makes {@link ScalarType} of our types, and of the types that Calcite asks for by itself.
-/// Confined to one thread.
+/// Makes [ScalarType] of our types, and of the types that Calcite asks for by itself. Confined to
+/// one thread.
 public final class TypeFactory extends SqlTypeFactoryImpl {
   /// Caches types without modifiers, because interning builds a digest and takes a lock.
   private static final AtomicReferenceArray<@Nullable RelDataType> PLAIN =

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Text to statements: the entry of this package. Thread-safe.
 ///
-/// Errors are {@link SqlException} with PostgreSQL's text (`syntax error at or near "x"`) and the
+/// Errors are [SqlException] with PostgreSQL's text (`syntax error at or near "x"`) and the
 /// character's position in the whole string.
 public final class SqlParser {
   private SqlParser() {}

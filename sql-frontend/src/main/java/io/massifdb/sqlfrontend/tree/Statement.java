@@ -129,8 +129,8 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
         implements MergeAction {}
   }
 
-  /// One element of an index's key, or of the target of ON CONFLICT. The order is that of {@link
-  /// IndexColumn}.
+  /// One element of an index's key, or of the target of ON CONFLICT. The order is that of
+  /// [IndexColumn].
   ///
   /// @param column null for an expression
   /// @param operatorClass null when none is named

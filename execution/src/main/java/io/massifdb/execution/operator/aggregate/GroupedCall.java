@@ -64,7 +64,8 @@ final class GroupedCall implements AutoCloseable {
         context);
   }
 
-  /// @param groups the group of the i-th selected row @param groupCount the number of groups so far
+  /// @param groups the group of the i-th selected row
+  /// @param groupCount the number of groups so far
   void add(Batch batch, int[] groups, int groupCount) {
     Batch rows = batch;
     int[] numbers = groups;

@@ -37,8 +37,9 @@ final class Grouping implements AutoCloseable {
   private final List<GroupedCall> calls = new ArrayList<>();
   private @Nullable SpillPartitions overflow;
 
-  /// @param set indexes into the plan's groups @param level how many times the rows have been
-  ///   partitioned already @param limitBytes new groups spill above this size
+  /// @param set indexes into the plan's groups
+  /// @param level how many times the rows have been partitioned already
+  /// @param limitBytes new groups spill above this size
   Grouping(
       Aggregate plan, List<Integer> set, int level, long limitBytes, ExecutionContext context) {
     this.plan = plan;

@@ -66,8 +66,9 @@ public final class ApplyOperator implements Operator {
   /// How many rows the right plan is asked for at a time; fixed for a group.
   private int rightRows = ALL;
 
-  /// @param right reads from `data` and `outer` @param data from [BatchedReads#over] @param copies
-  ///   creates further operators for the right plan
+  /// @param right reads from `data` and `outer`
+  /// @param data from [BatchedReads#over]
+  /// @param copies creates further operators for the right plan
   public ApplyOperator(
       Apply plan,
       Operator left,

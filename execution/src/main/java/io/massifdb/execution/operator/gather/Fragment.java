@@ -22,10 +22,11 @@ import org.jspecify.annotations.Nullable;
 /// The part of a plan that is sent to another node: everything below a Gather or a Shuffle, down to
 /// a scan and the next Shuffles. It needs no parameters, session or catalog.
 ///
-/// @param root its leaves carry only their columns @param scan null when there is a Shuffle in its
-///   place @param broadcasts the batches of the right sides of joins, from the lowest to the
-///   highest @param keys the keys of the Shuffle above it; empty below a Gather @param counted null
-///   without a scan, or if the gateway keeps no statistics
+/// @param root its leaves carry only their columns
+/// @param scan null when there is a Shuffle in its place
+/// @param broadcasts the batches of the right sides of joins, from the lowest to the highest
+/// @param keys the keys of the Shuffle above it; empty below a Gather
+/// @param counted null without a scan, or if the gateway keeps no statistics
 public record Fragment(
     PhysicalPlan root,
     @Nullable ScanProgram scan,

@@ -77,8 +77,9 @@ final class ShuffleSet implements AutoCloseable {
 
   /// One fragment to run.
   ///
-  /// @param scan the index of its scan among those of the set; -1 if it has none @param inputs the
-  ///   flows that feed each of its Shuffles @param feedsShuffle false if its rows go to the gateway
+  /// @param scan the index of its scan among those of the set; -1 if it has none
+  /// @param inputs the flows that feed each of its Shuffles
+  /// @param feedsShuffle false if its rows go to the gateway
   /// @param sharers the number of fragments that share the query's memory limit on a node
   record Job(
       byte[] fragment, int scan, List<List<Address>> inputs, boolean feedsShuffle, int sharers) {}

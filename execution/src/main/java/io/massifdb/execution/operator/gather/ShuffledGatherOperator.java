@@ -53,8 +53,8 @@ public final class ShuffledGatherOperator implements Operator {
   private @Nullable ExternalSort merge;
   private @Nullable Supplier<@Nullable Batch> gathered;
 
-  /// @param whole the input as a single partition @param broadcastOf maps a Broadcast node to its
-  ///   operator within `whole`
+  /// @param whole the input as a single partition
+  /// @param broadcastOf maps a Broadcast node to its operator within `whole`
   public ShuffledGatherOperator(
       PhysicalPlan.Gather plan,
       Operator whole,

@@ -9,7 +9,8 @@ import java.util.List;
 
 /// Pushes a key filter on a join's output down to its inputs ([Restrictable]).
 ///
-/// @param leftWidth the number of the left input's columns @param leftKeys over the left input
+/// @param leftWidth the number of the left input's columns
+/// @param leftKeys over the left input
 /// @param rightKeys over the right input alone; in a joined row, each equals the left key at the
 ///   same index
 record JoinRestriction(

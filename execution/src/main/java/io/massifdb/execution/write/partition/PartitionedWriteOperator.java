@@ -372,8 +372,8 @@ public final class PartitionedWriteOperator extends WritingOperator {
 
   /// Rows that move are written last, but RETURNING must show them in input order.
   ///
-  /// @param places maps a row to its index in the input @param held receives the rows that are held
-  ///   back for reordering
+  /// @param places maps a row to its index in the input
+  /// @param held receives the rows that are held back for reordering
   private void updated(Batch pairs, IntUnaryOperator places, SortedMap<Integer, Batch> held) {
     if (!plan.moves() || !returnsRows()) {
       updated(pairs);

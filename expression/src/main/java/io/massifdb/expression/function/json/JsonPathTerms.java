@@ -12,8 +12,8 @@ final class JsonPathTerms {
 
   /// The location that part of a path selects.
   ///
-  /// @param path hash of the keys so far; null if they are unknown @param needed the terms that a
-  ///   document must have for the part to yield any item
+  /// @param path hash of the keys so far; null if they are unknown
+  /// @param needed the terms that a document must have for the part to yield any item
   private record Place(@Nullable Long path, TermQuery needed) {
     static final Place UNKNOWN = new Place(null, TermQuery.ALL);
   }
