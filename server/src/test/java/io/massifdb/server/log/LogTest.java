@@ -57,6 +57,7 @@ class LogTest {
       for (String line : new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
         if (!line.startsWith("#") && line.contains(" ")) {
           String present = line.split(" ")[1].replace('.', '/');
+          assertThat(line.split(" ")).doesNotHaveDuplicates();
           assertThat(LogLevels.class.getResource("/io/massifdb/" + present + ".class"))
               .as(line)
               .isNotNull();
