@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Splits on three whole stores, of which one loses power in the middle, and maybe again while it
 /// is brought back by snapshots, since the others have cut their logs. That a replica of the right
 /// side may be left with its log alone is the subject of `LostStateTest`.
+@Tag("slow")
 class SplitCrashTest {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 

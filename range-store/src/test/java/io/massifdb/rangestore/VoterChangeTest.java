@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The voters of ranges of whole stores change, whatever else happens.
+@Tag("slow")
 class VoterChangeTest {
   private static List<Integer> without(int gone) {
     return Stream.of(2, 3, 4, 5).filter(node -> node != gone).toList();
@@ -183,7 +184,6 @@ class VoterChangeTest {
 
   /// Some microseconds after the change began a node, or all, lose power.
   @Test
-  @Tag("slow")
   void aCrashAtAnyMoment() {
     int moved = 0;
     for (int seed = 0; seed < 40; seed++) {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The directories of earlier releases stay as they are until the upgrade is finalized.
 @Timeout(120)
+@Tag("slow")
 class FinalizeTest {
   private static final List<String> FEATURES_OF_5 =
       List.of(
@@ -48,7 +49,6 @@ class FinalizeTest {
           "CREATE EXTENSION hstore");
 
   @Test
-  @Tag("slow")
   void definitionsThatTheLastReleaseWouldMisreadWait(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-5.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -66,7 +66,6 @@ class FinalizeTest {
   }
 
   @Test
-  @Tag("slow")
   void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -95,7 +94,6 @@ class FinalizeTest {
   }
 
   @Test
-  @Tag("slow")
   void anIndexJobOfTheOlderFormatIsFinishedByAnotherNode(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-11.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);
@@ -142,7 +140,6 @@ class FinalizeTest {
   }
 
   @Test
-  @Tag("slow")
   void theConversionOfAPublishedTableWaits(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);

@@ -26,12 +26,14 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Drains, restarts and cluster settings, on one cluster.
 @Timeout(90)
+@Tag("slow")
 class MaintenanceTest {
   private static final String NODE =
       "SELECT node_id FROM massif_internal.massif_nodes WHERE is_current";

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Scripts and data as people save them: the right result, or file, line and cause.
+@Tag("slow")
 class SavedFilesTest {
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// An advisory lock is held, or its holder is told.
 
+@Tag("slow")
 class AdvisoryLocksTest {
   private final ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
 

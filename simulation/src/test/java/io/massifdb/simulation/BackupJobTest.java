@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Backups whose nodes die, stand still or do not share their storage, and backups far apart.
+@Tag("slow")
 class BackupJobTest {
   private static final String BACKUP = "BACKUP TABLE t INTO 'sim://b'";
   private static final String MORE = "BACKUP TABLE t INTO LATEST IN 'sim://b'";

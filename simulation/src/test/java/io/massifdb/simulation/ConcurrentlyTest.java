@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Changes that hold up no reader or writer and abort nobody.
+@Tag("slow")
 class ConcurrentlyTest {
   private static final List<String> LEVELS =
       List.of("READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE");

@@ -10,9 +10,11 @@ import io.massifdb.simulation.fault.Focus.TinyLimit;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The entries of a load that does not commit leave every store, and no others do.
+@Tag("slow")
 class FailedLoadsTest {
   private static final int ROWS = 20;
 

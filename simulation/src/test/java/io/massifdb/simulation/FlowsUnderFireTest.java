@@ -8,12 +8,14 @@ import io.massifdb.sqlengine.session.services.SqlServices;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A sort or a shuffled join of many frames gives each row once, whatever happens between two of
 /// them.
+@Tag("slow")
 class FlowsUnderFireTest {
   private static final int ROWS = 3000;
   private static final String QUERY = "SELECT id, repeat('x', 900 + id % 2) FROM t ORDER BY -id";

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Row locks outlast the crash of their leaseholder. A transaction that loses one does no harm.
+@Tag("slow")
 class LostRowLockTest {
   private final ScriptedCluster world =
       new ScriptedCluster(3, NodeSettings.DEFAULT.withCatalogLease(Duration.ofMinutes(2)));
@@ -115,7 +116,6 @@ class LostRowLockTest {
 
   @ParameterizedTest
   @CsvSource({"SHARE, 60000, false", "SHARE, 5000, true", "UPDATE, 60000, true"})
-  @Tag("slow")
   void manyLocksOutlastTheirLeaseholder(String mode, int rows, boolean crash) {
     play((holder, other) -> {
       holder.query("INSERT INTO parent SELECT generate_series(2, " + rows + ")");

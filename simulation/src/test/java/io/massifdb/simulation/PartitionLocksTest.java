@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Statements lock the partitions that their rows reach, and DETACH CONCURRENTLY holds up nobody
 /// else.
+@Tag("slow")
 class PartitionLocksTest {
   private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
   private static final String DETACH = "ALTER TABLE d DETACH PARTITION d1 CONCURRENTLY";

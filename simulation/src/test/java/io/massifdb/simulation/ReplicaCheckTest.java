@@ -19,9 +19,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The comparison of replicas: it raises no false alarm, and replaces exactly the minority.
+@Tag("slow")
 class ReplicaCheckTest {
   private static final String SUM = "SELECT sum(v) FROM t";
 

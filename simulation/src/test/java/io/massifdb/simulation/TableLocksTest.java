@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Table locks between sessions of three nodes, in virtual time.
+@Tag("slow")
 class TableLocksTest {
   private static final String BEGIN = "BEGIN ISOLATION LEVEL READ COMMITTED";
   private static final List<String> MODES =

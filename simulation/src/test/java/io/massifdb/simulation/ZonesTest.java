@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Six nodes in three zones with 10 ms between them, in virtual time.
+@Tag("slow")
 class ZonesTest {
   private static final Link BETWEEN_ZONES =
       new Link(Duration.ofMillis(4), Duration.ofMillis(6), 0, 0);

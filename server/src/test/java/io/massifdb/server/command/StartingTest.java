@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Starts nodes as a user does, and makes each mistake beside a secure and a plain one.
 @Timeout(120)
+@Tag("slow")
 class StartingTest {
   private static final List<AutoCloseable> OPEN = new ArrayList<>();
   private static final Logger CLUSTER = Logger.getLogger("io.massifdb.cluster");
@@ -168,7 +169,6 @@ class StartingTest {
   }
 
   @Test
-  @Tag("slow")
   void initSaysWhomItWaitsFor() throws Exception {
     Socket late = unusedPort();
     String second = "127.0.0.1:" + late.getLocalPort();
@@ -315,7 +315,6 @@ class StartingTest {
 
   @ParameterizedTest
   @MethodSource("connectionMistakes")
-  @Tag("slow")
   void aCommandSaysWhyItCannotConnect(Mistake mistake) {
     String options =
         " --rpc " + mistake.address + (mistake.certs.isEmpty() ? "" : " --certs @" + mistake.certs);
@@ -325,7 +324,6 @@ class StartingTest {
   }
 
   @Test
-  @Tag("slow")
   void aJoiningNodeLogsWhyItCannotJoin() throws InterruptedException {
     List<Mistake> mistakes = new ArrayList<>(connectionMistakes().toList());
     mistakes.add(new Mistake(plain.rpcAddress(), "", "at the address that it advertises"));

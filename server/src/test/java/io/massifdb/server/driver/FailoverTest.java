@@ -23,10 +23,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A URL of two hosts, without discovery; sessions break and one host dies under the driver.
+@Tag("slow")
 class FailoverTest {
   private static Nodes nodes;
   private List<Relay> hosts;

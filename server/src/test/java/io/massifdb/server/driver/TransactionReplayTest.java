@@ -26,10 +26,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.PGConnection;
 
 /// A rival commits between the statements of a transaction, which then gets 40001.
+@Tag("slow")
 class TransactionReplayTest {
   private static final String URL = "jdbc:massif:embedded:mem:replay?options=-c%20lock_timeout=5s";
   private static Connection rival;

@@ -28,12 +28,14 @@ import javax.crypto.spec.SecretKeySpec;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Logins, their limits and the audit log, on a cluster with certificates and passwords.
+@Tag("slow")
 class SecureLoginTest {
   private static final byte[] SSL_REQUEST =
       ByteBuffer.allocate(8).putInt(8).putInt(80877103).array();

@@ -42,6 +42,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -51,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// All three nodes advance the schedules at once here, as if each believed that it leads. The tests
 /// make a run due by moving its time.
 @Timeout(40)
+@Tag("slow")
 class BackupScheduleTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 

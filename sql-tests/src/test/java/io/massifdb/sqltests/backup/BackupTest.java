@@ -50,6 +50,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What backups hold, read from their files, and how their statements and jobs behave.
 @Timeout(30)
+@Tag("slow")
 class BackupTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 

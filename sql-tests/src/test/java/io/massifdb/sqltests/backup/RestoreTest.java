@@ -65,6 +65,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// RESTORE of databases and tables on four nodes: moments, refusals, and the job.
 @Timeout(40)
+@Tag("slow")
 class RestoreTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(4);
 

@@ -36,6 +36,7 @@ import org.postgresql.replication.PGReplicationStream;
 
 /// Replication connections and slots, through PgJDBC's replication API.
 @Timeout(30)
+@Tag("slow")
 class ChangeStreamTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -395,7 +396,6 @@ class ChangeStreamTest {
   }
 
   @Test
-  @Tag("slow")
   void aSlotThatNobodyReadsIsLostButAnIdleReaderKeepsItsSlot() throws Exception {
     createSlot();
     run(admin, "SELECT pg_create_logical_replication_slot('unread', 'pgoutput')");

@@ -11,12 +11,14 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A primary key that ALTER TABLE adds becomes the key under which the rows lie.
+@Tag("slow")
 class StorageKeyTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
   private Connection c;

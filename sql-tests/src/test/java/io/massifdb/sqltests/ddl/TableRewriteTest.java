@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Schema changes that compute every row: in place for a small table, ingested for a large one.
+@Tag("slow")
 class TableRewriteTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 

@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Whatever a client sends, it gets a result or a proper error in time, and the node lives on.
+@Tag("slow")
 final class ParserFuzzTest {
   @RegisterExtension static final Servers SERVERS = new Servers();
 

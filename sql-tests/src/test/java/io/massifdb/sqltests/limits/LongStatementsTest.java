@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Statements that wait or work for long can be stopped, and tell where the time went.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class LongStatementsTest {
   /// Far less than any of the statements takes, and enough for a busy machine.
   private static final Duration PATIENCE = Duration.ofSeconds(3);
@@ -53,7 +54,6 @@ class LongStatementsTest {
         "SELECT count(*) FROM t WHERE repeat('a', 60 + n) ~ '(.*a){30}b'",
         "SELECT count(*) FROM generate_series(60, 61) i WHERE repeat('a', i) ~ '(.*a){30}b'"
       })
-  @Tag("slow")
   void theTimeoutEnds(String sql) throws SQLException {
     try (Connection connection = CLUSTER.connect(0)) {
       run(connection, "EXPLAIN " + sql, "SET statement_timeout = 400");

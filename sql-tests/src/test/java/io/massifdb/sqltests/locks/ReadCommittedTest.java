@@ -35,6 +35,7 @@ import org.postgresql.PGConnection;
 /// Two transactions at READ COMMITTED wait, fail and end as they do on PostgreSQL, except that it
 /// waits where a commit here checks again.
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("slow")
 class ReadCommittedTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(3);
 
@@ -111,7 +112,6 @@ class ReadCommittedTest {
   }
 
   @Test
-  @Tag("slow")
   void cascadesWithoutAnIndexCommitSideBySide() throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool()) {
       for (Future<Integer> each :

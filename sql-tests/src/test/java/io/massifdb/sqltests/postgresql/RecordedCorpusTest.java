@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /// Replays PostgreSQL's recorded answers on an embedded cluster of one node and writes the table of
 /// what is covered.
@@ -19,9 +19,18 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class RecordedCorpusTest {
   private static final Path FOLDER = Path.of("src/test/resources/postgresql");
 
-  @ParameterizedTest
-  @EnumSource
-  void answersAreThoseOfPostgresql(Answers.Protocol protocol) throws IOException {
+  @Test
+  void simpleQueriesGetTheAnswersOfPostgresql() throws IOException {
+    replayAll(Answers.Protocol.SIMPLE);
+  }
+
+  @Test
+  @Tag("slow")
+  void extendedQueriesGetTheAnswersOfPostgresql() throws IOException {
+    replayAll(Answers.Protocol.EXTENDED);
+  }
+
+  private static void replayAll(Answers.Protocol protocol) throws IOException {
     String only = System.getProperty("massif.corpus", "");
     List<String> wrong = new ArrayList<>();
     Coverage coverage = new Coverage();

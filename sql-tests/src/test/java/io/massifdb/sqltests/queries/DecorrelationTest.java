@@ -8,11 +8,13 @@ import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Sub-queries as joins answer what they answer row by row. More:
 /// `-Dmassif.correlated.queries=50000`.
+@Tag("slow")
 class DecorrelationTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Joins, sorts and aggregations on the nodes of the ranges, beside what the gateway alone answers.
+@Tag("slow")
 class FlowsTest {
   private static final String SORTED = "SELECT id, s FROM facts ORDER BY s";
 
@@ -165,7 +166,6 @@ class FlowsTest {
   }
 
   @Test
-  @Tag("slow")
   void moreRangesThanAreMergedAtOnce() throws SQLException {
     try (Connection one = forcing(0)) {
       run(

@@ -14,12 +14,14 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Rights where PostgreSQL gives no answer: reads of the past, missing roles, restores, secrets.
+@Tag("slow")
 class WhoseRightsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
   private static final AtomicInteger NUMBERS = new AtomicInteger();

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A question about one object takes the same work in a small schema and in a large one, even right
 /// after DDL. The measure is allocated bytes, which also count what a catalog function enumerates.
+@Tag("slow")
 class SystemTableWorkTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

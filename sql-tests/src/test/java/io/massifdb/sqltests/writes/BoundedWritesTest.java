@@ -14,12 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 
 /// Statements that write more rows than their memory holds. `-Dmassif.rows=300000` runs them large.
+@Tag("slow")
 final class BoundedWritesTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 

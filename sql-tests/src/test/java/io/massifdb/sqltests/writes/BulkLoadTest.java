@@ -12,12 +12,14 @@ import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyIn;
 
 /// Loads and index builds that are large enough to be ingested.
+@Tag("slow")
 class BulkLoadTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(2);
 
