@@ -71,7 +71,7 @@ public enum FormatFeature {
   LOCK_INTENTS(10),
 
   /// A partition whose DETACH CONCURRENTLY is pending, and any field of a descriptor with a number
-  /// from 3000 on.
+  /// from 3000 to 3999.
   PENDING_DETACH(11),
   /// Tables of any size share ranges, which older nodes would split again.
   LARGE_RANGES(11),
@@ -89,7 +89,20 @@ public enum FormatFeature {
   SESSION_PRESENCE(11),
 
   /// Index jobs have the same records as other jobs, so users can pause and cancel them.
-  INDEX_JOBS(12);
+  INDEX_JOBS(12),
+
+  /// Any field of a descriptor with a number from 4000 on.
+  DESCRIPTOR_FIELDS_FROM_4000(13),
+
+  /// Subscriptions, their jobs and their positions.
+  SUBSCRIPTIONS(13),
+
+  /// Restores that read the cluster's own history, rename their targets or bind them to live
+  /// objects.
+  HISTORY_RESTORES(13),
+
+  /// Functions that tools for PostgreSQL call, and that version 12 lacks.
+  TOOL_FUNCTIONS(13);
 
   private final int version;
 
