@@ -13,8 +13,8 @@ import java.util.Objects;
 /// Nobody can revoke a privilege on a dropped object, or narrow the former definition of a view or
 /// a routine. So only its last owner may access such an object.
 ///
-/// @param reader the current rights of the session's role. A view or a SECURITY DEFINER routine
-///   does not replace them, because its owner has not chosen to read the past
+/// @param reader the current rights of the role that chose the time. A view or a SECURITY DEFINER
+///   routine does not replace them, because its owner has not chosen to read the past
 public record PastRead(Rights reader, Source source) {
 
   /// Reads the catalog's history.

@@ -5,6 +5,7 @@ import io.massifdb.expression.call.Backends;
 import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.expression.call.CursorPositions;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.call.LargeObjects;
 import io.massifdb.expression.call.Notifications;
 import io.massifdb.expression.call.RoutinePort;
@@ -210,6 +211,11 @@ public class ScopedEvaluation implements EvaluationContext {
   @Override
   public RoutinePort routines() {
     return session.routines();
+  }
+
+  @Override
+  public HistoryAccess history() {
+    return session.history();
   }
 
   @Override

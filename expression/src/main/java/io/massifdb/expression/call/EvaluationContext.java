@@ -158,6 +158,10 @@ public interface EvaluationContext {
     throw gatewayOnly("a routine");
   }
 
+  default HistoryAccess history() {
+    throw gatewayOnly("a read of the past");
+  }
+
   default SlotAccess slots() {
     throw gatewayOnly("a replication slot");
   }

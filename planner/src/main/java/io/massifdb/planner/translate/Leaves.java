@@ -34,6 +34,7 @@ import io.massifdb.planner.scalar.Calls;
 import io.massifdb.planner.settings.PlannerSettings;
 import io.massifdb.planner.settings.Technique;
 import io.massifdb.sqlfrontend.algebra.LockingScan;
+import io.massifdb.sqlfrontend.algebra.PastTable;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.algebra.TableFunctionOperator;
@@ -81,6 +82,11 @@ public final class Leaves {
     if (stored != null) {
       return Piece.identity(new StoredScan(RelTypes.columns(scan), stored.name()), 100)
           .filtered(conditions);
+    }
+    PastTable past = table.unwrap(PastTable.class);
+    if (past != null) {
+      return new PastScan(past)
+          .plan(ExpressionTree.withColumns(needed, conditions), conditions, estimator);
     }
     SystemRelation system = table.unwrap(SystemRelation.class);
     if (system == null) {

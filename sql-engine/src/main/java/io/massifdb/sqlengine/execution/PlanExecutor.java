@@ -23,6 +23,7 @@ import io.massifdb.execution.write.fastpath.PostponedWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -48,6 +49,7 @@ import io.massifdb.sqlengine.transaction.user.PolicyInputs;
 import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -70,6 +72,8 @@ public final class PlanExecutor {
   private final InternalExecutor own;
   private final BulkLoads bulk;
   private final PolicyInputs policyInputs;
+  private final PastReads past;
+  private final HistoryAccess sessionHistory;
   private final SessionTriggers triggers;
   private final SessionJournal journal;
   private final StatementRetries retries;
@@ -78,6 +82,7 @@ public final class PlanExecutor {
   public PlanExecutor(
       SessionContext session,
       CatalogStore catalogStore,
+      TransactionCoordinator transactions,
       History history,
       StatementPlanner planner,
       RowIdSource rowIds,
@@ -102,12 +107,24 @@ public final class PlanExecutor {
     this.own = new InternalExecutor(this, plans, transaction, new OwnerWork(session, transaction));
     this.journal = new SessionJournal(transaction, clusterSettings);
     this.policyInputs = new PolicyInputs(transaction, history);
+    transaction.onEnd(_ -> policyInputs.clear());
+    this.past = new PastReads(session, transaction, transactions, catalogStore, history, this);
+    this.sessionHistory = new SessionHistory(past);
+    plans.resolvePastBy(past);
     this.bulk = bulk;
     this.triggers = new SessionTriggers(session, transaction, this);
   }
 
   public SessionPlans plans() {
     return plans;
+  }
+
+  public PastReads past() {
+    return past;
+  }
+
+  public HistoryAccess history() {
+    return sessionHistory;
   }
 
   public StatementRetries retries() {
@@ -179,7 +196,19 @@ public final class PlanExecutor {
     }
     AccessCheck.require(accesses, catalog, now, rights);
     if (transaction.readsChosenPast()) {
-      policyInputs.requireUnchanged(accesses, rights);
+      Objects.requireNonNullElse(past.policyInputs(), policyInputs)
+          .requireUnchanged(accesses, rights);
+    }
+    for (int i = 0; i < accesses.size(); i++) {
+      if (accesses.get(i) instanceof Access.InPast(var reader, List<Access> then)) {
+        var _ =
+            past.during(
+                reader,
+                () -> {
+                  requireRights(then);
+                  return reader;
+                });
+      }
     }
   }
 

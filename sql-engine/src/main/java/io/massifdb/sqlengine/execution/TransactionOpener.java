@@ -31,7 +31,8 @@ public final class TransactionOpener {
             SqlState.READ_ONLY_SQL_TRANSACTION,
             "AS OF SYSTEM TIME needs a transaction of its own",
             null,
-            "Use BEGIN AS OF SYSTEM TIME.");
+            "Use BEGIN AS OF SYSTEM TIME, or put the query in parentheses, so that the clause"
+                + " applies to its table.");
       }
       readPast(asOf);
     }

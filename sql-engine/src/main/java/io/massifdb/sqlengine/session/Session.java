@@ -285,6 +285,7 @@ public final class Session implements SessionPort {
   public void beginRound() {
     admission.beginRound();
     var _ = attempts.takeConflict();
+    transaction.anchors().roundBegins();
     round.begin(transaction.status() == SessionTransaction.Status.IDLE);
   }
 
@@ -296,6 +297,7 @@ public final class Session implements SessionPort {
   @Override
   public void undoRound() {
     context.usage().roundIsRepeated();
+    transaction.anchors().roundRepeats();
     extended.undoRound();
     portals.closeUnheld();
     transaction.rollback();

@@ -123,6 +123,7 @@ final class SessionWiring {
     // Queries and DML.
     executor = executor();
     resources.routines().spoolBy(executor::spool);
+    resources.connect(executor.history());
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
         new PortalRunner(
@@ -351,6 +352,7 @@ final class SessionWiring {
     return new PlanExecutor(
         session,
         services.catalog(),
+        services.transactions(),
         services.history(),
         services.planner(),
         services.rowIds(),

@@ -9,6 +9,7 @@ import io.massifdb.expression.value.Interval;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.function.LongSupplier;
 
 /// Computes the millisecond that `AS OF SYSTEM TIME` selects. Intervals count from a timestamp that
 /// the oracle allocated, never from this node's clock.
@@ -21,6 +22,13 @@ public final class AsOfTimestamp {
   private AsOfTimestamp() {}
 
   public static long millis(AsOf asOf, long nowMillis, EvaluationContext context) {
+    return millis(asOf, nowMillis, () -> nowMillis, context);
+  }
+
+  /// @param nowMillis the time from which intervals count
+  /// @param latest the present, which is later if the statement has been running for a while
+  public static long millis(
+      AsOf asOf, long nowMillis, LongSupplier latest, EvaluationContext context) {
     try {
       long chosen =
           switch (asOf.kind()) {
@@ -30,7 +38,7 @@ public final class AsOfTimestamp {
             case MAX_STALENESS -> before(asOf.text(), nowMillis, -1, context);
             case MIN_TIMESTAMP -> absolute(asOf.text(), context);
           };
-      if (chosen >= nowMillis) {
+      if (chosen >= nowMillis && chosen >= latest.getAsLong()) {
         throw new SqlException(
             SqlState.INVALID_PARAMETER_VALUE,
             "AS OF SYSTEM TIME: cannot specify timestamp in the future");

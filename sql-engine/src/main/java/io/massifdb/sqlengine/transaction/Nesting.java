@@ -1,5 +1,8 @@
 package io.massifdb.sqlengine.transaction;
 
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /// Tracks whether the current statement runs inside a routine, and the effects of routines that
 /// prevent a retry.
 public final class Nesting {
@@ -24,6 +27,19 @@ public final class Nesting {
       outerStatementMicros = nowMicros;
     }
     return outerStatementMicros;
+  }
+
+  /// Runs work as if it were a statement of the client, which leaves no trace here.
+  <T extends @Nullable Object> T aside(Supplier<T> work) {
+    boolean wasNested = nested;
+    long micros = outerStatementMicros;
+    nested = false;
+    try {
+      return work.get();
+    } finally {
+      nested = wasNested;
+      outerStatementMicros = micros;
+    }
   }
 
   /// Notes an effect of a routine that a restart of the transaction undoes, but a restart of the

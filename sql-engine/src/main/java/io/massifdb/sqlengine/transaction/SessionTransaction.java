@@ -74,6 +74,11 @@ public final class SessionTransaction {
   private @Nullable AsOf pastClause;
   private @Nullable CatalogSnapshot pastCatalog;
 
+  /// Set while [#inPast] runs.
+  private @Nullable PastSnapshot aside;
+
+  private final StatementAnchors anchors = new StatementAnchors();
+
   public enum Status {
     IDLE,
     IMPLICIT,
@@ -255,6 +260,36 @@ public final class SessionTransaction {
     markSeenByClient(); // a silent retry might no longer find the exporter
   }
 
+  /// Runs work to which this looks like a transaction that began AS OF SYSTEM TIME, so that the
+  /// same rules for rights and locks apply. The real transaction takes no part in that work.
+  public <T extends @Nullable Object> T inPast(PastSnapshot snapshot, Supplier<T> work) {
+    if (past != null) {
+      throw new AssertionError("the transaction reads the past already");
+    }
+    Transaction present = transaction;
+    aside = snapshot;
+    past = snapshot::reader;
+    pastCatalog = snapshot.catalog();
+    transaction = snapshot.reader();
+    try {
+      return nesting.aside(work);
+    } finally {
+      transaction = present;
+      pastCatalog = null;
+      past = null;
+      aside = null;
+    }
+  }
+
+  /// The snapshot for which [#inPast] is running, if it is.
+  public @Nullable PastSnapshot aside() {
+    return aside;
+  }
+
+  public StatementAnchors anchors() {
+    return anchors;
+  }
+
   /// Exports the snapshot. Except at READ COMMITTED, this freezes the transaction's view of rows
   /// and catalog.
   ExportedSnapshot exportSnapshot() {
@@ -309,7 +344,9 @@ public final class SessionTransaction {
 
   /// At READ COMMITTED, each statement sees the DDL that was acknowledged before it.
   public void statementBegins() {
-    schema.statementBegins();
+    if (aside == null) {
+      schema.statementBegins();
+    }
   }
 
   public boolean readsPast() {
@@ -370,7 +407,7 @@ public final class SessionTransaction {
   }
 
   public boolean isReadOnly() {
-    return characteristics.isReadOnly();
+    return aside != null || characteristics.isReadOnly();
   }
 
   /// Whether a later write of this transaction would fail if another changed a row that is read

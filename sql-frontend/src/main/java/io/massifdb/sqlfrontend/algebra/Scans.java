@@ -21,7 +21,7 @@ import org.apache.calcite.schema.impl.ListTransientTable;
 import org.jspecify.annotations.Nullable;
 
 /// Scans of what has rows. `RelOptTable.unwrap` gives the [TableDescriptor], the [SystemRelation],
-/// the [StoredRows] or, of the working table of a recursion, a `TransientTable`.
+/// the [PastTable], the [StoredRows] or, of the working table of a recursion, a `TransientTable`.
 public final class Scans {
   /// Caches row types by descriptor identity; descriptors are immutable.
   private static final ConcurrentMap<TableDescriptor, RelDataType> ROW_TYPES =
@@ -54,6 +54,15 @@ public final class Scans {
       row.add(column.name(), types.type(column.type(), column.nullable()));
     }
     return scan(cluster, row.build(), table, table.schema(), table.name());
+  }
+
+  public static TableScan of(RelOptCluster cluster, PastTable table) {
+    TypeFactory types = (TypeFactory) cluster.getTypeFactory();
+    RelDataTypeFactory.Builder row = types.builder();
+    for (PastTable.Field field : table.fields()) {
+      row.add(field.name(), types.type(field.type(), field.nullable()));
+    }
+    return scan(cluster, row.build(), table, "", table.name());
   }
 
   public static TableScan of(RelOptCluster cluster, StoredRows rows) {

@@ -102,7 +102,7 @@ final class BackupParser {
     return in.at(ICONST) ? TextArgument.of(in.next().value) : argument();
   }
 
-  /// The clause belongs to the job and not to a transaction, so [AsOfClause] leaves it in place.
+  /// The clause belongs to the job and not to a transaction, so it is still among the tokens.
   private @Nullable TextArgument asOf() {
     if (!in.accept("as", "of")) {
       return null;

@@ -65,7 +65,10 @@ final class CursorParser {
             && !analyze.equals("false")
             && !analyze.equals("off")
             && !analyze.equals("0");
-    return new Utility.Explain(statements.statement(), on, options);
+    SqlToken first = in.peek(1);
+    Statement statement = statements.statement();
+    var _ = statements.heldText(first);
+    return new Utility.Explain(statement, on, options);
   }
 
   private Statement prepare() throws ParseException {
@@ -83,7 +86,7 @@ final class CursorParser {
     in.expect(AS);
     SqlToken first = in.peek(1);
     Statement statement = statements.statement();
-    return new Utility.Prepare(name, types, statement, in.textSince(first));
+    return new Utility.Prepare(name, types, statement, statements.heldText(first));
   }
 
   private Statement execute() throws ParseException {
@@ -130,7 +133,7 @@ final class CursorParser {
     in.expect(FOR);
     SqlToken first = in.peek(1);
     Query query = statements.query();
-    return new Utility.DeclareCursor(name, scroll, hold, binary, query, in.textSince(first));
+    return new Utility.DeclareCursor(name, scroll, hold, binary, query, statements.heldText(first));
   }
 
   private Statement fetch(boolean move) throws ParseException {

@@ -11,6 +11,7 @@ import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.LockingClause;
 import io.massifdb.sqlfrontend.tree.Node;
@@ -34,6 +35,7 @@ public class QueryParser extends MassifGrammar {
   private @Nullable Into into;
   private int parameterCount;
   private @Nullable Changes changes;
+  private @Nullable AsOf firstAsOf;
 
   /// Reads a statement that changes rows, in WITH.
   interface Changes {
@@ -91,6 +93,33 @@ public class QueryParser extends MassifGrammar {
       depth += before.kind == LPAREN ? 1 : before.kind == RPAREN ? -1 : 0;
     }
     return depth > 0;
+  }
+
+  @Override
+  protected @Nullable AsOf asOf(@Nullable AsOf earlier) {
+    if (!atAsOf()) {
+      return earlier;
+    }
+    if (earlier != null) {
+      throw unsupported("a second AS OF SYSTEM TIME for one table", peek(1));
+    }
+    AsOfClause clause = AsOfClause.read(sql, tokens, peek(1).index);
+    while (peek(1).index < clause.next()) {
+      next();
+    }
+    if (firstAsOf == null) {
+      firstAsOf = clause.asOf();
+    }
+    return clause.asOf();
+  }
+
+  boolean atAsOf() {
+    return AsOfClause.startsAt(tokens, peek(1).index);
+  }
+
+  /// The first AS OF SYSTEM TIME that was read behind a table.
+  @Nullable AsOf firstAsOf() {
+    return firstAsOf;
   }
 
   // ---- reading tokens by hand
@@ -171,6 +200,15 @@ public class QueryParser extends MassifGrammar {
 
   SqlException syntaxError(Token token) {
     SqlToken at = (SqlToken) token;
+    // The grammar may have taken `AS OF` or `AS OF SYSTEM` for an alias.
+    for (int start = at.index; start > at.index - AsOfClause.WORDS; start--) {
+      if (AsOfClause.startsAt(tokens, start)) {
+        return new SqlException(
+                SqlState.FEATURE_NOT_SUPPORTED, "AS OF SYSTEM TIME is not allowed here")
+            .withHint("Put it right behind the name or the alias of each table to read in FROM.")
+            .withPosition(position(tokens.get(start)));
+      }
+    }
     if (at.kind == EOF) {
       int position = sql.codePointCount(0, at.index < tokens.size() ? at.start : sql.length()) + 1;
       return new SqlException(SqlState.SYNTAX_ERROR, "syntax error at end of input")

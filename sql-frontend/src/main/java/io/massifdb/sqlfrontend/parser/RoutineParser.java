@@ -135,6 +135,9 @@ final class RoutineParser {
     SqlToken first = in.peek(1);
     boolean empty = true;
     while (in.peek(atomic ? 2 : 1).kind != EOF) {
+      if (in.atAsOf()) {
+        throw StatementParser.pastInDefinition(in.position(in.peek(1)));
+      }
       in.next();
       empty = false;
     }

@@ -8,6 +8,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.JobStatement;
@@ -15,6 +16,7 @@ import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
 import io.massifdb.sqlfrontend.tree.Trees;
+import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,10 +46,53 @@ final class StatementParser {
     try {
       Statement statement = anyStatement();
       end();
+      AsOf past = in.firstAsOf();
+      if (past != null && !mayReadPastTables(statement)) {
+        throw pastInDefinition(past.position());
+      }
       return statement;
     } catch (ParseException e) {
       throw in.syntaxError(e.currentToken == null ? in.peek(1) : e.currentToken.next);
     }
+  }
+
+  /// A definition would outlive the history that it reads.
+  private static boolean mayReadPastTables(Statement statement) {
+    return switch (statement) {
+      case Statement.Planned _, Utility.Copy _, Utility.DeclareCursor _ -> true;
+      case Ddl.CreateTableAs it -> !it.materializedView();
+      case Utility.Explain it -> mayReadPastTables(it.statement());
+      case Utility.Prepare it -> mayReadPastTables(it.statement());
+      default -> false;
+    };
+  }
+
+  static SqlException pastInDefinition(int position) {
+    return new SqlException(
+            SqlState.FEATURE_NOT_SUPPORTED,
+            "AS OF SYSTEM TIME is only allowed in queries and in statements that write rows")
+        .withDetail("A stored definition cannot read the past.")
+        .withPosition(position);
+  }
+
+  /// Returns the text of a query whose rows this statement writes. It is parsed again by itself,
+  /// where AS OF SYSTEM TIME must still apply to its table alone.
+  String sourceText(String query) {
+    return readsWhollyInPast(query) ? "(" + query + ")" : query;
+  }
+
+  /// Returns the text of the statement that was just read for EXPLAIN, PREPARE or DECLARE. These
+  /// cannot move their transaction to the past, as that statement by itself would.
+  String heldText(SqlToken first) {
+    String text = in.textSince(first);
+    if (readsWhollyInPast(text)) {
+      throw in.unsupported("AS OF SYSTEM TIME for a whole query within another statement", first);
+    }
+    return text;
+  }
+
+  private boolean readsWhollyInPast(String text) {
+    return in.firstAsOf() != null && SqlParser.parseOne(text).asOf() != null;
   }
 
   Statement.Expression wholeExpression() {
@@ -161,7 +206,7 @@ final class StatementParser {
     if (into == null || !(read instanceof Query query)) {
       return read;
     }
-    String text = in.textWithout(first, into.first(), into.last());
+    String text = sourceText(in.textWithout(first, into.first(), into.last()));
     return new Ddl.CreateTableAs(
         into.name(),
         false,

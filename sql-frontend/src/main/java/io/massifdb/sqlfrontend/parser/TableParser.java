@@ -180,7 +180,7 @@ final class TableParser {
     in.expect(AS);
     SqlToken first = in.peek(1);
     Query query = statements.query();
-    String text = in.textSince(first);
+    String text = statements.sourceText(in.textSince(first));
     boolean withData = true;
     if (in.accept(WITH)) {
       withData = !in.accept("no");

@@ -5,6 +5,7 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
 import io.massifdb.sqlfrontend.tree.Only;
@@ -69,19 +70,25 @@ final class UtilityParser {
     SqlIdentifier table = null;
     Statement query = null;
     String querySql = "";
+    AsOf past = null;
     List<SqlIdentifier> columns = List.of();
     if (in.accept(LPAREN)) {
       SqlToken first = in.peek(1);
       query = statements.statement();
-      querySql = in.textSince(first);
+      querySql = statements.sourceText(in.textSince(first));
       in.expect(RPAREN);
     } else {
       table = statements.name();
+      past = in.asOf(null);
       columns = statements.optionalColumnList();
+      past = in.asOf(past);
     }
     boolean from = in.accept(FROM);
     if (!from) {
       in.expect(TO);
+    }
+    if (from && past != null) {
+      throw in.unsupported("COPY FROM with AS OF SYSTEM TIME", in.peek(0));
     }
     if (from && query != null) {
       throw in.syntaxError(in.peek(0));
@@ -104,7 +111,7 @@ final class UtilityParser {
     if (in.accept(WHERE)) {
       throw in.unsupported("COPY ... WHERE", in.peek(0));
     }
-    return new Utility.Copy(table, columns, query, querySql, from, options);
+    return new Utility.Copy(table, columns, query, querySql, from, options, past);
   }
 
   private String optionValue() {

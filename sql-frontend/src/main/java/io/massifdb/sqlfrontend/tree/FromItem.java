@@ -16,8 +16,14 @@ public sealed interface FromItem extends Node {
   /// A table, a view or a CTE.
   ///
   /// @param only without the rows of partitions
-  record Table(List<String> name, @Nullable Alias alias, int position, boolean only)
+  /// @param asOf the time at which this one table is read; null for the statement's own
+  record Table(
+      List<String> name, @Nullable Alias alias, int position, boolean only, @Nullable AsOf asOf)
       implements FromItem {
+    public Table(List<String> name, @Nullable Alias alias, int position, boolean only) {
+      this(name, alias, position, only, null);
+    }
+
     public Table(List<String> name, @Nullable Alias alias, int position) {
       this(name, alias, position, false);
     }

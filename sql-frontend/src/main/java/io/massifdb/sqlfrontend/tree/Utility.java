@@ -181,7 +181,8 @@ public sealed interface Utility extends Statement {
       @Nullable Statement query,
       String querySql,
       boolean from,
-      Map<String, String> options)
+      Map<String, String> options,
+      @Nullable AsOf asOf)
       implements Utility {}
 
   record LockTable(List<SqlIdentifier> tables, String mode, boolean nowait) implements Utility {}

@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.sqlfrontend.tree.FromItem;
+import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -60,11 +64,41 @@ class AsOfClauseTest {
   }
 
   @Test
+  void elsewhereTheClauseBelongsToItsTable() {
+    for (String form :
+        List.of(
+            "SELECT * FROM (SELECT 1 FROM u %s) x, t",
+            "(TABLE u %s)",
+            "INSERT INTO t SELECT * FROM v, u %s",
+            "UPDATE t SET a = old.a FROM u %s AS old",
+            "DELETE FROM t USING u old %s WHERE true",
+            "WITH w AS (SELECT 1) INSERT INTO t SELECT * FROM u %s",
+            "WITH w AS (DELETE FROM t) SELECT * FROM u %s")) {
+      ParsedStatement parsed = SqlParser.parseOne(form.formatted("AS OF SYSTEM TIME '-1s'"));
+      List<String> past = new ArrayList<>();
+      for (Node part : Trees.parts(parsed.statement())) {
+        Trees.forEach(
+            part,
+            node -> {
+              if (node instanceof FromItem.Table table && table.asOf() != null) {
+                past.addAll(table.name());
+              }
+            });
+      }
+      assertThat(parsed.asOf()).as(form).isNull();
+      assertThat(past).as(form).containsExactly("u");
+    }
+  }
+
+  @Test
   void otherPlacesAreRefused() {
     for (String sql :
         List.of(
-            "SELECT * FROM (SELECT 1 FROM t AS OF SYSTEM TIME '-1s') x",
-            "INSERT INTO t SELECT * FROM u AS OF SYSTEM TIME '-1s'",
+            "SELECT * FROM (SELECT 1 AS OF SYSTEM TIME '-1s') x",
+            "INSERT INTO t SELECT * FROM u JOIN v ON true AS OF SYSTEM TIME '-1s'",
+            "UPDATE t AS OF SYSTEM TIME '-1s' SET a = 1",
+            "CREATE VIEW v AS SELECT * FROM u AS OF SYSTEM TIME '-1s'",
+            "EXPLAIN SELECT * FROM u AS OF SYSTEM TIME '-1s'",
             "SELECT 1 AS OF SYSTEM TIME '-1s' AS OF SYSTEM TIME '-2s'",
             "SELECT 1 AS OF SYSTEM TIME now()",
             "SELECT 1 AS OF SYSTEM TIME",

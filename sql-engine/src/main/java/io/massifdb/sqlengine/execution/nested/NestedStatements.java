@@ -153,7 +153,9 @@ public final class NestedStatements {
   public NestedStatement prepare(ParsedStatement parsed) {
     if (parsed.asOf() != null) {
       throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED, "AS OF SYSTEM TIME is not allowed in a routine");
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "AS OF SYSTEM TIME for a whole query is not allowed in a routine")
+          .withHint("Put the query in parentheses, so that the clause applies to its table.");
     }
     return new NestedStatement(parsed);
   }

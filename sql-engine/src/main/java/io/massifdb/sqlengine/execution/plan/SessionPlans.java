@@ -35,6 +35,7 @@ import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.fingerprint.Fingerprint;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -68,6 +69,7 @@ public final class SessionPlans {
   private long limitsVersion = -1;
   private Variables variables = Variables.NONE;
   private boolean takesLocks = true;
+  private PastMoments past = PastMoments.NONE;
 
   /// The catalog objects that the planner has looked up. Set while it runs, and kept if it fails.
   private @Nullable CatalogDependencies unfinished;
@@ -89,6 +91,22 @@ public final class SessionPlans {
     this.clusterSettings = clusterSettings;
     this.clock = clock;
     this.transaction = transaction;
+  }
+
+  /// Sets what resolves AS OF SYSTEM TIME behind a table, which is created after this object.
+  public void resolvePastBy(PastMoments moments) {
+    past = moments;
+  }
+
+  /// Runs the work of a read of the past, which may interrupt the planning of another statement and
+  /// does not see its variables.
+  public <T extends @Nullable Object> T aside(Supplier<T> work) {
+    CatalogDependencies interrupted = unfinished;
+    try {
+      return withVariables(Variables.NONE, work);
+    } finally {
+      unfinished = interrupted;
+    }
   }
 
   /// @param given the parameter types; null where the type is to be inferred
@@ -258,7 +276,8 @@ public final class SessionPlans {
   }
 
   private boolean sharesPlans() {
-    return !transaction.schema().hasOwnSchemaChanges() && variables.equals(Variables.NONE);
+    return (transaction.readsPast() || !transaction.schema().hasOwnSchemaChanges())
+        && variables.equals(Variables.NONE);
   }
 
   /// Plans a prepared statement, whose result columns must be those of its preparation.
@@ -367,7 +386,9 @@ public final class SessionPlans {
 
   /// Whether catalog, search path, role, settings and statistics still give that plan.
   public boolean isCurrent(KeptPlan kept) {
-    if (!isOfCurrentRole(kept) || !kept.plan().statistics().areCurrent()) {
+    if (!isOfCurrentRole(kept)
+        || kept.plan().isForOneStatement()
+        || !kept.plan().statistics().areCurrent()) {
       return false;
     }
     CatalogSnapshot catalog = transaction.catalog();
@@ -525,7 +546,8 @@ public final class SessionPlans {
                 given,
                 names,
                 dependencies,
-                values);
+                values,
+                past);
     PlannedStatement plan =
         clusterSettings.isActive(FormatFeature.newest())
             ? planning.call()

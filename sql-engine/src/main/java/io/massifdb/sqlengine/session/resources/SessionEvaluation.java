@@ -6,6 +6,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.expression.call.CursorPositions;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.call.RoutinePort;
 import io.massifdb.expression.call.SequenceAccess;
 import io.massifdb.expression.call.SlotAccess;
@@ -121,6 +122,11 @@ public final class SessionEvaluation implements EvaluationContext {
   @Override
   public RoutinePort routines() {
     return resources.routines();
+  }
+
+  @Override
+  public HistoryAccess history() {
+    return resources.history();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.massifdb.sqlengine.session.resources;
 
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.ignored.IgnoredNotice;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.sqlengine.execution.SessionView;
@@ -55,6 +56,7 @@ public final class SessionResources implements SessionView {
   private final ChangeStreams.Replication replication;
   private @Nullable NestedStatements nested;
   private @Nullable PlPgSql plPgSql;
+  private @Nullable HistoryAccess history;
 
   public SessionResources(
       SessionContext session,
@@ -85,7 +87,7 @@ public final class SessionResources implements SessionView {
         new SessionSequences(
             services.sequences(),
             transaction,
-            () -> settings.get("transaction_read_only").equals("on"),
+            () -> transaction.readsPast() || settings.get("transaction_read_only").equals("on"),
             user::rights,
             session.searchPath()::temporarySchema,
             this::neverRepeat);
@@ -135,6 +137,15 @@ public final class SessionResources implements SessionView {
     plPgSql = language;
     routines.register("plpgsql", language);
     routines.queryBy(statements::query);
+  }
+
+  /// Sets the reader of the past, which can only be built after this object.
+  public void connect(HistoryAccess past) {
+    history = past;
+  }
+
+  HistoryAccess history() {
+    return Objects.requireNonNull(history);
   }
 
   public NestedStatements nested() {

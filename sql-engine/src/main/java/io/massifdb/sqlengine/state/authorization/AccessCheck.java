@@ -34,6 +34,7 @@ public final class AccessCheck {
                 .ifPresent(schema -> requireUsage(schema, user));
         case Access.OnPolicies _ -> {} // the plan itself applies the policies
         case Access.LargeObjectWrite _ -> {}
+        case Access.InPast _ -> {} // the caller checks these under their own catalog
         case Access.OnRelation onRelation -> requireOne(onRelation, catalog, now, user);
       }
     }

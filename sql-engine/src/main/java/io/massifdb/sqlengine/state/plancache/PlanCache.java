@@ -114,6 +114,9 @@ public final class PlanCache {
     boolean isNew = valid == null;
     if (valid == null) {
       valid = planner.get();
+      if (valid.isForOneStatement()) {
+        return valid;
+      }
     }
     if (isNew || known == null || known.catalogVersion() != valid.catalogVersion()) {
       if (common != null && valid.isRoleSpecific()) {
@@ -153,6 +156,9 @@ public final class PlanCache {
   /// @param planner plans the shape
   public void learnShape(
       Key asked, int constants, PlannedStatement planned, Supplier<PlannedStatement> planner) {
+    if (planned.isForOneStatement()) {
+      return; // an inlined routine has brought the clause in
+    }
     Key key = asked.of(planned);
     switch (shapes.getIfPresent(key)) {
       case null ->
@@ -174,6 +180,7 @@ public final class PlanCache {
       boolean same =
           shaped.columns().equals(planned.columns())
               && seen.columns().equals(planned.columns())
+              && !shaped.isForOneStatement()
               && shaped.readOnly() == planned.readOnly()
               && shaped.isRoleSpecific() == planned.isRoleSpecific()
               && agree(key.parameterTypes(), shaped.parameterTypes());

@@ -114,6 +114,12 @@ public record PlannedStatement(
     return Each.any(accesses, Access.OnPolicies.class::isInstance);
   }
 
+  /// Whether it reads a table AS OF SYSTEM TIME. It then holds a moment and a role, and no other
+  /// statement may use it.
+  public boolean isForOneStatement() {
+    return Each.any(accesses, Access.InPast.class::isInstance);
+  }
+
   /// A query returns rows even if it has no columns. DML does so only with RETURNING.
   public boolean givesRows() {
     return !columns.isEmpty()

@@ -29,6 +29,7 @@ import io.massifdb.planner.statistics.Statistics;
 import io.massifdb.sqlfrontend.algebra.StoredRows;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
 import io.massifdb.sqlfrontend.bind.context.Variables;
 import io.massifdb.sqlfrontend.bind.result.BoundStatement;
 import io.massifdb.sqlfrontend.bind.result.Heading;
@@ -91,7 +92,8 @@ public final class StatementPlanner {
         given,
         variables,
         dependencies,
-        RunValues.NONE);
+        RunValues.NONE,
+        PastMoments.NONE);
   }
 
   /// A plan for these values. It may run only with values that pass its guard.
@@ -106,7 +108,8 @@ public final class StatementPlanner {
       @Nullable StoredRows given,
       Variables variables,
       CatalogDependencies dependencies,
-      RunValues values) {
+      RunValues values,
+      PastMoments past) {
     CatalogSnapshot asked = catalog.trackingDependencies(dependencies);
     BindContext context =
         new BindContext(
@@ -118,7 +121,8 @@ public final class StatementPlanner {
             given,
             variables,
             user,
-            user);
+            user,
+            past);
     try (Span _ = Span.child("plan")) {
       return casts(asked, databaseId)
           .during(

@@ -7,6 +7,7 @@ import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -17,7 +18,9 @@ import io.massifdb.sqlengine.execution.TableLoad;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Utility;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -142,32 +145,7 @@ public final class CopyRunner {
   public void out(Utility.Copy copy) {
     transaction.ensure();
     CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
-    String sql = copy.querySql();
-    session.progress().beginCopy(sql.isEmpty() ? table(copy).id() : null, false);
-    if (sql.isEmpty()) {
-      TableDescriptor table = table(copy);
-      if (table.kind() != TableDescriptor.Kind.TABLE) {
-        throw new SqlException(
-            SqlState.WRONG_OBJECT_TYPE,
-            "cannot copy from view \"" + table.name() + "\"",
-            null,
-            "Try the COPY (SELECT ...) TO variant.");
-      }
-      if (table.isPartitioned()) {
-        throw new SqlException(
-            SqlState.WRONG_OBJECT_TYPE,
-            "cannot copy from partitioned table \"" + table.name() + "\"",
-            null,
-            "Try the COPY (SELECT ...) TO variant.");
-      }
-      List<String> names =
-          columns(copy, table).stream().map(column -> Names.quoted(column.name())).toList();
-      sql =
-          "SELECT "
-              + String.join(", ", names)
-              + " FROM "
-              + Names.qualified(table, transaction.catalog());
-    }
+    String sql = query(copy);
     PlannedStatement plan = executor.plans().of(sql, List.of());
     if (plan.columns().isEmpty()) {
       throw new SqlException(
@@ -200,6 +178,48 @@ public final class CopyRunner {
     }
     writer.copyDone();
     writer.commandComplete("COPY " + count[0]);
+  }
+
+  /// Returns the query whose rows are copied, and begins to show the progress.
+  private String query(Utility.Copy copy) {
+    if (!copy.querySql().isEmpty()) {
+      session.progress().beginCopy(null, false);
+      return copy.querySql();
+    }
+    AsOf clause = copy.asOf();
+    if (clause == null) {
+      return queryOfTable(copy);
+    }
+    HistoryAccess.Reader reader = executor.past().of(clause).reader();
+    return "(%s AS OF SYSTEM TIME '%s')"
+        .formatted(
+            executor.past().during(reader, () -> queryOfTable(copy)),
+            Instant.ofEpochMilli(reader.millis()));
+  }
+
+  private String queryOfTable(Utility.Copy copy) {
+    TableDescriptor table = table(copy);
+    session.progress().beginCopy(table.id(), false);
+    if (table.kind() != TableDescriptor.Kind.TABLE) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot copy from view \"" + table.name() + "\"",
+          null,
+          "Try the COPY (SELECT ...) TO variant.");
+    }
+    if (table.isPartitioned()) {
+      throw new SqlException(
+          SqlState.WRONG_OBJECT_TYPE,
+          "cannot copy from partitioned table \"" + table.name() + "\"",
+          null,
+          "Try the COPY (SELECT ...) TO variant.");
+    }
+    List<String> names =
+        columns(copy, table).stream().map(column -> Names.quoted(column.name())).toList();
+    return "SELECT "
+        + String.join(", ", names)
+        + " FROM "
+        + Names.qualified(table, transaction.catalog());
   }
 
   private int write(

@@ -5,9 +5,11 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.privilege.PastRead;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.transaction.PastSnapshot;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// The history of the catalog, from the time that a session's transaction reads up to the present.
 public final class CatalogPast implements PastRead.Source {
@@ -24,6 +26,13 @@ public final class CatalogPast implements PastRead.Source {
   /// Whether the transaction reads at a past timestamp.
   public boolean isRead() {
     return transaction.readsPast();
+  }
+
+  /// The role whose statement has the clause behind a table; null if the session has chosen the
+  /// time for its whole transaction.
+  @Nullable String chooser() {
+    PastSnapshot aside = transaction.aside();
+    return aside == null ? null : aside.role();
   }
 
   @Override

@@ -46,11 +46,13 @@ public final class PolicyInputs {
   public PolicyInputs(SessionTransaction transaction, History history) {
     this.transaction = transaction;
     this.history = history;
-    transaction.onEnd(_ -> {
-      unchanged.clear();
-      callsRoutine = false;
-      callsSetFunction = false;
-    });
+  }
+
+  /// Forgets what was checked, for a transaction with another snapshot.
+  public void clear() {
+    unchanged.clear();
+    callsRoutine = false;
+    callsSetFunction = false;
   }
 
   public void requireUnchanged(List<Access> accesses, Rights user) {

@@ -12,6 +12,7 @@ import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.state.settings.SettingDefinition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ public final class SessionUser {
   private @Nullable Rights rights;
   private @Nullable CatalogSnapshot rightsCatalog;
   private boolean rightsReadPast;
+  private @Nullable String rightsChooser;
 
   public SessionUser(
       Login identity,
@@ -133,14 +135,17 @@ public final class SessionUser {
     if (known == null
         || rightsCatalog != now
         || rightsReadPast != past.isRead()
+        || !Objects.equals(rightsChooser, past.chooser())
         || !known.user().equals(current())) {
       requireRoleNotReplaced(outer(), now);
       known = Rights.of(now, current(), isTrusted()).in(databaseId);
       rightsReadPast = past.isRead();
+      rightsChooser = past.chooser();
       if (rightsReadPast) {
+        String reader = Objects.requireNonNullElse(rightsChooser, outer());
         known =
             known.reading(
-                new PastRead(Rights.of(now, outer(), isTrusted(outer())).in(databaseId), past));
+                new PastRead(Rights.of(now, reader, isTrusted(reader)).in(databaseId), past));
       }
       rights = known;
       rightsCatalog = now;

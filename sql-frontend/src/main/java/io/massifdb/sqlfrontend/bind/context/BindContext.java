@@ -30,7 +30,8 @@ public record BindContext(
     @Nullable StoredRows stored,
     Variables variables,
     @Nullable Rights user,
-    @Nullable Rights author) {
+    @Nullable Rights author,
+    PastMoments past) {
 
   // Not compact: other modules would not see the nullness of its parameters.
   public BindContext(
@@ -42,7 +43,8 @@ public record BindContext(
       @Nullable StoredRows stored,
       Variables variables,
       @Nullable Rights user,
-      @Nullable Rights author) {
+      @Nullable Rights author,
+      PastMoments past) {
     this.catalog = catalog;
     this.databaseId = databaseId;
     this.searchPath = List.copyOf(searchPath);
@@ -52,17 +54,36 @@ public record BindContext(
     this.user = user;
     this.author = author;
     this.variables = variables;
+    this.past = past;
   }
 
   public BindContext withVariables(Variables names) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, parameterTypes, stored, names, user, author);
+        catalog,
+        databaseId,
+        searchPath,
+        systemTables,
+        parameterTypes,
+        stored,
+        names,
+        user,
+        author,
+        past);
   }
 
   public static BindContext of(
       CatalogSnapshot catalog, long databaseId, List<String> searchPath, SystemRelations system) {
     return new BindContext(
-        catalog, databaseId, searchPath, system, List.of(), null, Variables.NONE, null, null);
+        catalog,
+        databaseId,
+        searchPath,
+        system,
+        List.of(),
+        null,
+        Variables.NONE,
+        null,
+        null,
+        PastMoments.NONE);
   }
 
   public static BindContext of(CatalogSnapshot catalog, long databaseId, SystemRelations system) {
@@ -71,7 +92,16 @@ public record BindContext(
 
   public BindContext withParameterTypes(List<@Nullable SqlType> types) {
     return new BindContext(
-        catalog, databaseId, searchPath, systemTables, types, stored, variables, user, author);
+        catalog,
+        databaseId,
+        searchPath,
+        systemTables,
+        types,
+        stored,
+        variables,
+        user,
+        author,
+        past);
   }
 
   public BindContext withAuthor(Rights role) {
@@ -84,7 +114,8 @@ public record BindContext(
         stored,
         variables,
         user,
-        role);
+        role,
+        past);
   }
 
   public SearchOrder order() {

@@ -23,6 +23,7 @@ import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
 import io.massifdb.sqlfrontend.bind.scope.Rows;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.RowLock;
@@ -48,6 +49,10 @@ public final class Relations {
     FromItem.Alias alias = FromBinder.withoutTypes(item);
     String last = item.name().getLast();
     NamedQuery cte = item.name().size() == 1 ? scope.cte(last) : null;
+    AsOf asOf = item.asOf();
+    if (asOf != null) {
+      return new PastRelations(scope).bind(item, asOf, cte != null, locks);
+    }
     if (cte != null) {
       return query(
           item,

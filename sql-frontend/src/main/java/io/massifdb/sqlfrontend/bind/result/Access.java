@@ -1,6 +1,8 @@
 package io.massifdb.sqlfrontend.bind.result;
 
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.expression.call.HistoryAccess;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// An action of a statement that needs a privilege. Plans are shared between roles, so privileges
@@ -23,6 +25,10 @@ public sealed interface Access {
 
   /// Writing a large object requires a read-write transaction.
   record LargeObjectWrite() implements Access {}
+
+  /// Accesses to a table with AS OF SYSTEM TIME, whose ids are those of that time. The plan holds
+  /// that moment and its reader, so it serves one statement only.
+  record InPast(HistoryAccess.Reader reader, List<Access> accesses) implements Access {}
 
   int ANY_COLUMN = -1;
 }

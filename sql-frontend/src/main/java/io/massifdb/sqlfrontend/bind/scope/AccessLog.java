@@ -72,6 +72,12 @@ public final class AccessLog {
     }
   }
 
+  public void note(Access.InPast access) {
+    if (log != null) {
+      log.add(access);
+    }
+  }
+
   /// @param columnId as in [Access.OnRelation]
   public void note(Relation relation, String privilege, int columnId) {
     if (log != null) {

@@ -1,0 +1,262 @@
+package io.massifdb.sqlengine.execution;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.ddl.store.CatalogStore;
+import io.massifdb.execution.ResultCursor;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.call.ClosableRows;
+import io.massifdb.expression.call.HistoryAccess;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.plan.OutputColumn;
+import io.massifdb.sqlengine.state.history.History;
+import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.transaction.AsOfTimestamp;
+import io.massifdb.sqlengine.transaction.PastSnapshot;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlengine.transaction.user.PolicyInputs;
+import io.massifdb.sqlfrontend.bind.context.PastMoments;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.AsOf;
+import io.massifdb.txnlayer.Transaction;
+import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the reads of the past that a statement of the present contains. Each is a query of its own
+/// in a read-only transaction of its own, which [SessionTransaction#inPast] puts in the place of
+/// the session's while that query works. Confined to the session's thread.
+public final class PastReads implements PastMoments {
+  /// A routine may read at ever new moments, and each snapshot holds a catalog.
+  private static final int IDLE_MAX = 4;
+
+  private final SessionContext session;
+  private final SessionTransaction transaction;
+  private final TransactionCoordinator transactions;
+  private final CatalogStore catalogs;
+  private final History history;
+  private final PlanExecutor executor;
+
+  /// The oldest comes first.
+  private final Map<HistoryAccess.Reader, View> views = new LinkedHashMap<>();
+
+  private @Nullable View current;
+
+  /// A snapshot, with what was checked under it.
+  static final class View {
+    private final PastSnapshot snapshot;
+    private final PolicyInputs policyInputs;
+    private int cursors;
+
+    private View(PastSnapshot snapshot, PolicyInputs policyInputs) {
+      this.snapshot = snapshot;
+      this.policyInputs = policyInputs;
+    }
+
+    CatalogSnapshot catalog() {
+      return snapshot.catalog();
+    }
+  }
+
+  PastReads(
+      SessionContext session,
+      SessionTransaction transaction,
+      TransactionCoordinator transactions,
+      CatalogStore catalogs,
+      History history,
+      PlanExecutor executor) {
+    this.session = session;
+    this.transaction = transaction;
+    this.transactions = transactions;
+    this.catalogs = catalogs;
+    this.history = history;
+    this.executor = executor;
+    transaction.shown().activity().afterEachStatement(this::statementEnded);
+    transaction.onEnd(this::transactionEnded);
+  }
+
+  private void statementEnded() {
+    transaction.anchors().statementEnded();
+    closeIdle(0);
+  }
+
+  private void transactionEnded(boolean committed) {
+    if (committed && transaction.nesting().isNested()) {
+      transaction.anchors().statementEnded(); // a procedure may run for hours
+    }
+    if (!views.isEmpty()) {
+      views.values().forEach(it -> it.snapshot.reader().rollback());
+      views.clear();
+    }
+  }
+
+  /// An open snapshot keeps garbage collection from passing it.
+  private void closeIdle(int kept) {
+    if (views.size() <= kept) {
+      return;
+    }
+    for (Iterator<View> all = views.values().iterator(); all.hasNext() && views.size() > kept; ) {
+      View view = all.next();
+      if (view.cursors == 0) {
+        view.snapshot.reader().rollback();
+        all.remove();
+      }
+    }
+  }
+
+  @Override
+  public Moment of(AsOf clause) {
+    requirePresent();
+    LongSupplier now = () -> transactions.now().millis();
+    long millis =
+        AsOfTimestamp.millis(
+            clause, transaction.anchors().millis(now), now, executor.evaluation(List.of()));
+    HistoryAccess.Reader reader = new HistoryAccess.Reader(session.user().current(), millis);
+    return new Moment(reader, during(view(reader), session.searchPath()::order));
+  }
+
+  void requirePresent() {
+    if (transaction.readsPast()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED, "a read of the past cannot read at another time");
+    }
+  }
+
+  private View view(HistoryAccess.Reader reader) {
+    View view = views.get(reader);
+    if (view == null) {
+      closeIdle(IDLE_MAX);
+      Transaction begun = transactions.beginAsOf(reader.millis());
+      try {
+        view = view(begun, reader.role());
+      } catch (RuntimeException | Error e) {
+        begun.rollback();
+        throw e;
+      }
+      views.put(reader, view);
+    }
+    return view;
+  }
+
+  /// The caller ends the transaction, if it needs that.
+  View view(Transaction reader, String role) {
+    return new View(
+        new PastSnapshot(reader, catalogs.read(reader), role),
+        new PolicyInputs(transaction, history));
+  }
+
+  /// Runs work under the rows and the catalog of that time.
+  public <T extends @Nullable Object> T during(HistoryAccess.Reader reader, Supplier<T> work) {
+    return during(view(reader), work);
+  }
+
+  <T extends @Nullable Object> T during(View view, Supplier<T> work) {
+    requirePresent();
+    String role = view.snapshot.role();
+    Supplier<T> inPast =
+        () -> transaction.inPast(view.snapshot, () -> executor.plans().aside(work));
+    current = view;
+    try {
+      // Another role may fetch from a cursor, and must not lend its rights to the cursor's query.
+      return role.equals(session.user().current())
+          ? inPast.get()
+          : session.user().as(Owner.named(role), inPast);
+    } finally {
+      current = null;
+    }
+  }
+
+  /// Null unless the work of a read of the past is running.
+  @Nullable PolicyInputs policyInputs() {
+    return current == null ? null : current.policyInputs;
+  }
+
+  public Iterator<RecordValue> query(
+      HistoryAccess.Reader reader,
+      String sql,
+      List<SqlType> types,
+      List<@Nullable Object> parameters) {
+    return query(view(reader), sql, types, parameters);
+  }
+
+  QueryRows query(View view, String sql, List<SqlType> types, List<@Nullable Object> parameters) {
+    ResultCursor cursor =
+        during(
+            view,
+            () -> {
+              PlannedStatement plan =
+                  executor
+                      .plans()
+                      .forRun(SqlParser.parseOne(sql), new ArrayList<>(types), parameters);
+              executor.requireRights(plan);
+              executor.requireWritable(plan);
+              return executor.open(plan, executor.evaluation(parameters));
+            });
+    return new QueryRows(view, cursor);
+  }
+
+  /// The rows of a query, which are fetched one batch at a time.
+  final class QueryRows implements Iterator<RecordValue>, ClosableRows {
+    private final View view;
+    private final ResultCursor cursor;
+    private final List<SqlType> types;
+    private @Nullable Batch batch;
+    private int next;
+    private boolean closed;
+
+    private QueryRows(View view, ResultCursor cursor) {
+      this.view = view;
+      this.cursor = cursor;
+      this.types = Each.map(cursor.columns(), OutputColumn::type);
+      view.cursors++;
+    }
+
+    @Override
+    public boolean hasNext() {
+      if (!closed && (batch == null || next == batch.size())) {
+        batch = PastReads.this.<@Nullable Batch>during(view, cursor::next);
+        next = 0;
+        if (batch == null) {
+          close();
+        }
+      }
+      return !closed;
+    }
+
+    @Override
+    public RecordValue next() {
+      if (!hasNext()) {
+        throw new NoSuchElementException();
+      }
+      Batch rows = Objects.requireNonNull(batch);
+      List<@Nullable Object> values = new ArrayList<>();
+      for (int column = 0; column < types.size(); column++) {
+        values.add(rows.get(next, column));
+      }
+      next++;
+      return new RecordValue(types, values);
+    }
+
+    @Override
+    public void close() {
+      if (!closed) {
+        closed = true;
+        view.cursors--;
+        cursor.close();
+      }
+    }
+  }
+}
