@@ -603,6 +603,10 @@ public final class CatalogSnapshot implements Owner.Roles {
     return changed(role, true);
   }
 
+  public CatalogSnapshot with(Descriptor descriptor) {
+    return changed(descriptor, true);
+  }
+
   /// Adds the predefined roles to the stored ones.
   public CatalogSnapshot withPredefinedRoles() {
     CatalogSnapshot catalog = this;

@@ -79,6 +79,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgRewrite;
 import io.massifdb.systemcatalog.pgcatalog.PgSequence;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgSettings;
+import io.massifdb.systemcatalog.pgcatalog.PgShdescription;
 import io.massifdb.systemcatalog.pgcatalog.PgTables;
 import io.massifdb.systemcatalog.pgcatalog.PgTimezones;
 import io.massifdb.systemcatalog.pgcatalog.PgTrigger;
@@ -117,7 +118,7 @@ public final class SystemTables implements SystemRelations {
           "pg_seclabel",
           "pg_seclabels",
           "pg_shdepend",
-          "pg_shdescription",
+          
           "pg_shseclabel",
           "pg_stat_progress_analyze",
           "pg_stat_progress_basebackup",
@@ -197,6 +198,7 @@ public final class SystemTables implements SystemRelations {
         new PgNamespace(),
         new PgType(),
         new PgEnum(),
+        new PgShdescription(),
         new PgIndex(),
         new PgConstraint(),
         new PgCast(),

@@ -7,6 +7,7 @@ import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -81,9 +82,8 @@ final class SampleCatalog {
                 0,
                 0,
                 1,
-                Owner.named(OWNER),
-                List.of()),
-            simple(),
+                Owner.named(OWNER), List.of(), null, false, ObjectComments.NONE),
+ simple(),
             oddName()),
         List.of(RoleDescriptor.superuser(10, OWNER)));
   }

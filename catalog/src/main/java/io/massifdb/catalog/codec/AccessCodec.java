@@ -76,7 +76,8 @@ final class AccessCodec {
         map(database.getPublicationsList(), ReplicationCodec::decode),
         InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()),
-        languages);
+        languages,
+        DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   private static Database.Defaults encodeDefaults(DefaultPrivileges defaults) {
@@ -146,7 +147,8 @@ final class AccessCodec {
             schema.getCollationsList(),
             it ->
                 new DefinedCollation(
-                    it.getId(), TypeCodec.decodeCollation(it.getCollator()), it.getOwnerId())));
+                    it.getId(), TypeCodec.decodeCollation(it.getCollator()), it.getOwnerId())),
+ DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static Role encode(RoleDescriptor role) {
@@ -192,7 +194,8 @@ final class AccessCodec {
         decodeSettings(role.getSettingsList()),
         role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null,
         role.getReplication(),
-        role.getBypassRowSecurity());
+        role.getBypassRowSecurity(),
+ DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static List<Grant> encodeGrants(List<Privilege> privileges) {

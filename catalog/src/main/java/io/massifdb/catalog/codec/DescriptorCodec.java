@@ -1,6 +1,7 @@
 package io.massifdb.catalog.codec;
 
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
+import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -12,6 +13,8 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.proto.CatalogProto.Sequence;
 import io.massifdb.catalog.proto.CatalogProto.Stored;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -46,6 +49,10 @@ public final class DescriptorCodec {
       case RoutineDescriptor routine -> stored.setRoutine(RoutineCodec.encode(routine));
       case TypeDescriptor type -> stored.setType(TypeCodec.encode(type));
     }
+    // A table has had a field of its own for them from the start.
+    if (descriptor instanceof Commented commented && !(descriptor instanceof TableDescriptor)) {
+      stored.addAllComments(DeclarationCodec.encode(commented.comments()));
+    }
     return stored.build();
   }
 
@@ -63,27 +70,33 @@ public final class DescriptorCodec {
       if (bytes.length == 0 || bytes[0] != ENCODING) {
         throw new IOException("unknown encoding");
       }
-      Stored stored = Stored.parser().parseFrom(bytes, 1, bytes.length - 1);
-      return switch (stored.getKindCase()) {
-        case DATABASE -> AccessCodec.decodeDatabase(stored);
-        case SCHEMA -> AccessCodec.decodeSchema(stored);
-        case ROLE -> AccessCodec.decodeRole(stored);
-        case TABLE -> TableCodec.decode(stored);
-        case SEQUENCE -> decodeSequence(stored);
-        case ROUTINE -> RoutineCodec.decode(stored);
-        case TYPE -> TypeCodec.decode(stored);
-        case CLUSTER ->
-            new ClusterDescriptor(
-                ZoneCodec.decode(stored.getCluster().getZone()), stored.getVersion());
-        case KIND_NOT_SET -> throw new IOException("unknown kind of descriptor");
-      };
+      return decode(Stored.parser().parseFrom(bytes, 1, bytes.length - 1));
     } catch (IOException | IllegalArgumentException e) {
       throw new AssertionError("descriptor is damaged", e);
     }
   }
 
+  static Descriptor decode(Stored stored) {
+    return switch (stored.getKindCase()) {
+      case DATABASE -> AccessCodec.decodeDatabase(stored);
+      case SCHEMA -> AccessCodec.decodeSchema(stored);
+      case ROLE -> AccessCodec.decodeRole(stored);
+      case TABLE -> TableCodec.decode(stored);
+      case SEQUENCE -> decodeSequence(stored);
+      case ROUTINE -> RoutineCodec.decode(stored);
+      case TYPE -> TypeCodec.decode(stored);
+      case CLUSTER ->
+          new ClusterDescriptor(
+              ZoneCodec.decode(stored.getCluster().getZone()), stored.getVersion());
+      case KIND_NOT_SET -> throw new IllegalArgumentException("unknown kind of descriptor");
+    };
+  }
+
   private static Sequence encodeSequence(SequenceDescriptor sequence) {
+    SqlType type = sequence.declaredType();
     return Sequence.newBuilder()
+.setType(type == null ? "" : type.kind().name())
+.setUnlogged(sequence.unlogged())
         .setDatabaseId(sequence.databaseId())
         .setSchemaId(sequence.schemaId())
         .setOwner(sequence.owner().storedName())
@@ -117,7 +130,10 @@ public final class DescriptorCodec {
         sequence.getOwnerColumnId(),
         stored.getVersion(),
         new Owner(sequence.getOwnerId(), sequence.getOwner()),
-        AccessCodec.decodeGrants(sequence.getPrivilegesList()));
+        AccessCodec.decodeGrants(sequence.getPrivilegesList()),
+        sequence.getType().isEmpty() ? null : SqlType.of(TypeKind.valueOf(sequence.getType())),
+        sequence.getUnlogged(),
+        DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static <A, B> List<B> map(List<A> values, Function<A, B> function) {

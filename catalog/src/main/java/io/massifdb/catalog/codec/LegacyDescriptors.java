@@ -4,6 +4,7 @@ import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseLimits;
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -11,6 +12,7 @@ import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.LanguagePrivileges;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
@@ -110,18 +112,15 @@ final class LegacyDescriptors {
         List.of(),
         Installations.NONE,
         ZoneConfiguration.INHERITED,
-        LanguagePrivileges.INITIAL);
+        LanguagePrivileges.INITIAL,
+ ObjectComments.NONE);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {
     return new TableProperties(
         TableProperties.OnCommit.valueOf(requiredText(in)),
         in.readBoolean(),
-        list(
-            from ->
-                new TableProperties.Comment(
-                    requiredText(from), requiredText(from), requiredText(from)),
-            in),
+        new ObjectComments(list(from -> new ObjectComments.Comment(ObjectComments.Target.named(requiredText(from), requiredText(from)), requiredText(from)), in)),
         list(LegacyDescriptors::readPrivilege, in),
         // The last field of a table, missing in descriptors that predate the option.
         in.available() == 0
@@ -131,7 +130,8 @@ final class LegacyDescriptors {
         TableTriggers.NONE,
         TableReplication.NONE,
         ZoneConfiguration.INHERITED,
-        Partitioning.NONE);
+        Partitioning.NONE,
+ Declarations.NONE);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {
@@ -255,7 +255,7 @@ final class LegacyDescriptors {
         in.readInt(),
         in.readLong(),
         Owner.named(requiredText(in)),
-        list(LegacyDescriptors::readPrivilege, in));
+ list(LegacyDescriptors::readPrivilege, in), null, false, ObjectComments.NONE);
   }
 
   private static RoleDescriptor readRole(DataInputStream in) throws IOException {
@@ -285,9 +285,7 @@ final class LegacyDescriptors {
         memberOf,
         version,
         settings(stored),
-        validUntil(stored),
-        false,
-        false);
+        validUntil(stored), false, false, ObjectComments.NONE);
   }
 
   static @Nullable String text(DataInputStream in) throws IOException {

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.RowSecurity;
@@ -50,13 +51,8 @@ final class TableCodec {
             .setOnCommit(Table.OnCommit.valueOf(properties.onCommit().name()))
             .setPopulated(properties.populated())
             .setCheckOption(Table.CheckOption.valueOf(properties.checkOption().name()));
-    for (TableProperties.Comment comment : properties.comments()) {
-      message
-          .addCommentsBuilder()
-          .setOn(comment.on())
-          .setName(comment.name())
-          .setText(comment.text());
-    }
+    message.addAllComments(DeclarationCodec.encode(properties.comments()));
+    DeclarationCodec.encode(table, message);
     if (!properties.triggers().equals(TableTriggers.NONE)) {
       message.setTriggers(TriggerCodec.encode(properties.triggers()));
     }
@@ -97,16 +93,15 @@ final class TableCodec {
         new TableProperties(
             TableProperties.OnCommit.valueOf(table.getOnCommit().name()),
             table.getPopulated(),
-            map(
-                table.getCommentsList(),
-                it -> new TableProperties.Comment(it.getOn(), it.getName(), it.getText())),
+            DeclarationCodec.comments(table.getCommentsList()),
             AccessCodec.decodeGrants(table.getPrivilegesList()),
             TableProperties.CheckOption.valueOf(table.getCheckOption().name()),
             RowSecurityCodec.decode(table.getSecurity()),
             TriggerCodec.decode(table.getTriggers()),
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone()),
-            PartitioningCodec.decode(table.getPartitions())));
+            PartitioningCodec.decode(table.getPartitions()),
+ DeclarationCodec.decode(table)));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {
@@ -171,7 +166,7 @@ final class TableCodec {
           .getAccessBuilder()
           .setMethod(method.name())
           .addAllOperatorClasses(method.classes())
-          .addAllOptions(method.options())
+          .addAllOptions(method.options().entries())
           .addAllExclusionOperators(method.operators());
     }
     Optional.ofNullable(index.predicateSql()).ifPresent(message::setPredicateSql);
@@ -209,7 +204,7 @@ final class TableCodec {
     return new IndexMethod(
         access.getMethod(),
         access.getOperatorClassesList(),
-        access.getOptionsList(),
+        new OptionList(access.getOptionsList()),
         access.getExclusionOperatorsList());
   }
 

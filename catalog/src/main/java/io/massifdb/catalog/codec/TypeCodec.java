@@ -54,7 +54,8 @@ final class TypeCodec {
         type.hasUsage()
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
             : Privilege.USAGE_FOR_ALL,
-        type.getBaseDomainId());
+        type.getBaseDomainId(),
+ DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static Type encodeType(SqlType type) {

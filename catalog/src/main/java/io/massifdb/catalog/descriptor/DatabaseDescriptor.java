@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 /// @param casts user-defined casts
 /// @param publications sorted by id
 /// @param zone the placement of its tables
+/// @param comments on it, and on its casts, collations and publications
 public record DatabaseDescriptor(
     long id,
     String name,
@@ -27,8 +28,9 @@ public record DatabaseDescriptor(
     List<Publication> publications,
     Installations installations,
     ZoneConfiguration zone,
-    LanguagePrivileges languages)
-    implements Descriptor {
+    LanguagePrivileges languages,
+    ObjectComments comments)
+    implements Descriptor, Commented {
   private static final UserCasts NO_CASTS = new UserCasts(List.of());
 
   public DatabaseDescriptor {
@@ -55,7 +57,8 @@ public record DatabaseDescriptor(
         List.of(),
         Installations.NONE,
         ZoneConfiguration.INHERITED,
-        LanguagePrivileges.INITIAL);
+        LanguagePrivileges.INITIAL,
+        ObjectComments.NONE);
   }
 
   public DatabaseDescriptor withOwner(Owner newOwner) {
@@ -107,6 +110,11 @@ public record DatabaseDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  @Override
+  public DatabaseDescriptor withComments(ObjectComments changed) {
+    return edit(copy -> copy.comments = changed);
+  }
+
   /// Returns the next version, with the change.
   private DatabaseDescriptor next(Consumer<Builder> change) {
     return edit(change.andThen(copy -> copy.version = version + 1));
@@ -131,6 +139,7 @@ public record DatabaseDescriptor(
     Installations installations = installations();
     ZoneConfiguration zone = zone();
     LanguagePrivileges languages = languages();
+    ObjectComments comments = comments();
 
     DatabaseDescriptor build() {
       return new DatabaseDescriptor(
@@ -146,7 +155,8 @@ public record DatabaseDescriptor(
           publications,
           installations,
           zone,
-          languages);
+          languages,
+          comments);
     }
   }
 }

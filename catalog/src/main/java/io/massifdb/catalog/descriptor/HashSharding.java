@@ -7,6 +7,9 @@ import java.util.Map;
 /// Hash-sharded indexes, `USING hash (a)`: a hidden generated column with the shard of the columns
 /// stands before them in the key.
 public final class HashSharding {
+  /// The storage parameter that sets the number of shards.
+  public static final String OPTION = "bucket_count";
+
   private HashSharding() {}
 
   /// The expression of the hidden column.
@@ -32,7 +35,7 @@ public final class HashSharding {
     }
     String expression = table.column(index.columns().getFirst().columnId()).defaultSql();
     String count = String.valueOf(expression).replaceAll("^[^(]*\\((\\d+),.*$", "$1");
-    return Map.of("bucket_count", count);
+    return Map.of(OPTION, count);
   }
 
   /// The key as the user wrote it.

@@ -4,22 +4,20 @@ import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.inverted.ScalarTerms;
 import io.massifdb.expression.inverted.TermScheme;
 import io.massifdb.expression.registry.OperatorClasses;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The access method of an inverted index.
 ///
 /// @param name `btree` and `hash` occur only for an exclusion constraint
 /// @param classes the operator class of each key column; empty for `btree` and `hash`
-/// @param options storage parameters as `name=value`, which are shown but have no effect
+/// @param options storage parameters, which are shown but have no effect
 /// @param operators one for each key column of an exclusion constraint; otherwise empty
 public record IndexMethod(
-    String name, List<String> classes, List<String> options, List<String> operators) {
+    String name, List<String> classes, OptionList options, List<String> operators) {
   public IndexMethod {
     classes = List.copyOf(classes);
-    options = List.copyOf(options);
+    
     operators = List.copyOf(operators);
   }
 
@@ -27,13 +25,8 @@ public record IndexMethod(
     return List.of("gin", "gist", "spgist", "brin").contains(name);
   }
 
-  public Map<String, String> optionValues() {
-    Map<String, String> values = new LinkedHashMap<>();
-    for (String option : options) {
-      int equals = option.indexOf('=');
-      values.put(option.substring(0, equals), option.substring(equals + 1));
-    }
-    return values;
+  public IndexMethod withOptions(OptionList changed) {
+    return new IndexMethod(name, classes, changed, operators);
   }
 
   public boolean excludes() {

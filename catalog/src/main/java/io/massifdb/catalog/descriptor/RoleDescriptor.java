@@ -34,8 +34,9 @@ public record RoleDescriptor(
     List<DefaultSetting> settings,
     @Nullable Long validUntil,
     boolean replication,
-    boolean bypassRowSecurity)
-    implements Descriptor {
+    boolean bypassRowSecurity,
+    ObjectComments comments)
+    implements Descriptor, Commented {
 
   /// The role that owns the schema `public` of each database. Whoever owns the database has its
   /// rights there, see [Rights#owner].
@@ -55,15 +56,13 @@ public record RoleDescriptor(
   /// The role that a new cluster starts with.
   public static RoleDescriptor superuser(long id, String name) {
     return new RoleDescriptor(
-        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false,
-        false);
+        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false, false, ObjectComments.NONE);
   }
 
   /// Creates a role with default attributes.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
-        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false,
-        false);
+        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false, false, ObjectComments.NONE);
   }
 
   /// Creates the role [#DATABASE_OWNER], with PostgreSQL's oid.
@@ -109,6 +108,11 @@ public record RoleDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  @Override
+  public RoleDescriptor withComments(ObjectComments changed) {
+    return edit(copy -> copy.comments = changed);
+  }
+
   /// Returns the next version, with the change.
   private RoleDescriptor next(Consumer<Builder> change) {
     return edit(change.andThen(copy -> copy.version = version + 1));
@@ -126,6 +130,7 @@ public record RoleDescriptor(
     List<Membership> memberOf = memberOf();
     long version = version();
     List<DefaultSetting> settings = settings();
+    ObjectComments comments = comments();
 
     RoleDescriptor build() {
       return new RoleDescriptor(
@@ -143,7 +148,8 @@ public record RoleDescriptor(
           settings,
           validUntil,
           replication,
-          bypassRowSecurity);
+          bypassRowSecurity,
+          comments);
     }
   }
 }

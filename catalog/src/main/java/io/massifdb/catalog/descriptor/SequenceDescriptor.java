@@ -3,14 +3,18 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// A sequence's definition; its state lives in a key of its own. Immutable.
 ///
 /// @param cache values that a session takes at once; 0 when nothing was said, which means 1
 /// @param ownerTableId the table whose column owns the sequence (it is dropped with it), 0 for none
 /// @param ownerColumnId the owning column, 0 for none
+/// @param declaredType that of AS; null for a sequence that was created before format 13
+/// @param unlogged only shown
 public record SequenceDescriptor(
     long id,
     long databaseId,
@@ -26,8 +30,11 @@ public record SequenceDescriptor(
     int ownerColumnId,
     long version,
     Owner owner,
-    List<Privilege> privileges)
-    implements Relation {
+    List<Privilege> privileges,
+    @Nullable SqlType declaredType,
+    boolean unlogged,
+    ObjectComments comments)
+    implements Relation, Commented {
 
   public SequenceDescriptor {
     requireNonNull(name);
@@ -60,7 +67,10 @@ public record SequenceDescriptor(
         0,
         1,
         owner,
-        List.of());
+        List.of(),
+        null,
+        false,
+        ObjectComments.NONE);
   }
 
   /// A new id restarts the sequence, because its state is stored under the id.
@@ -92,6 +102,26 @@ public record SequenceDescriptor(
     return edit(copy -> copy.version = newVersion);
   }
 
+  @Override
+  public SequenceDescriptor withComments(ObjectComments changed) {
+    return edit(copy -> copy.comments = changed);
+  }
+
+  public SequenceDescriptor withUnlogged(boolean changed) {
+    return next(copy -> copy.unlogged = changed);
+  }
+
+  /// The type of AS. Where that is not stored, the limit tells it.
+  public SqlType type() {
+    if (declaredType != null) {
+      return declaredType;
+    }
+    long limit = increment > 0 ? maximum : -1 - minimum;
+    return limit == Integer.MAX_VALUE
+        ? SqlType.INT4
+        : limit == Short.MAX_VALUE ? SqlType.INT2 : SqlType.INT8;
+  }
+
   /// Returns the next version, with the change.
   private SequenceDescriptor next(Consumer<Builder> change) {
     return edit(change.andThen(copy -> copy.version = version + 1));
@@ -112,6 +142,8 @@ public record SequenceDescriptor(
     long version = version();
     Owner owner = owner();
     List<Privilege> privileges = privileges();
+    boolean unlogged = unlogged();
+    ObjectComments comments = comments();
 
     SequenceDescriptor build() {
       return new SequenceDescriptor(
@@ -129,7 +161,10 @@ public record SequenceDescriptor(
           ownerColumnId,
           version,
           owner,
-          privileges);
+          privileges,
+          declaredType,
+          unlogged,
+          comments);
     }
   }
 }

@@ -44,7 +44,7 @@ public record TableDescriptor(
     @Nullable String viewSql,
     Owner owner,
     TableProperties properties)
-    implements Relation {
+    implements Relation, Commented {
 
   /// Virtual columns have ids of their own, so that an index uses up no `attnum` of its table.
   private static final int FIRST_VIRTUAL_ID = 1 << 24;
@@ -392,6 +392,45 @@ public record TableDescriptor(
 
   public TableDescriptor withProperties(TableProperties newProperties) {
     return edit(copy -> copy.properties = newProperties);
+  }
+
+  @Override
+  public ObjectComments comments() {
+    return properties.comments();
+  }
+
+  @Override
+  public TableDescriptor withComments(ObjectComments changed) {
+    return withProperties(properties.withComments(changed));
+  }
+
+  /// Lets the comment of a column, an index, a constraint or a policy follow it to a new name.
+  public TableDescriptor withCommentMoved(String part, String from, String to) {
+    return withComments(comments().renamed(part, from, to));
+  }
+
+  public Declarations declarations() {
+    return properties.declarations();
+  }
+
+  public TableDescriptor declaring(UnaryOperator<Declarations> change) {
+    return withProperties(properties.withDeclarations(change.apply(declarations())));
+  }
+
+  /// Replaces the primary or a secondary index by a version of it, and keeps their order.
+  public TableDescriptor withIndexChanged(IndexDescriptor changed) {
+    return changed.id() == primary.id()
+        ? withPrimary(changed)
+        : withIndexes(Each.map(indexes, it -> it.id() == changed.id() ? changed : it));
+  }
+
+  /// Renames an index, and the constraint that it backs.
+  public TableDescriptor withIndexRenamed(IndexDescriptor index, String newName) {
+    TableDescriptor renamed =
+        withIndexChanged(index.withName(newName)).withCommentMoved("index", index.name(), newName);
+    return index.constraint()
+        ? renamed.withCommentMoved("constraint", index.name(), newName)
+        : renamed;
   }
 
   public Partitioning partitioning() {

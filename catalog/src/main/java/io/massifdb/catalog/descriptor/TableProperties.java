@@ -1,11 +1,11 @@
 package io.massifdb.catalog.descriptor;
 
 import io.massifdb.catalog.grant.Privilege;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The properties of a table or view other than columns and constraints.
 ///
@@ -16,29 +16,32 @@ import org.jspecify.annotations.Nullable;
 public record TableProperties(
     OnCommit onCommit,
     boolean populated,
-    List<Comment> comments,
+    ObjectComments comments,
     List<Privilege> privileges,
     CheckOption checkOption,
     RowSecurity security,
     TableTriggers triggers,
     TableReplication replication,
     ZoneConfiguration zone,
-    Partitioning partitioning) {
+    Partitioning partitioning,
+    Declarations declarations) {
+
   public static final TableProperties NONE =
       new TableProperties(
           OnCommit.KEEP,
           true,
-          List.of(),
+          ObjectComments.NONE,
           List.of(),
           CheckOption.NONE,
           RowSecurity.NONE,
           TableTriggers.NONE,
           TableReplication.NONE,
           ZoneConfiguration.INHERITED,
-          Partitioning.NONE);
+          Partitioning.NONE,
+          Declarations.NONE);
 
   public TableProperties {
-    comments = List.copyOf(comments);
+    
     privileges = List.copyOf(privileges);
   }
 
@@ -60,25 +63,36 @@ public record TableProperties(
     return edit(copy -> copy.checkOption = newCheckOption);
   }
 
-  /// @param on `table`, `column`, `index` or `constraint`
-  /// @param name of the column, index or constraint; empty for the table
-  public record Comment(String on, String name, String text) {}
-
-  public Optional<String> comment(String on, String name) {
-    return comments.stream()
-        .filter(it -> it.on().equals(on) && it.name().equals(name))
-        .map(Comment::text)
-        .findFirst();
+  public TableProperties withComments(ObjectComments newComments) {
+    return edit(copy -> copy.comments = newComments);
   }
 
-  /// @param text null removes the comment
-  public TableProperties withComment(String on, String name, @Nullable String text) {
-    List<Comment> changed = new ArrayList<>(comments);
-    changed.removeIf(it -> it.on().equals(on) && it.name().equals(name));
-    if (text != null) {
-      changed.add(new Comment(on, name, text));
+  TableProperties withDeclarations(Declarations newDeclarations) {
+    return edit(copy -> copy.declarations = newDeclarations);
+  }
+
+  /// The options of a view as `pg_class.reloptions` shows them. Up to format 12, a view has only
+  /// their effects.
+  public OptionList viewOptions() {
+    if (!declarations.parameters().isEmpty()) {
+      return declarations.parameters();
     }
-    return edit(copy -> copy.comments = changed);
+    Map<String, String> options = new LinkedHashMap<>();
+    security.options().stream()
+        .sorted()
+        .forEach(it -> options.put(it.name().toLowerCase(Locale.ROOT), "true"));
+    if (checkOption != CheckOption.NONE) {
+      options.put("check_option", checkOption.name().toLowerCase(Locale.ROOT));
+    }
+    return OptionList.NONE.with(options);
+  }
+
+  /// Remembers how a view's options were written, unless their effects tell that.
+  public TableProperties withViewOptions(OptionList written) {
+    TableProperties plain = withDeclarations(declarations.withParameters(OptionList.NONE));
+    return plain.viewOptions().equals(written)
+        ? plain
+        : withDeclarations(declarations.withParameters(written));
   }
 
   public TableProperties withSecurity(RowSecurity newSecurity) {
@@ -122,7 +136,7 @@ public record TableProperties(
   private final class Builder {
     OnCommit onCommit = onCommit();
     boolean populated = populated();
-    List<Comment> comments = comments();
+    ObjectComments comments = comments();
     List<Privilege> privileges = privileges();
     CheckOption checkOption = checkOption();
     RowSecurity security = security();
@@ -130,6 +144,7 @@ public record TableProperties(
     TableReplication replication = replication();
     ZoneConfiguration zone = zone();
     Partitioning partitioning = partitioning();
+    Declarations declarations = declarations();
 
     TableProperties build() {
       return new TableProperties(
@@ -142,7 +157,8 @@ public record TableProperties(
           triggers,
           replication,
           zone,
-          partitioning);
+          partitioning,
+          declarations);
     }
   }
 }

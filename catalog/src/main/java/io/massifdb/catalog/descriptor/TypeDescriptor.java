@@ -27,8 +27,9 @@ public record TypeDescriptor(
     long version,
     Owner owner,
     List<Privilege> privileges,
-    long baseDomainId)
-    implements Relation {
+    long baseDomainId,
+    ObjectComments comments)
+    implements Relation, Commented {
 
   public TypeDescriptor {
     requireNonNull(name);
@@ -48,17 +49,22 @@ public record TypeDescriptor(
       SqlType type,
       long version,
       Owner owner) {
-    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL, 0);
+    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL, 0, ObjectComments.NONE);
   }
 
   public TypeDescriptor withPrivileges(List<Privilege> changed) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId);
+        id, databaseId, schemaId, name, type, version + 1, owner, changed, baseDomainId, comments);
   }
 
   public TypeDescriptor withBaseDomain(long baseId) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, version, owner, privileges, baseId);
+        id, databaseId, schemaId, name, type, version, owner, privileges, baseId, comments);
+  }
+
+  @Override
+  public TypeDescriptor withComments(ObjectComments changed) {
+    return new TypeDescriptor(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed);
   }
 
   public boolean isDomain() {
@@ -79,14 +85,13 @@ public record TypeDescriptor(
         newType,
         version + 1,
         newOwner,
-        privileges,
-        baseDomainId);
+        privileges, baseDomainId, comments);
   }
 
   @Override
   public TypeDescriptor withVersion(long newVersion) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, newVersion, owner, privileges, baseDomainId);
+        id, databaseId, schemaId, name, type, newVersion, owner, privileges, baseDomainId, comments);
   }
 
   public TypeDescriptor withType(SqlType newType) {

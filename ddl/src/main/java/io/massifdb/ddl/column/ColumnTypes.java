@@ -75,7 +75,8 @@ public final class ColumnTypes {
         column.sequence(),
         column.nullable(),
         column.defaultValue(),
-        column.constraints());
+        column.constraints(),
+ column.compression());
   }
 
   public static void requireKeyType(ColumnDescriptor column) {

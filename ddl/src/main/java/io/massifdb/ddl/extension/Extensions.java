@@ -23,6 +23,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.ExtensionChange;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -60,12 +61,15 @@ public final class Extensions {
       ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
-    if (extension.isPermanent() || context.database().installations().find(extension) != null) {
+    if (extension == Extension.PLPGSQL || context.database().installations().find(extension) != null) {
       String text = "extension \"" + extension.sqlName() + "\" already exists";
       if (create.ifNotExists() || lenient) {
         return SchemaChange.nothing(context.catalog(), "42710", text + ", skipping");
       }
       throw new SqlException(SqlState.DUPLICATE_OBJECT, text);
+    }
+    if (extension.isPermanent()) {
+      return list(create, active, context);
     }
     if (lenient
         && (!active.test(FormatFeature.STORED_EXTENSIONS)
@@ -95,6 +99,32 @@ public final class Extensions {
             extension.comment(),
             active.test(FormatFeature.OWNERS_BY_ID) ? context.userId() : 0);
     return DefaultGrants.forExtension(context).then(install(installed, context));
+  }
+
+  /// Lists an extension whose objects every database has. Releases that did not list it accepted
+  /// the statement from any role and with any schema.
+  private static SchemaChange list(
+      ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
+    Extension extension = create.extension();
+    String name = create.schema() == null ? context.currentSchema().orElse("") : create.schema();
+    Optional<Long> schema =
+        name.equals(SystemSchemas.PG_CATALOG)
+            ? Optional.of(0L)
+            : context
+                .catalog()
+                .schema(context.databaseId(), name)
+                .filter(it -> !it.isTemporary())
+                .map(SchemaDescriptor::id);
+    return schema.isPresent()
+            && active.test(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)
+            && context.rights().owns(context.database().owner())
+        ? install(new InstalledExtension(extension, schema.get(), extension.comment(), 0), context)
+        : unchanged("CREATE", extension, context);
+  }
+
+  /// Whether the role's statement is accepted but may not change how the extension is listed.
+  private static boolean isOutOfReach(InstalledExtension found, DdlContext context) {
+    return found.extension().isPermanent() && !context.rights().owns(context.database().owner());
   }
 
   private static SchemaChange unchanged(String verb, Extension extension, DdlContext context) {
@@ -206,7 +236,7 @@ public final class Extensions {
   /// them.
   public static SchemaChange comment(String name, @Nullable String text, DdlContext context) {
     InstalledExtension found = existing(name, context);
-    if (found == null || Objects.equals(text, found.comment())) {
+    if (found == null || isOutOfReach(found, context) || Objects.equals(text, found.comment())) {
       return SchemaChange.of(context.catalog());
     }
     requireOwner(name, context);
@@ -235,8 +265,8 @@ public final class Extensions {
           context.catalog(), "00000", "extension \"" + name + "\" does not exist, skipping");
     }
     InstalledExtension found = existing(name, context);
-    if (found == null) {
-      return unchanged("DROP", requireNonNull(Extension.named(name)), context);
+    if (found == null || isOutOfReach(found, context)) {
+ return unchanged("DROP", requireNonNull(Extension.named(name)), context);
     }
     requireOwner(name, context);
     return ExtensionDrops.without(found.extension(), drop.cascade(), context);

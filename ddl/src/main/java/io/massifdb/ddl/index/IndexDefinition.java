@@ -19,6 +19,8 @@ import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
+import io.massifdb.ddl.declaration.IndexDeclarations;
+import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.function.hash.Shards;
@@ -34,6 +36,7 @@ import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
@@ -201,7 +204,9 @@ public final class IndexDefinition {
                 statement.nullsNotDistinct(),
                 method,
                 false,
-                List.of()));
+ List.of()),
+ statement.elements(),
+ statement.options());
     return change.then(created);
   }
 
@@ -225,6 +230,19 @@ public final class IndexDefinition {
   public static String nameOf(Expr expression) {
     String name = TargetNames.of(expression);
     return name.equals("?column?") ? "expr" : name;
+  }
+
+  /// Adds a new index with the operator classes and storage parameters that were written for it.
+  public static SchemaChange add(
+      DdlContext context,
+      TableDescriptor table,
+      IndexDescriptor index,
+      List<IndexElement> elements,
+      Map<String, String> parameters) {
+    Warnings warnings = new Warnings();
+    TableDescriptor declared =
+        IndexDeclarations.ofNew(table.withIndex(index), index, elements, parameters, warnings);
+    return warnings.on(add(context, declared, declared.findIndex(index.id()).orElseThrow()));
   }
 
   public static SchemaChange add(DdlContext context, TableDescriptor table, IndexDescriptor index) {
@@ -256,7 +274,7 @@ public final class IndexDefinition {
   }
 
   private static int shards(Ddl.CreateIndex statement) {
-    String count = statement.options().get("bucket_count");
+    String count = statement.options().get(HashSharding.OPTION);
     if (count == null) {
       return Shards.COUNT;
     }

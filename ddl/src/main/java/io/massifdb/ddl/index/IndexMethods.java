@@ -2,6 +2,7 @@ package io.massifdb.ddl.index;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -55,11 +56,8 @@ public final class IndexMethods {
                 .name());
       }
     }
-    List<String> options =
-        statement.options().entrySet().stream()
-            .map(it -> it.getKey() + "=" + it.getValue())
-            .toList();
-    IndexMethod method = new IndexMethod(name, classes, options, operators);
+    
+    IndexMethod method = new IndexMethod(name, classes, OptionList.NONE, operators);
     for (int place = 0; place < operators.size(); place++) {
       checkOperator(method, place, types.get(place));
     }

@@ -9,7 +9,7 @@ import io.massifdb.sqlfrontend.tree.Statement;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
-/// Handles the operator classes of B-tree indexes. They are not stored, and keys compare as their
+/// Handles the operator classes of B-tree indexes. They are only shown, and keys compare as their
 /// type does. That is harmless for searches, but not where a class decides which rows a table or
 /// partition accepts.
 public final class OrderedClasses {

@@ -17,6 +17,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
 import java.util.Optional;
@@ -150,6 +151,12 @@ public final class PartitionAlterations {
           AlterAction.DropExpression _ ->
           action;
       case AlterAction.SetNotNull set when !set.notNull() -> action;
+      case AlterAction.Declare(Declaration.OfColumn(_, var option))
+          when (option instanceof Declaration.Storage || option instanceof Declaration.Statistics)
+              && Each.all(
+                  PartitionTree.subtree(after.catalog(), table),
+                  it -> after.rights().owns(it.owner())) ->
+          action;
       case AlterAction.DropConstraint drop when table.index(last(drop.constraint())).isPresent() ->
           action;
       default -> null;
@@ -199,7 +206,8 @@ public final class PartitionAlterations {
         null,
         added.nullable(),
         value,
-        List.of());
+ List.of(),
+ column.compression());
   }
 
   /// Refuses to change what a partition inherits from its parent.

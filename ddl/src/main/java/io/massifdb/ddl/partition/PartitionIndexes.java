@@ -1,6 +1,7 @@
 package io.massifdb.ddl.partition;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -14,6 +15,7 @@ import io.massifdb.expression.SqlState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// Maintains the indexes of partitioned tables. Such an index has no entries, and stands for one
@@ -35,7 +37,8 @@ public final class PartitionIndexes {
             .filter(it ->
                 PartitionTree.parentIndex(table, it) == 0
                     && !it.name().startsWith("........")
-                    && fits(parent, index, table, it, context))
+                    && classes(parent, index).equals(classes(table, it))
+ && fits(parent, index, table, it, context))
             .findFirst()
             .orElse(null);
     if (present != null) {
@@ -57,6 +60,15 @@ public final class PartitionIndexes {
       }
     }
     return change;
+  }
+
+  /// The declared operator classes by their place. ATTACH does not compare them, since indexes from
+  /// before format 13 have none.
+  private static List<String> classes(TableDescriptor table, IndexDescriptor index) {
+    Declarations.OfIndex declared = table.declarations().index(index);
+    return IntStream.range(0, index.columns().size())
+        .mapToObj(place -> declared.key(place).operatorClass())
+        .toList();
   }
 
   private static boolean fits(

@@ -11,6 +11,8 @@ import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.ExpressionColumns;
+import io.massifdb.ddl.declaration.IndexDeclarations;
+import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.index.OrderedClasses;
 import io.massifdb.ddl.table.TableDefinition;
 import io.massifdb.expression.SqlException;
@@ -22,6 +24,7 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.TableLike.Including;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +42,8 @@ public final class PartitionedTables {
     SchemaChange change =
         TableDefinition.create(
             ColumnTypes.resolved(of == null ? written : like(written, of.parent()), context),
-            context);
+ written.partitions().by() != null,
+ context);
     TableDescriptor table =
         change.catalog().tablesChangedSince(context.catalog()).stream()
             .filter(it -> context.catalog().table(it.id()).isEmpty())
@@ -50,7 +54,9 @@ public final class PartitionedTables {
     }
     PartitionClauses.By by = written.partitions().by();
     if (by != null) {
-      table = partitioned(table, by, context.with(change.catalog()));
+      Warnings warnings = new Warnings();
+      table = withClasses(partitioned(table, by, context.with(change.catalog())), by, warnings);
+      change = warnings.on(change);
     }
     if (of != null) {
       table = withOptions(table, written.columns());
@@ -79,7 +85,7 @@ public final class PartitionedTables {
             parent,
             0,
             Set.of(
-                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES),
+                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES, Including.STORAGE, Including.COMPRESSION),
             /* ofParent= */ true);
     return new Ddl.CreateTable(
         written.name(),
@@ -165,6 +171,20 @@ public final class PartitionedTables {
     return table
         .withColumns(columns)
         .withPartitioning(table.partitioning().withKey(by.strategy(), key));
+  }
+
+  private static TableDescriptor withClasses(
+      TableDescriptor table, PartitionClauses.By by, Warnings warnings) {
+    TableDescriptor result = table;
+    for (int i = 0; i < by.keys().size(); i++) {
+      int place = i;
+      SqlType type = table.column(table.partitioning().keyColumnIds().get(place)).type();
+      String name =
+          IndexDeclarations.orderedClass(
+              AccessMethods.of(by.strategy()), by.keys().get(place), type, warnings);
+      result = result.declaring(it -> it.withPartitionClass(place, name));
+    }
+    return result;
   }
 
   private static void requireUsable(

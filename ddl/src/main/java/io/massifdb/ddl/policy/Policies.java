@@ -2,6 +2,8 @@ package io.massifdb.ddl.policy;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ObjectComments;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RowSecurity;
@@ -68,8 +70,13 @@ public final class Policies {
           properties.withSecurity(properties.security().with(each.getKey(), each.getValue()));
     }
     TableProperties.CheckOption check = set.checkOption();
+    properties = check == null ? properties : properties.withCheckOption(check);
+    OptionList old = view.properties().viewOptions();
+    Map<String, String> written = set.written().options();
     TableDescriptor changed =
-        view.withProperties(check == null ? properties : properties.withCheckOption(check));
+        view.withProperties(
+            properties.withViewOptions(
+                set.written().reset() ? old.without(written.keySet()) : old.with(written)));
     return warnedOfCheckOption(context.store(changed), changed);
   }
 
@@ -77,8 +84,7 @@ public final class Policies {
   public static TableDescriptor without(Policy policy, TableDescriptor table) {
     TableProperties old = table.properties();
     return table.withProperties(
-        old.withSecurity(old.security().without(policy))
-            .withComment(COMMENT_KIND, policy.name(), null));
+        old.withSecurity(old.security().without(policy)).withComments(old.comments().with(ObjectComments.Target.named(COMMENT_KIND, policy.name()), null)));
   }
 
   /// Removes the role from all policies of the database, for DROP OWNED.
@@ -148,15 +154,7 @@ public final class Policies {
   private SchemaChange rename(PolicyStatement.Rename rename) {
     requireFree(rename.newName());
     Policy renamed = existing(rename.name(), table).withName(rename.newName());
-    TableProperties old = table.properties();
-    return context.store(
-        table.withProperties(
-            old.withSecurity(security.with(renamed))
-                .withComment(COMMENT_KIND, rename.name(), null)
-                .withComment(
-                    COMMENT_KIND,
-                    rename.newName(),
-                    old.comment(COMMENT_KIND, rename.name()).orElse(null))));
+    return context.store(security.with(renamed).on(table).withCommentMoved(COMMENT_KIND, rename.name(), rename.newName()));
   }
 
   private SchemaChange drop(PolicyStatement.Drop drop) {

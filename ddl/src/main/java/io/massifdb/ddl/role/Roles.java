@@ -263,7 +263,8 @@ public final class Roles {
         role.settings(),
         until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)),
         or(options.replication(), role.replication()),
-        or(options.bypassRowSecurity(), role.bypassRowSecurity()));
+        or(options.bypassRowSecurity(), role.bypassRowSecurity()),
+ role.comments());
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

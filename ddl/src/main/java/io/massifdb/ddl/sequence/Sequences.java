@@ -16,8 +16,10 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.SequenceOptions;
+import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +40,7 @@ public final class Sequences {
     context.requireFree(schema.id(), name);
     SequenceDescriptor sequence =
         created(statement.options(), context.newId().getAsLong(), schema, name, context);
-    return stored(sequence, statement.options(), context);
+    return stored(statement.unlogged() ? sequence.withUnlogged(true) : sequence, statement.options(), context);
   }
 
   private static SequenceDescriptor created(
@@ -64,20 +66,20 @@ public final class Sequences {
     if (given != null) {
       context.requireFree(schema.id(), last(given));
     }
-    return define(
-            options == null ? SequenceOptions.NONE : options,
-            column.type(),
-            context.newId().getAsLong(),
-            schema,
-            given == null ? name : last(given),
-            context)
-        .withOwner(
-            context
-                .catalog()
-                .table(tableId)
-                .map(TableDescriptor::owner)
-                .orElse(Owner.named(context.user())))
-        .ownedBy(tableId, columnId);
+    Optional<TableDescriptor> table = context.catalog().table(tableId);
+    SequenceDescriptor sequence =
+        define(
+                options == null ? SequenceOptions.NONE : options,
+                column.type(),
+                context.newId().getAsLong(),
+                schema,
+                given == null ? name : last(given),
+                context)
+            .withOwner(table.map(TableDescriptor::owner).orElse(Owner.named(context.user())))
+            .ownedBy(tableId, columnId);
+    return table.filter(it -> it.declarations().unlogged()).isPresent()
+        ? sequence.withUnlogged(true)
+        : sequence;
   }
 
   public static String nextValue(SequenceDescriptor sequence) {
@@ -95,7 +97,7 @@ public final class Sequences {
     SequenceDescriptor start =
         SequenceDescriptor.ascending(
             id, context.databaseId(), schema.id(), name, Owner.named(context.user()));
-    return changed(start, options, type, true);
+    return changed(start, options, type, true, context);
   }
 
   public static SchemaChange alter(Ddl.AlterSequence statement, DdlContext context) {
@@ -122,9 +124,9 @@ public final class Sequences {
       SequenceDescriptor sequence, SequenceOptions options, DdlContext context) {
     SqlType type = options.type();
     if (type == null && (options.noMinimum() || options.noMaximum())) {
-      type = typeOfOwner(sequence, context);
+      type = typeForLimits(sequence, options, context);
     }
-    SequenceDescriptor changed = changed(sequence, options, type, false);
+    SequenceDescriptor changed = changed(sequence, options, type, false, context);
     SqlIdentifier owner = options.ownedBy();
     if (owner != null) {
       changed = owned(changed, owner, context);
@@ -151,8 +153,14 @@ public final class Sequences {
     return change.with(new SchemaChange.Restart(changed, value));
   }
 
-  /// A sequence does not store its type; that of a serial or identity column is the column's.
-  private static @Nullable SqlType typeOfOwner(SequenceDescriptor sequence, DdlContext context) {
+  /// Returns the type whose limits NO MINVALUE and NO MAXVALUE mean. Where a sequence does not
+  /// store its type, that of a serial or identity column is the column's.
+  private static @Nullable SqlType typeForLimits(
+      SequenceDescriptor sequence, SequenceOptions options, DdlContext context) {
+    SqlType declared = sequence.declaredType();
+    if (declared != null) {
+      return fits(declared, or(options.minimum(), 0), or(options.maximum(), 0)) ? declared : null;
+    }
     return context
         .catalog()
         .table(sequence.ownerTableId())
@@ -160,7 +168,7 @@ public final class Sequences {
         .filter(
             column -> column.ownedSequenceId() == sequence.id() && column.type().kind().isInteger())
         .map(ColumnDescriptor::type)
-        .filter(type -> sequence.maximum() <= highest(type) && sequence.minimum() >= lowest(type))
+        .filter(type -> fits(type, sequence.minimum(), sequence.maximum()))
         .orElse(null);
   }
 
@@ -190,7 +198,7 @@ public final class Sequences {
   }
 
   private static SequenceDescriptor changed(
-      SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh) {
+      SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh, DdlContext context) {
     long increment = or(options.increment(), from.increment());
     if (increment == 0) {
       throw invalidParameter("INCREMENT must not be zero");
@@ -215,7 +223,7 @@ public final class Sequences {
       throw invalidParameter(
           "MINVALUE (%d) must be less than MAXVALUE (%d)".formatted(minimum, maximum));
     }
-    if (maximum > highest(type) || minimum < lowest(type)) {
+    if (!fits(type, minimum, maximum)) {
       throw invalidParameter(
           "MAXVALUE (%d) is out of range for sequence data type".formatted(maximum));
     }
@@ -232,6 +240,13 @@ public final class Sequences {
       throw invalidParameter("CACHE (" + options.cache() + ") must be greater than zero");
     }
     Boolean cycle = options.cycle();
+    SqlType declared = from.declaredType();
+    if ((fresh || type != null) && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
+      declared = type == null ? SqlType.INT8 : SqlType.of(type.kind());
+    } else if (declared != null && !fits(declared, minimum, maximum)) {
+      // Releases that did not store the type accepted any limit.
+      declared = SqlType.INT8;
+    }
     return new SequenceDescriptor(
         from.id(),
         from.databaseId(),
@@ -247,7 +262,14 @@ public final class Sequences {
         from.ownerColumnId(),
         fresh ? 1 : from.version() + 1,
         from.owner(),
-        from.privileges());
+        from.privileges(),
+        declared,
+        from.unlogged(),
+        from.comments());
+  }
+
+  private static boolean fits(@Nullable SqlType type, long minimum, long maximum) {
+    return minimum >= lowest(type) && maximum <= highest(type);
   }
 
   /// Whether the limit is a type's maximum. Such a limit follows a change of type, while an

@@ -2,90 +2,255 @@ package io.massifdb.ddl.statement;
 
 import static io.massifdb.ddl.DdlContext.last;
 
+import io.massifdb.catalog.descriptor.Commented;
+import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.ObjectComments;
+import io.massifdb.catalog.descriptor.ObjectComments.Target;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.catalog.name.CatalogTypes;
+import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.declaration.DeclarationUpkeep;
+import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.extension.SearchObjects;
 import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.trigger.Triggers;
+import io.massifdb.ddl.type.CastDefinitions;
+import io.massifdb.ddl.type.CollationDefinitions;
+import io.massifdb.ddl.type.TypeDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.Casts;
+import io.massifdb.expression.datatype.UserCasts;
+import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
-import org.jspecify.annotations.Nullable;
 
-/// Implements COMMENT. For kinds of objects that store no comment, it is accepted and ignored.
+/// Implements COMMENT. Earlier releases accepted a comment on many kinds of objects without
+/// looking for the object, so one that is missing gives a warning there, not an error.
 public final class Comments {
-  private Comments() {}
+
+  private final Ddl.Comment statement;
+  private final SqlIdentifier name;
+  private final DdlContext context;
+
+  private Comments(Ddl.Comment statement, DdlContext context) {
+    this.statement = statement;
+    this.name = statement.name();
+    this.context = context;
+  }
 
   public static SchemaChange comment(Ddl.Comment statement, DdlContext context) {
-    SqlIdentifier name = statement.name();
+    return new Comments(statement, context).change();
+  }
+
+  private SchemaChange change() {
+    String text = statement.text();
     return switch (statement.objectKind()) {
-      case "table", "view", "materialized view" ->
-          store(relation(name, context), "table", "", statement.text(), context);
-      case "column" -> {
-        int width = name.names.size();
-        if (width < 2) {
-          throw new SqlException(SqlState.SYNTAX_ERROR, "column name must be qualified");
-        }
-        TableDescriptor table = relation(name.getComponent(0, width - 1), context);
-        String column = DdlContext.column(table, name.getComponent(width - 1)).name();
-        yield store(table, "column", column, statement.text(), context);
-      }
+      case "table", "view", "materialized view" -> store(table(name), Target.named("table", ""));
+      case "column" -> column();
       case "index" -> {
         DdlContext.FoundIndex found =
             context.findIndex(name).orElseThrow(() -> DdlContext.undefinedTable(name));
         context.requireOwner("index", last(name), found.table().owner());
-        yield store(found.table(), "index", found.index().name(), statement.text(), context);
+        yield store(found.table(), Target.named("index", found.index().name()));
       }
-      case "constraint" -> {
-        int width = name.names.size();
-        TableDescriptor table = relation(name.getComponent(0, width - 1), context);
-        if (!table.hasConstraint(last(name))) {
-          throw new SqlException(
-              SqlState.UNDEFINED_OBJECT,
-              "constraint \"%s\" for table \"%s\" does not exist"
-                  .formatted(last(name), table.name()));
-        }
-        yield store(table, "constraint", last(name), statement.text(), context);
-      }
-      case "trigger" -> Triggers.comment(name, statement.text(), context);
+      case "constraint" -> constraint();
+      case "domain constraint" -> domainConstraint();
+      case "trigger" -> Triggers.comment(name, text, context);
       case Policies.COMMENT_KIND -> {
-        TableDescriptor table = relation(name.skipLast(1), context);
-        yield store(
-            table,
-            Policies.COMMENT_KIND,
-            Policies.existing(last(name), table).name(),
-            statement.text(),
-            context);
+        TableDescriptor table = table(name.skipLast(1));
+        String policy = Policies.existing(last(name), table).name();
+        yield store(table, Target.named(Policies.COMMENT_KIND, policy));
       }
-      case "extension" -> Extensions.comment(last(name), statement.text(), context);
+      case "rule" -> rule();
+      case "extension" -> Extensions.comment(last(name), text, context);
       case "text search configuration" ->
-          SearchObjects.comment(SearchObject.Kind.CONFIGURATION, name, statement.text(), context);
+          SearchObjects.comment(SearchObject.Kind.CONFIGURATION, name, text, context);
       case "text search dictionary" ->
-          SearchObjects.comment(SearchObject.Kind.DICTIONARY, name, statement.text(), context);
-      case "schema" -> {
-        context.requireOwner(context.schemaNamed(last(name)));
-        yield SchemaChange.of(context.catalog());
-      }
-      default -> SchemaChange.of(context.catalog());
+          SearchObjects.comment(SearchObject.Kind.DICTIONARY, name, text, context);
+      case "schema" -> schema();
+      case "sequence" ->
+          context.findRelation(name).orElse(null) instanceof SequenceDescriptor sequence
+              ? storeNew(sequence, Target.WHOLE)
+              : missing();
+      case "type", "domain" -> type();
+      case "database" ->
+          context.catalog().database(last(name)).map(it -> storeNew(it, Target.WHOLE)).orElseGet(this::missing);
+      case "role" ->
+          context.catalog().role(last(name)).map(it -> storeNew(it, Target.WHOLE)).orElseGet(this::missing);
+      case "collation" ->
+          CollationDefinitions.find(name, context)
+              .map(it -> ofDatabase(it.defined().id()))
+              .orElseGet(() -> BuiltInCollations.find(last(name)) == null ? missing() : notKept());
+      case "publication" ->
+          PublishedTable.find(last(name), context.databaseId(), context.catalog())
+              .map(it -> ofDatabase(it.id()))
+              .orElseGet(this::missing);
+      case "cast" -> cast();
+      default -> notKept();
     };
   }
 
-  private static TableDescriptor relation(SqlIdentifier name, DdlContext context) {
-    Relation found = context.findRelation(name).orElseThrow(() -> DdlContext.undefinedTable(name));
+  private SchemaChange column() {
+    if (name.isSimple()) {
+      throw new SqlException(SqlState.SYNTAX_ERROR, "column name must be qualified");
+    }
+    SqlIdentifier holder = name.skipLast(1);
+    Target column = Target.named("column", last(name));
+    if (context.order().relation(holder.names).orElse(null) instanceof TypeDescriptor type
+        && type.type().user() instanceof RowType row) {
+      context.requireOwner(type);
+      if (row.indexOf(last(name)) < 0) {
+        throw new SqlException(
+            SqlState.UNDEFINED_COLUMN,
+            "column \"%s\" of relation \"%s\" does not exist".formatted(last(name), type.name()));
+      }
+      return storeNew(type, column);
+    }
+    TableDescriptor table = table(holder);
+    var _ = DdlContext.column(table, name);
+    return store(table, column);
+  }
+
+  private SchemaChange constraint() {
+    TableDescriptor table = table(name.skipLast(1));
+    if (!table.hasConstraint(last(name))
+        && table.triggers().named(last(name)).filter(it -> it.constraint() != null).isEmpty()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "constraint \"%s\" for table \"%s\" does not exist".formatted(last(name), table.name()));
+    }
+    return store(table, Target.named("constraint", last(name)));
+  }
+
+  private SchemaChange domainConstraint() {
+    TypeDescriptor type = TypeDefinitions.type(name.skipLast(1), true, context);
+    if (!Each.any(CatalogTypes.ownChecks(type, context.catalog()), it -> it.name().equals(last(name)))) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT,
+          "constraint \"%s\" for domain %s does not exist".formatted(last(name), type.name()));
+    }
+    return storeNew(type, Target.named("constraint", last(name)));
+  }
+
+  /// The only rules are those that `pg_rewrite` shows for views.
+  private SchemaChange rule() {
+    return last(name).equals("_RETURN")
+            && !name.isSimple()
+            && context.findRelation(name.skipLast(1)).orElse(null) instanceof TableDescriptor view
+            && view.viewSql() != null
+        ? storeNew(view, Target.named("rule", ""))
+        : missing();
+  }
+
+  private SchemaChange schema() {
+    SchemaDescriptor schema = context.schemaNamed(last(name));
+    context.requireOwner(schema);
+    if (Objects.equals(schema.comment(), statement.text())) {
+      return SchemaChange.of(context.catalog());
+    }
+    // The empty text hides the comment that `public` begins with.
+    String text = Objects.requireNonNullElse(statement.text(), "");
+    return isFinalized()
+        ? store(schema, schema.comments().with(Target.WHOLE, text))
+        : notFinalized();
+  }
+
+  private SchemaChange type() {
+    boolean domain = statement.objectKind().equals("domain");
+    return switch (context.order().type(name.names).orElse(null)) {
+      case TypeDescriptor type when type.isDomain() || !domain -> storeNew(type, Target.WHOLE);
+      case TableDescriptor table when !domain && context.rights().owns(table.owner()) ->
+          storeNew(table, Target.named("type", ""));
+      case TableDescriptor table when !domain -> warning("must be owner of type " + table.name());
+      case null, default -> !domain && SqlType.fromName(last(name)) != null ? notKept() : missing();
+    };
+  }
+
+  private SchemaChange cast() {
+    SqlType source = context.resolve(statement.types().getFirst());
+    SqlType target = context.resolve(statement.types().getLast());
+    UserCasts.UserCast found = context.database().casts().find(source, target);
+    if (found == null && Casts.listed(source, target) == null) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, CastDefinitions.named(source, target) + " does not exist");
+    }
+    return found == null ? notKept() : ofDatabase(found.id());
+  }
+
+  private TableDescriptor table(SqlIdentifier named) {
+    Relation found = context.findRelation(named).orElseThrow(() -> DdlContext.undefinedTable(named));
     if (found instanceof TableDescriptor table) {
       context.requireOwner(table);
       return table;
     }
-    throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(name) + "\" is not a table");
+    throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "\"" + last(named) + "\" is not a table");
   }
 
-  private static SchemaChange store(
-      TableDescriptor table, String on, String name, @Nullable String text, DdlContext context) {
-    return context.store(table.withProperties(table.properties().withComment(on, name, text)));
+  /// Stores the comment on an object that has no descriptor of its own.
+  private SchemaChange ofDatabase(long id) {
+    return storeNew(context.database(), Target.numbered(statement.objectKind(), id));
+  }
+
+  /// Stores a comment of a kind that format 12 lacks.
+  private <T extends Descriptor & Commented> SchemaChange storeNew(T holder, Target target) {
+    return isFinalized() ? store(holder, target) : notFinalized();
+  }
+
+  private <T extends Descriptor & Commented> SchemaChange store(T holder, Target target) {
+    return store(holder, holder.comments().with(target, statement.text()));
+  }
+
+  private <T extends Descriptor & Commented> SchemaChange store(T holder, ObjectComments comments) {
+    return SchemaChange.of(
+        context.catalog().with(holder.withComments(comments).withVersion(holder.version() + 1)));
+  }
+
+  private boolean isFinalized() {
+    return context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000);
+  }
+
+  private SchemaChange notFinalized() {
+    return unchanged(DeclarationUpkeep.notFinalized(subject()));
+  }
+
+  private SchemaChange notKept() {
+    return unchanged(
+        new SchemaChange.Notice(
+            "00000", subject() + " " + Ignored.COMMENT.predicate(), Ignored.COMMENT.reason()));
+  }
+
+  /// Removing a comment that is not kept needs no notice.
+  private SchemaChange unchanged(SchemaChange.Notice notice) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    return statement.text() == null ? change : change.with(notice);
+  }
+
+  private String subject() {
+    return "comment on %s \"%s\"".formatted(statement.objectKind(), name);
+  }
+
+  private SchemaChange missing() {
+    return warning("%s \"%s\" does not exist".formatted(statement.objectKind(), name));
+  }
+
+  private SchemaChange warning(String message) {
+    Warnings warnings = new Warnings();
+    warnings.add(message);
+    return warnings.on(SchemaChange.of(context.catalog()));
   }
 }

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
-import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -20,6 +19,9 @@ import io.massifdb.ddl.cascade.ColumnDrops;
 import io.massifdb.ddl.cascade.Dependencies;
 import io.massifdb.ddl.database.Databases;
 import io.massifdb.ddl.database.Schemas;
+import io.massifdb.ddl.declaration.DeclarationUpkeep;
+import io.massifdb.ddl.declaration.IndexDeclarations;
+import io.massifdb.ddl.declaration.TableDeclarations;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.ddl.partition.PartitionAlterations;
@@ -53,7 +55,8 @@ public final class TableAlterations {
     SqlIdentifier name = statement.name();
     for (AlterAction action : statement.actions()) {
       DdlContext next = context.with(change.catalog());
-      change = change.then(Definitions.resolveChanged(alter(statement, name, action, next), next));
+      SchemaChange step = Definitions.resolveChanged(alter(statement, name, action, next), next);
+      change = change.then(DeclarationUpkeep.withoutOrphans(step, next.catalog()));
       if (action instanceof AlterAction.SetType(_, _, var using)
           && using != null
           && next.findRelation(name).orElse(null) instanceof TableDescriptor table) {
@@ -104,6 +107,9 @@ public final class TableAlterations {
     }
     TableDescriptor table = found.get().table();
     context.requireOwner("index", last(name), table.owner());
+    if (action instanceof AlterAction.Declare(var declaration)) {
+      return IndexDeclarations.alter(found.get(), declaration, context);
+    }
     if (action instanceof AlterAction.Ignored) {
       return SchemaChange.of(context.catalog());
     }
@@ -114,12 +120,7 @@ public final class TableAlterations {
       throw unsupported(action);
     }
     context.requireFree(table.schemaId(), last(newName));
-    IndexDescriptor renamed = found.get().index().withName(last(newName));
-    TableDescriptor changed =
-        renamed.id() == table.primary().id()
-            ? table.withPrimary(renamed)
-            : table.withIndex(renamed);
-    return context.store(changed);
+    return context.store(table.withIndexRenamed(found.get().index(), last(newName)));
   }
 
   private static SchemaChange missing(Ddl.Alter statement, SqlIdentifier name, DdlContext context) {
@@ -163,6 +164,7 @@ public final class TableAlterations {
         context.requireFree(target, sequence.name());
         yield SchemaChange.of(context.catalog().with(sequence.withSchema(target)));
       }
+      case AlterAction.Declare(var declaration) -> TableDeclarations.alter(sequence, declaration, context);
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       default -> throw unsupported(action);
     };
@@ -216,6 +218,7 @@ public final class TableAlterations {
         context.requireFree(target, table.name());
         yield SchemaChange.of(moved(table, target, context.catalog()));
       }
+      case AlterAction.Declare(var declaration) -> TableDeclarations.alter(table, declaration, context);
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       case AlterAction.SplitAt _,
           AlterAction.AttachPartition _,
@@ -265,8 +268,8 @@ public final class TableAlterations {
           AlterAction.SetOwner _,
           AlterAction.SetSchema _ -> {}
       // A view's options restrict what may be read or written, so none may be ignored.
-      case AlterAction.Ignored _ ->
-          throw new SqlException(
+      case AlterAction.Declare _, AlterAction.Ignored _ ->
+ throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "this form of ALTER VIEW is not supported");
       default ->
           throw new SqlException(

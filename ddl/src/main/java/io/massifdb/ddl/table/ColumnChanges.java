@@ -15,6 +15,8 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ConstantDefaults;
 import io.massifdb.ddl.column.GeneratedColumnRules;
 import io.massifdb.ddl.column.RowConstants;
+import io.massifdb.ddl.declaration.ColumnDeclarations;
+import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Dependents;
 import io.massifdb.ddl.sequence.Sequences;
 import io.massifdb.ddl.type.Domains;
@@ -66,7 +68,10 @@ public final class ColumnChanges {
     List<ColumnDescriptor> columns = new ArrayList<>(table.columns());
     columns.add(column);
     GeneratedColumnRules.check(column, columns);
-    TableDescriptor changed = table.withColumns(columns).withVersion(table.version() + 1);
+    Warnings warnings = new Warnings();
+    TableDescriptor changed =
+        ColumnDeclarations.ofNew(table.withColumns(columns), definition, warnings)
+            .withVersion(table.version() + 1);
     SchemaChange change =
         SchemaChange.of(RowConstants.widened(changed, catalog.with(changed), context));
     change = withValues(change, table, column, context);
@@ -84,7 +89,7 @@ public final class ColumnChanges {
               ConstraintChanges.add(
                   next.catalog().table(table.id()).orElseThrow(), constraint, false, next));
     }
-    return change;
+    return warnings.on(change);
   }
 
   /// Gives existing rows their value in a new column. A default that is the same for all rows is
@@ -147,7 +152,7 @@ public final class ColumnChanges {
       TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
     SchemaChange change =
         change(
-            IndexColumnNames.beforeRename(table, column(table, column).id(), context),
+            IndexColumnNames.beforeRename(table, column(table, column).id(), context).withCommentMoved("column", last(column), newName),
             column,
             it -> it.withName(newName),
             context);

@@ -6,6 +6,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
@@ -24,6 +25,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
 
@@ -53,9 +55,9 @@ public final class ConstraintChanges {
     return switch (constraint) {
       case TableConstraint.Check check -> addCheck(table, check, notValid, context);
       case TableConstraint.Unique unique -> addKey(table, unique, false, context);
-      case TableConstraint.PrimaryKey(var name, var keys, var include, var timing) ->
+      case TableConstraint.PrimaryKey(var name, var keys, var include, var options, var timing) ->
           addPrimaryKey(
-              table, new TableConstraint.Unique(name, keys, include, false, timing), context);
+              table, new TableConstraint.Unique(name, keys, include, options, false, timing), context);
       case TableConstraint.Exclusion exclusion ->
           IndexDefinition.exclusion(table, exclusion, context);
       case TableConstraint.UsingIndex using -> usingIndex(table, using, context);
@@ -159,7 +161,7 @@ public final class ConstraintChanges {
             .asConstraint(primary)
             .withNullsNotDistinct(definition.nullsNotDistinct())
             .withTiming(definition.timing());
-    SchemaChange added = IndexDefinition.add(context, table, index);
+    SchemaChange added = IndexDefinition.add(context, table, index, List.of(), definition.options());
     return index.isDeferrableKey()
         ? added.with(IndexDefinition.duplicates(table, index, context.catalog()))
         : added;
@@ -192,7 +194,11 @@ public final class ConstraintChanges {
     SqlIdentifier given = using.name();
     IndexDescriptor changed =
         (given == null ? index : index.withName(last(given))).asConstraint(using.primaryKey());
-    TableDescriptor result = table;
+    // A constraint has the default operator classes.
+    TableDescriptor result =
+        table
+            .withCommentMoved("index", index.name(), changed.name())
+            .declaring(all -> all.withIndex(index, it -> new Declarations.OfIndex(it.parameters(), it.clustered(), Map.of())));
     SchemaChange checks = SchemaChange.of(context.catalog());
     if (using.primaryKey()) {
       requireNoPrimaryKey(table);
@@ -370,11 +376,7 @@ public final class ConstraintChanges {
             .findFirst();
     if (index.isPresent()) {
       context.requireFree(table.schemaId(), newName);
-      IndexDescriptor renamed = index.get().withName(newName);
-      return context.store(
-          renamed.id() == table.primary().id()
-              ? table.withPrimary(renamed)
-              : table.withIndex(renamed));
+      return context.store(table.withIndexRenamed(index.get(), newName));
     }
     if (!table.hasConstraint(name)) {
       throw new SqlException(
@@ -382,10 +384,7 @@ public final class ConstraintChanges {
           "constraint \"%s\" for table \"%s\" does not exist".formatted(name, table.name()));
     }
     return context.store(
-        table
-            .withChecks(
-                table.checks().stream()
-                    .map(check -> check.name().equals(name) ? check.withName(newName) : check)
+        table.withCommentMoved("constraint", name, newName).withChecks( table.checks().stream() .map(check -> check.name().equals(name) ? check.withName(newName) : check)
                     .toList())
             .withForeignKeys(
                 table.foreignKeys().stream()

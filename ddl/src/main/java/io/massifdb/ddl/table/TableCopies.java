@@ -4,20 +4,23 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ColumnDescriptor.Filling;
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.declaration.ColumnDeclarations;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -28,6 +31,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.TableLike.Including;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +113,8 @@ final class TableCopies {
         hasDefault && column.defaultSql() != null
             ? copied(Definition.of(copy.source(), column.id()))
             : null,
-        List.of());
+ List.of(),
+ null);
   }
 
   private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column) {
@@ -193,9 +198,10 @@ final class TableCopies {
   static TableConstraint key(TableDescriptor source, IndexDescriptor index) {
     List<SqlIdentifier> keys = columnNames(source, index.columnIds());
     List<SqlIdentifier> stored = columnNames(source, index.storedColumnIds());
+    Map<String, String> options = source.declarations().parameters(index).values();
     return index.primaryKey() || index.id() == source.primary().id()
-        ? new TableConstraint.PrimaryKey(null, keys, stored, index.timing())
-        : new TableConstraint.Unique(null, keys, stored, index.nullsNotDistinct(), index.timing());
+        ? new TableConstraint.PrimaryKey(null, keys, stored, options, index.timing())
+        : new TableConstraint.Unique(null, keys, stored, options, index.nullsNotDistinct(), index.timing());
   }
 
   /// Returns the public indexes, including the primary one if the table declares a primary key.
@@ -225,9 +231,16 @@ final class TableCopies {
                 context.with(change.catalog()));
         change = change.then(SchemaChange.of(change.catalog().with(named)));
       }
+      TableDescriptor table =
+          ColumnDeclarations.like(
+              change.catalog().table(tableId).orElseThrow(),
+              copy.source(),
+              copy.has(Including.STORAGE),
+              copy.has(Including.COMPRESSION));
       if (copy.has(Including.COMMENTS)) {
-        change = change.then(comments(tableId, copy.source(), change));
+        table = withComments(table, copy, context.with(change.catalog()));
       }
+      change = change.then(SchemaChange.of(change.catalog().with(table)));
     }
     return change;
   }
@@ -237,7 +250,11 @@ final class TableCopies {
     List<Statement.IndexElement> elements = new ArrayList<>();
     for (IndexColumn key : HashSharding.columns(source, index)) {
       ColumnDescriptor column = source.column(key.columnId());
-
+      Declarations.OfKey declared = source.declarations().index(index).key(elements.size());
+      String operatorClass =
+          method == null || method.classes().isEmpty()
+              ? declared.operatorClass()
+              : method.classes().get(elements.size());
       elements.add(
           new Statement.IndexElement(
               column.hidden() ? null : name(column.name()),
@@ -245,9 +262,8 @@ final class TableCopies {
                   ? copied(Definition.of(source, column.id()))
                   : SqlParser.parseExpression(
                       Quoting.identifier(column.name()) + key.collateClause()),
-              method == null || method.classes().isEmpty()
-                  ? null
-                  : name(method.classes().get(elements.size())),
+              operatorClass.isEmpty() ? null : name(operatorClass),
+ declared.options().values(),
               key.descending(),
               key.nullsFirst()));
     }
@@ -262,19 +278,41 @@ final class TableCopies {
         elements,
         columnNames(source, index.storedColumnIds()),
         index.nullsNotDistinct(),
-        method != null ? method.optionValues() : HashSharding.options(source, index),
+        source.declarations().parameters(index).with(HashSharding.options(source, index)).values(),
         where == 0 ? null : copied(Definition.of(source, where)));
   }
 
-  private static SchemaChange comments(long tableId, TableDescriptor source, SchemaChange change) {
-    TableDescriptor table = change.catalog().table(tableId).orElseThrow();
-    TableProperties properties = table.properties();
-    for (TableProperties.Comment comment : source.properties().comments()) {
-      if (comment.on().equals("column")) {
-        properties = properties.withComment("column", comment.name(), comment.text());
+  /// Copies the comments on the columns, and on the checks and indexes that were copied.
+  private static TableDescriptor withComments(TableDescriptor table, Copy copy, DdlContext context) {
+    TableDescriptor source = copy.source();
+    ObjectComments comments = table.comments();
+    for (ObjectComments.Comment comment : source.comments().list()) {
+      ObjectComments.Target part = comment.target();
+      if ((part.kind().equals("column") && table.column(part.name()).isPresent())
+          || (part.kind().equals("constraint")
+              && copy.has(Including.CONSTRAINTS)
+              && Each.any(source.checks(), it -> it.name().equals(part.name())))) {
+        comments = comments.with(part, comment.text());
       }
     }
-    return SchemaChange.of(change.catalog().with(table.withProperties(properties)));
+    if (copy.has(Including.INDEXES) && !source.comments().list().isEmpty()) {
+      List<IndexDescriptor> copied = new ArrayList<>(table.hasImplicitKey() ? table.indexes() : table.allIndexes());
+      for (IndexDescriptor index : indexes(source)) {
+        IndexDescriptor twin =
+            copied.stream()
+                .filter(it -> it.constraint() == index.constraint() && TableParts.areAlike(source, index, table, it, context))
+                .findFirst()
+                .orElse(null);
+        if (twin != null) {
+          copied.remove(twin);
+          comments =
+              comments.with(
+                  ObjectComments.Target.named("index", twin.name()),
+                  source.comments().on(ObjectComments.Target.named("index", index.name())).orElse(null));
+        }
+      }
+    }
+    return table.withComments(comments);
   }
 
   private static List<SqlIdentifier> columnNames(TableDescriptor table, List<Integer> ids) {

@@ -18,6 +18,10 @@ import io.massifdb.ddl.GeneratedNames;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.column.GeneratedColumnRules;
+import io.massifdb.ddl.declaration.ColumnDeclarations;
+import io.massifdb.ddl.declaration.IndexDeclarations;
+import io.massifdb.ddl.declaration.TableDeclarations;
+import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.ddl.sequence.Sequences;
@@ -31,8 +35,10 @@ import io.massifdb.sqlfrontend.tree.Ddl.ColumnDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl.TableConstraint;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -56,6 +62,7 @@ public final class TableDefinition {
   private final List<IndexDescriptor> indexes = new ArrayList<>();
   private final List<CheckConstraint> checks = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
+  private final Map<Long, Map<String, String>> keyParameters = new LinkedHashMap<>();
   private @Nullable IndexDescriptor primary;
   private CatalogSnapshot catalog;
 
@@ -69,6 +76,11 @@ public final class TableDefinition {
   }
 
   public static SchemaChange create(Ddl.CreateTable written, DdlContext given) {
+    return create(written, false, given);
+  }
+
+  /// @param partitioned whether the caller will give the table a partition key
+  public static SchemaChange create(Ddl.CreateTable written, boolean partitioned, DdlContext given) {
     DdlContext context = given.forCreating(written.name(), written.temporary());
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
@@ -86,12 +98,16 @@ public final class TableDefinition {
     // The parser lists the constraints of columns among those of the table.
     statement.constraints().forEach(definition::addConstraint);
     definition.columns.forEach(column -> GeneratedColumnRules.check(column, definition.columns));
+    Warnings warnings = new Warnings();
     SchemaChange change =
         created(
             statement.onCommit(),
             context,
             definition.finish(table ->
-                table.withProperties(table.properties().withOnCommit(statement.onCommit()))));
+                definition.declared(
+                    table.withProperties(table.properties().withOnCommit(statement.onCommit())),
+                    statement,
+                    warnings)));
     // Foreign keys are added once the table exists, because they may refer to it.
     for (TableConstraint constraint : statement.constraints()) {
       if (constraint instanceof TableConstraint.Reference reference) {
@@ -110,7 +126,22 @@ public final class TableDefinition {
                 IndexDefinition.exclusion(table, exclusion, context.with(change.catalog())));
       }
     }
-    return copies.finish(definition.tableId, change);
+    change = TableDeclarations.ofNew(change, definition.tableId, statement.options(), partitioned);
+    return warnings.on(copies.finish(definition.tableId, change));
+  }
+
+  /// Keeps the compression of the columns and the storage parameters of the keys.
+  private TableDescriptor declared(
+      TableDescriptor table, Ddl.CreateTable statement, Warnings warnings) {
+    TableDescriptor result = table;
+    for (ColumnDefinition column : statement.columns()) {
+      result = ColumnDeclarations.ofNew(result, column, warnings);
+    }
+    for (IndexDescriptor index : table.allIndexes()) {
+      Map<String, String> parameters = keyParameters.getOrDefault(index.oid(), Map.of());
+      result = IndexDeclarations.ofNew(result, index, List.of(), parameters, warnings);
+    }
+    return result;
   }
 
   /// Creates the table of CREATE TABLE AS, whose columns have no constraints.
@@ -137,17 +168,15 @@ public final class TableDefinition {
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
               .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
     }
-    return created(
-        statement.onCommit(),
-        context,
-        definition.finish(table -> {
+    SchemaChange change = created(statement.onCommit(), context, definition.finish(table -> {
           TableDescriptor result =
               table.withProperties(table.properties().withOnCommit(statement.onCommit()));
           return statement.materializedView()
               ? Definitions.resolved(result.asMaterializedView(statement.querySql()), context)
                   .withProperties(result.properties().withPopulated(statement.withData()))
               : result;
-        }));
+ }));
+    return TableDeclarations.ofNew(change, definition.tableId, statement.options(), false);
   }
 
   private static SqlType storable(SqlType type) {
@@ -206,7 +235,7 @@ public final class TableDefinition {
 
   private void addConstraint(TableConstraint constraint) {
     switch (constraint) {
-      case TableConstraint.PrimaryKey(var given, var keys, var include, var timing) -> {
+      case TableConstraint.PrimaryKey(var given, var keys, var include, var options, var timing) -> {
         if (primary != null || indexes.stream().anyMatch(IndexDescriptor::primaryKey)) {
           throw new SqlException(
               SqlState.INVALID_TABLE_DEFINITION,
@@ -223,6 +252,7 @@ public final class TableDefinition {
                     columnsOfKey,
                     include.stream().map(this::columnId).toList())
                 .asConstraint(true);
+        keyParameters.put(key.oid(), options);
         if (timing.isDeferrable()) {
           // Rows cannot be stored under a key that may temporarily have duplicates.
           indexes.add(key.withId(indexes.size() + 2).withTiming(timing));
@@ -233,8 +263,7 @@ public final class TableDefinition {
       case TableConstraint.Unique(
               var given,
               var keys,
-              var include,
-              boolean notDistinct,
+              var include, var options, boolean notDistinct,
               var timing) -> {
         List<IndexColumn> columnsOfKey = keyColumns(keys);
         String indexName =
@@ -250,6 +279,7 @@ public final class TableDefinition {
                     include.stream().map(this::columnId).toList())
                 .withNullsNotDistinct(notDistinct)
                 .withTiming(timing));
+        keyParameters.put(indexes.getLast().oid(), options);
       }
       case TableConstraint.Check(var given, var condition) ->
           checks.add(check(given == null ? null : last(given), condition, name, columns, checks));

@@ -1,6 +1,9 @@
 package io.massifdb.ddl.table;
 
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.ddl.DdlContext;
@@ -8,7 +11,6 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
-import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.apache.calcite.sql.parser.SqlParserPos;
 
@@ -34,7 +36,8 @@ public final class TableParts {
                         index, indexed, indexed.indexes().getLast(), context))));
   }
 
-  /// Whether the same statement would create both indexes, apart from their names.
+  /// Whether the same statement would create both indexes, apart from their names and from
+  /// what is only shown.
   public static boolean areAlike(
       TableDescriptor source,
       IndexDescriptor index,
@@ -43,7 +46,16 @@ public final class TableParts {
       DdlContext context) {
     TableCopies copies = copies(table, context);
     // Identifiers have no `equals`, so the statements are compared as text.
-    return copies.index(source, index).toString().equals(copies.index(table, other).toString());
+    return text(copies, source, index).equals(text(copies, table, other));
+  }
+
+  private static String text(TableCopies copies, TableDescriptor table, IndexDescriptor index) {
+    IndexMethod method = index.method();
+    return copies
+        .index(
+            table.declaring(_ -> Declarations.NONE),
+            method == null ? index : index.withMethod(method.withOptions(OptionList.NONE)))
+        .toString();
   }
 
   static TableCopies copies(TableDescriptor table, DdlContext context) {
@@ -58,7 +70,7 @@ public final class TableParts {
             List.of(),
             List.of(),
             List.of(),
-            Map.of()),
+            Ddl.TableOptions.NONE),
         context);
   }
 }

@@ -86,7 +86,7 @@ public final class CastDefinitions {
     return type.kind().category() == 'S';
   }
 
-  private static String named(SqlType source, SqlType target) {
+  public static String named(SqlType source, SqlType target) {
     return "cast from type " + source.displayName() + " to type " + target.displayName();
   }
 }

@@ -1,6 +1,7 @@
 package io.massifdb.ddl.type;
 
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -29,11 +30,18 @@ public final class CompositeFields {
           SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is not a composite type");
     }
     List<RowType.Field> fields = new ArrayList<>(row.fields());
+    ObjectComments comments = type.comments();
     for (FieldChange change : alter.changes()) {
       apply(change, fields, type, context);
+      if (change instanceof FieldChange.Rename(String field, String newName)) {
+        comments = comments.renamed("column", field, newName);
+      } else if (change instanceof FieldChange.Drop drop) {
+        comments = comments.with(ObjectComments.Target.named("column", drop.field()), null);
+      }
     }
+    type = type.withComments(comments);
     RowType changed = new RowType(row.oid(), row.arrayOid(), row.name(), fields);
-    return TypeUses.respelled(type, SqlType.row(changed), context);
+    return TypeUses.respelled(type, SqlType.row(changed), context.with(context.catalog().with(type)));
   }
 
   private static void apply(

@@ -302,7 +302,7 @@ public final class Domains {
     DomainType.Check old = existing(type, rename.constraint());
     DomainType.Check renamed = new DomainType.Check(rename.newName(), old.sql(), old.condition());
     return change(
-        type,
+        type.withComments(type.comments().renamed("constraint", old.name(), renamed.name())),
         domain -> {
           requireFree(domain, type.name(), rename.newName());
           List<DomainType.Check> checks = new ArrayList<>(domain.checks());

@@ -17,7 +17,7 @@ import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.RangeDefinition.Identity;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.TypeChange;
-import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import io.massifdb.systemcatalog.builtin.OrderedClass;
 import org.apache.calcite.sql.SqlIdentifier;
 
 /// CREATE TYPE ... AS RANGE, which makes a range type and its multirange type.
@@ -92,7 +92,7 @@ public final class RangeTypes {
               + " for the subtype.");
     }
     String operatorClass = create.operatorClass();
-    if (operatorClass != null && !operatorClass.equals(TypeCatalog.operatorClassName(subtype))) {
+    if (operatorClass != null && !operatorClass.equals(OrderedClass.defaultFor(OrderedClass.BTREE, subtype).name())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "an operator class other than the subtype's default is not supported");

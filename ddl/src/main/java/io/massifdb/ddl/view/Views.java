@@ -5,6 +5,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
@@ -108,7 +109,8 @@ public final class Views {
 
   private static TableProperties withOptions(TableProperties view, Ddl.CreateView statement) {
     return view.withCheckOption(statement.checkOption())
-        .withSecurity(view.security().withOptions(statement.security()));
+        .withSecurity(view.security().withOptions(statement.security()))
+.withViewOptions(OptionList.NONE.with(statement.options()));
   }
 
   private static long replaceable(Relation existing, List<String> names, List<SqlType> types) {

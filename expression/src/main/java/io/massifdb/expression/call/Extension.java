@@ -48,7 +48,7 @@ public enum Extension {
     return comment;
   }
 
-  /// Whether the extension is installed in `pg_catalog` of every database.
+  /// Whether the extension's objects are in `pg_catalog` of every database, created or not.
   public boolean isPermanent() {
     return this == PLPGSQL || this == PG_STAT_STATEMENTS;
   }

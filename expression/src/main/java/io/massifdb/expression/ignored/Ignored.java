@@ -19,7 +19,8 @@ public enum Ignored {
   TUNING_SETTING(false, "MassifDB has no such mechanism to tune."),
   DIAGNOSTIC_SETTING(false, "MassifDB has no such switch for logs, traces or statistics."),
   SYNCHRONOUS_COMMIT(false, "Every commit waits for a majority of replicas."),
-  COMMENT(false, "Comments are stored for tables, views, columns, indexes and constraints only."),
+  COMMENT(false, "Built-in objects and large objects have no comments."),
+  NOT_FINALIZED(false, "The catalog keeps it only after the upgrade is finalized."),
   LANGUAGE(false, "PL/pgSQL is built in."),
   XML(false, "MassifDB has no functions that produce XML."),
 
@@ -32,6 +33,7 @@ public enum Ignored {
   TABLESPACE(true, "MassifDB has no tablespaces."),
   ACCESS_METHOD(true, "MassifDB stores all tables in the same way."),
   UNKNOWN_OPTION(true, "MassifDB does not know this option."),
+  INVALID_DECLARATION(true, "PostgreSQL refuses this, so the catalog does not keep it."),
   DEFERRAL(true, "Only keys and foreign keys can be deferred."),
   GRANTOR(true, "The statement acts in the name of the current user."),
   IDENTITY_OPTION(true, "An identity sequence begins at START and belongs to its column."),

@@ -1,6 +1,5 @@
 package io.massifdb.expression.ignored;
 
-import io.massifdb.expression.text.Texts;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -11,14 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class IgnoredOptions {
   private static final Set<String> OFF = Set.of("off", "false", "no", "0", "f", "n");
 
-  private static final Set<String> STORAGE_PARAMETERS =
-      Set.copyOf(
-          Texts.words(
-              """
-              fillfactor toast_tuple_target parallel_workers log_autovacuum_min_duration
-              user_catalog_table deduplicate_items fastupdate gin_pending_list_limit buffering
-              siglen pages_per_range autosummarize
-              """));
+  
 
   private IgnoredOptions() {}
 
@@ -27,11 +19,7 @@ public final class IgnoredOptions {
     if (name.equals("oids") && isOff(value)) {
       return Optional.empty();
     }
-    boolean known =
-        STORAGE_PARAMETERS.contains(name)
-            || name.startsWith("autovacuum_")
-            || name.startsWith("vacuum_")
-            || name.startsWith("toast.");
+    boolean known = StorageParameter.isKnown(name);
     return Optional.of(
         (known ? Ignored.STORAGE_PARAMETER : Ignored.UNKNOWN_OPTION).of("storage parameter", name));
   }

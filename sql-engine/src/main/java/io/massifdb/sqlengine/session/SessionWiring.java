@@ -228,7 +228,7 @@ final class SessionWiring {
                 executor,
                 portalRunner),
             cursors,
-            maintenance(rows, contexts),
+            maintenance(rows, contexts, ddl),
             new ExplainCommand(
                 services.planner(),
                 services.clock(),
@@ -411,7 +411,7 @@ final class SessionWiring {
         new LargeObjectOwners(services.history(), services.settings(), transaction));
   }
 
-  private MaintenanceCommands maintenance(TextRows rows, DdlContexts contexts) {
+  private MaintenanceCommands maintenance(TextRows rows, DdlContexts contexts, DdlRunner ddl) {
     return new MaintenanceCommands(
         () ->
             new AnalyzeCommand(
@@ -433,10 +433,7 @@ final class SessionWiring {
                 attempts,
                 executor,
                 check),
-        writer,
-        rows,
-        transaction,
-        contexts);
+ writer, rows, transaction, contexts, ddl);
   }
 
   /// Forwards to the commit, which is built after [Attempts] because its components need that.

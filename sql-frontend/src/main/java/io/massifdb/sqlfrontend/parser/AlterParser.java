@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.apache.calcite.sql.parser.SqlParserPos;
 import org.jspecify.annotations.Nullable;
 
 /// Parses ALTER statements.
@@ -194,10 +195,7 @@ final class AlterParser {
         yield new AlterAction.ValidateConstraint(in.SimpleIdentifier());
       }
       case "replica" -> new PublicationParser(statements).replicaIdentity();
-      case "reset", "cluster", "enable", "disable" -> {
-        statements.ignored.tableAction(first);
-        yield new AlterAction.Ignored(in.textSince(first));
-      }
+      case "reset", "cluster", "enable", "disable" -> statements.ignored.tableAction(first);
       default -> throw in.syntaxError(first);
     };
   }
@@ -206,8 +204,7 @@ final class AlterParser {
     if (in.accept("schema")) {
       return new AlterAction.SetSchema(in.SimpleIdentifier());
     }
-    statements.ignored.tableAction(first);
-    return new AlterAction.Ignored(in.textSince(first));
+    return statements.ignored.tableAction(first);
   }
 
   private AlterAction add() throws ParseException {
@@ -262,6 +259,10 @@ final class AlterParser {
       return new AlterAction.AlterConstraint(constraint, new TableParser(statements).timing());
     }
     in.accept(COLUMN);
+    if (in.at(ICONST) && in.word(2, "set") && in.word(3, "statistics")) {
+      // The expressions of an index are named by their number.
+      return columnAction(new SqlIdentifier(in.next().image, SqlParserPos.ZERO));
+    }
     return columnAction(in.SimpleIdentifier());
   }
 
@@ -270,7 +271,7 @@ final class AlterParser {
     return switch (first.value) {
       case "type" -> setType(column);
       case "drop" -> dropFromColumn(column, first);
-      case "set" -> setInColumn(column, first);
+      case "set" -> setInColumn(column);
       case "add" -> addIdentity(column);
       case "restart" -> {
         Long with = null;
@@ -279,10 +280,7 @@ final class AlterParser {
         }
         yield new AlterAction.SetIdentity(column, null, Ddl.SequenceOptions.restartingAt(with));
       }
-      case "reset" -> {
-        statements.ignored.columnOption();
-        yield new AlterAction.Ignored(in.textSince(first));
-      }
+      case "reset" -> statements.ignored.columnOption(column, true);
       default -> throw in.unsupported("ALTER COLUMN " + first.image, first);
     };
   }
@@ -323,7 +321,7 @@ final class AlterParser {
     throw in.syntaxError(first);
   }
 
-  private AlterAction setInColumn(SqlIdentifier column, SqlToken first) throws ParseException {
+  private AlterAction setInColumn(SqlIdentifier column) throws ParseException {
     if (in.accept(DEFAULT_)) {
       return new AlterAction.SetDefault(column, statements.expression("DEFAULT expression"));
     }
@@ -347,8 +345,7 @@ final class AlterParser {
       in.expect("type");
       return setType(column);
     }
-    statements.ignored.columnOption();
-    return new AlterAction.Ignored(in.textSince(first));
+    return statements.ignored.columnOption(column, false);
   }
 
   private AlterAction setType(SqlIdentifier column) throws ParseException {

@@ -67,22 +67,20 @@ final class DdlParser {
     if (in.accept("temporary") || in.accept("temp")) {
       temporary = true;
     }
-    if (in.accept("unlogged")) {
-      statements.ignored.add(Ignored.UNLOGGED.of("UNLOGGED"));
-    }
+    boolean unlogged = statements.ignored.unlogged();
     SqlToken kind = in.peek(1);
     if ((temporary && !TEMPORARY.contains(kind.value))
         || (orReplace && !REPLACEABLE.contains(kind.value))) {
       throw in.syntaxError(kind);
     }
     return switch (kind.value) {
-      case "table" -> new TableParser(statements).createTable(temporary);
+      case "table" -> new TableParser(statements).createTable(temporary, unlogged);
       case "unique", "index" -> createIndex();
       case "view", "recursive" -> createView(orReplace, temporary);
       case "materialized" -> new TableParser(statements).createMaterializedView();
       case "schema" -> createSchema();
       case "database" -> createDatabase();
-      case "sequence" -> new SequenceParser(statements).create(temporary);
+      case "sequence" -> new SequenceParser(statements).create(temporary, unlogged);
       case "role", "user", "group" -> new RoleParser(statements).create();
       case "type" -> new TypeParser(statements).createType();
       case "domain" -> new TypeParser(statements).createDomain();
@@ -174,10 +172,11 @@ final class DdlParser {
             ? new SqlIdentifier(parts.getFirst(), new SqlParserPos(1, position))
             : null;
     SqlIdentifier named = in.at(IDENT) && !in.word(1, "nulls") ? statements.name() : null;
+    Map<String, String> options = Map.of();
     if (named != null && !heedsClass) {
       statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", named.toString()));
     } else if (named != null && in.at(LPAREN)) {
-      statements.ignored.storageParameters();
+      options = statements.ignored.storageParameters();
     }
     boolean descending = in.accept(DESC);
     if (!descending) {
@@ -190,7 +189,7 @@ final class DdlParser {
         in.expect("last");
       }
     }
-    return new IndexElement(column, expression, named, descending, nullsFirst);
+    return new IndexElement(column, expression, named, options, descending, nullsFirst);
   }
 
   /// WITH (name = value, ...): names in lower case, values as text.
@@ -236,6 +235,12 @@ final class DdlParser {
       text = recursion(name, columns, text);
       query = (Query) SqlParser.parseOne(text).statement();
     }
+    TableProperties.CheckOption check = checkOption(options);
+    Map<String, String> written = new LinkedHashMap<>(options);
+    written.keySet().retainAll(VIEW_OPTIONS);
+    if (check != TableProperties.CheckOption.NONE) {
+      written.put("check_option", check.name().toLowerCase(java.util.Locale.ROOT));
+    }
     return new Ddl.CreateView(
         name,
         temporary,
@@ -243,8 +248,9 @@ final class DdlParser {
         columns,
         query,
         text,
-        checkOption(options),
-        PolicyParser.securityOf(options));
+        check,
+ PolicyParser.securityOf(options),
+ written);
   }
 
   /// Rewrites a recursive view as a WITH RECURSIVE query.

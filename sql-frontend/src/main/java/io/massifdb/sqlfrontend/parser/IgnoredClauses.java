@@ -9,6 +9,8 @@ import io.massifdb.expression.ignored.IgnoredOptions;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.LinkedHashSet;
@@ -17,23 +19,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the clauses that have no effect, and collects the notices of one statement.
 final class IgnoredClauses {
-  private static final Set<String> STORED_COMMENTS =
-      Set.of(
-          "policy",
-          "extension",
-          "text search configuration",
-          "text search dictionary",
-          "table",
-          "view",
-          "materialized view",
-          "column",
-          "index",
-          "trigger",
-          "constraint");
+  
 
   private final StatementParser statements;
   private final QueryParser in;
@@ -62,9 +53,7 @@ final class IgnoredClauses {
                   name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
                       ? Optional.empty()
                       : IgnoredOptions.storageParameter(name, value));
-      case Ddl.Comment comment
-          when comment.text() != null && !STORED_COMMENTS.contains(comment.objectKind()) ->
-          add(Ignored.COMMENT.of("comment on " + comment.objectKind(), comment.name().toString()));
+      
       default -> {}
     }
     return List.copyOf(notices);
@@ -98,34 +87,66 @@ final class IgnoredClauses {
   }
 
   /// An action of ALTER TABLE, whose first word has been read.
-  void tableAction(SqlToken verb) throws ParseException {
-    switch (verb.value) {
-      case "set" -> set();
-      case "reset" -> storageParameters();
-      case "cluster" -> {
-        in.expect(ON);
-        statements.word();
-        add(Ignored.CLUSTER.of("CLUSTER ON"));
-      }
-
-      default -> enableOrDisable(verb);
-    }
+  AlterAction tableAction(SqlToken verb) throws ParseException {
+    Declaration declared =
+        switch (verb.value) {
+          case "set" -> set();
+          case "reset" -> new Declaration.Parameters(storageParameters(), true);
+          case "cluster" -> {
+            in.expect(ON);
+            add(Ignored.CLUSTER.of("CLUSTER ON"));
+            yield new Declaration.ClusterOn(statements.word());
+          }
+          default -> {
+            enableOrDisable(verb);
+            yield null;
+          }
+        };
+    return declared == null
+        ? new AlterAction.Ignored(in.textSince(verb))
+        : new AlterAction.Declare(declared);
   }
 
-  private void set() throws ParseException {
+  /// Returns null for a clause that the catalog does not show.
+  private @Nullable Declaration set() throws ParseException {
     if (in.at(LPAREN)) {
-      storageParameters();
-    } else if (in.accept("tablespace")) {
+      return new Declaration.Parameters(storageParameters(), false);
+    }
+    if (unlogged()) {
+      return new Declaration.Persistence(true);
+    }
+    if (in.accept("logged")) {
+      return new Declaration.Persistence(false);
+    }
+    if (in.accept("without", "cluster")) {
+      return new Declaration.ClusterOn(null);
+    }
+    if (in.accept("tablespace")) {
       tablespace();
     } else if (in.accept("access", "method")) {
       accessMethod();
-    } else if (in.accept("unlogged")) {
-      add(Ignored.UNLOGGED.of("UNLOGGED"));
-    } else if (!in.accept("logged")
-        && !in.accept("without", "oids")
-        && !in.accept("without", "cluster")) {
+    } else if (!in.accept("without", "oids")) {
       throw in.syntaxError(in.peek(1));
     }
+    return null;
+  }
+
+  /// Reads UNLOGGED if it is ahead.
+  boolean unlogged() {
+    boolean found = in.accept("unlogged");
+    if (found) {
+      add(Ignored.UNLOGGED.of("UNLOGGED"));
+    }
+    return found;
+  }
+
+  /// Reads the COMPRESSION of a new column; null if there is none.
+  @Nullable String compression() {
+    if (!in.accept("compression")) {
+      return null;
+    }
+    add(Ignored.STORAGE_PARAMETER.of("COMPRESSION"));
+    return statements.optionValue();
   }
 
   private void enableOrDisable(SqlToken verb) throws ParseException {
@@ -138,22 +159,32 @@ final class IgnoredClauses {
   }
 
   /// Reads the option after SET or RESET in ALTER COLUMN.
-  void columnOption() throws ParseException {
+  AlterAction columnOption(SqlIdentifier column, boolean reset) throws ParseException {
+    return new AlterAction.Declare(new Declaration.OfColumn(column, columnOption(reset)));
+  }
+
+  private Declaration.ColumnOption columnOption(boolean reset) throws ParseException {
     if (in.at(LPAREN)) {
-      new DdlParser(statements)
-          .options()
-          .keySet()
-          .forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
-      return;
+      Map<String, String> options = new DdlParser(statements).options();
+      options.keySet().forEach(name -> add(Ignored.STATISTICS_OPTION.of("column option", name)));
+      return new Declaration.Options(options, reset);
     }
     SqlToken option = in.next();
-    switch (option.value) {
-      case "statistics" -> add(Ignored.STATISTICS_OPTION.of("SET STATISTICS"));
-      case "storage" -> add(Ignored.STORAGE_PARAMETER.of("SET STORAGE"));
-      case "compression" -> add(Ignored.STORAGE_PARAMETER.of("SET COMPRESSION"));
+    return switch (option.value) {
+      case "statistics" -> {
+        add(Ignored.STATISTICS_OPTION.of("SET STATISTICS"));
+        yield new Declaration.Statistics(statements.optionValue());
+      }
+      case "storage" -> {
+        add(Ignored.STORAGE_PARAMETER.of("SET STORAGE"));
+        yield new Declaration.Storage(statements.optionValue());
+      }
+      case "compression" -> {
+        add(Ignored.STORAGE_PARAMETER.of("SET COMPRESSION"));
+        yield new Declaration.Compression(statements.optionValue());
+      }
       case "expression" -> throw in.unsupported("SET EXPRESSION", option);
       default -> throw in.syntaxError(option);
-    }
-    statements.optionValue();
+    };
   }
 }

@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.PolicyStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -97,7 +98,8 @@ final class PolicyParser {
     boolean reset = in.next().is("reset");
     Map<RowSecurity.Option, Boolean> switches = new EnumMap<>(RowSecurity.Option.class);
     TableProperties.CheckOption check = null;
-    for (Map.Entry<String, String> given : new DdlParser(statements).options().entrySet()) {
+    Map<String, String> options = new DdlParser(statements).options();
+    for (Map.Entry<String, String> given : options.entrySet()) {
       RowSecurity.Option option = VIEW_OPTIONS.get(given.getKey());
       if (option != null) {
         switches.put(option, !reset && truth(given.getKey(), given.getValue()));
@@ -107,7 +109,7 @@ final class PolicyParser {
         throw invalidParameter("unrecognized parameter \"" + given.getKey() + "\"");
       }
     }
-    return new Ddl.AlterAction.SetViewOptions(switches, check);
+    return new Ddl.AlterAction.SetViewOptions(switches, check, new Declaration.Parameters(options, reset));
   }
 
   /// Returns the security options that CREATE VIEW enables.

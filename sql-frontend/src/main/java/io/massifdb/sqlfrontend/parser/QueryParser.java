@@ -63,7 +63,7 @@ public class QueryParser extends MassifGrammar {
   ///
   /// @param first the word INTO
   /// @param last the name's last word
-  record Into(SqlIdentifier name, boolean temporary, SqlToken first, SqlToken last) {}
+  record Into(SqlIdentifier name, boolean temporary, boolean unlogged, SqlToken first, SqlToken last) {}
 
   /// The INTO read since the last call.
   @Nullable Into takeInto() {
@@ -76,15 +76,13 @@ public class QueryParser extends MassifGrammar {
   protected void intoClause() throws ParseException {
     SqlToken first = peek(0);
     boolean temporary = accept("temporary") || accept("temp");
-    if (!temporary) {
-      accept("unlogged");
-    }
+    boolean unlogged = !temporary && accept("unlogged");
     accept(TABLE);
     SqlIdentifier name = CompoundIdentifier();
     if (into != null || isInParentheses(first)) {
       throw invalid("SELECT ... INTO is not allowed here", first);
     }
-    into = new Into(name, temporary, first, peek(0));
+    into = new Into(name, temporary, unlogged, first, peek(0));
   }
 
   private boolean isInParentheses(SqlToken token) {

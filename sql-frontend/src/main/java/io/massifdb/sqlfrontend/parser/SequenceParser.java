@@ -36,11 +36,11 @@ final class SequenceParser {
     this.in = statements.in;
   }
 
-  Statement create(boolean temporary) throws ParseException {
+  Statement create(boolean temporary, boolean unlogged) throws ParseException {
     in.expect("sequence");
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = statements.name();
-    return new Ddl.CreateSequence(name, temporary, ifNotExists, options());
+    return new Ddl.CreateSequence(name, temporary, unlogged, ifNotExists, options());
   }
 
   SequenceOptions options() throws ParseException {

@@ -20,6 +20,7 @@ import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -216,7 +217,8 @@ final class StatementParser {
         List.of(),
         query,
         text,
-        true);
+        true,
+        new Ddl.TableOptions(into.unlogged(), Map.of()));
   }
 
   Query query() throws ParseException {

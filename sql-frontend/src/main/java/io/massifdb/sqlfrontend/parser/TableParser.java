@@ -36,13 +36,13 @@ final class TableParser {
     this.in = statements.in;
   }
 
-  Statement createTable(boolean temporary) throws ParseException {
+  Statement createTable(boolean temporary, boolean unlogged) throws ParseException {
     in.expect(TABLE);
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = statements.name();
     boolean columnsAhead = in.at(LPAREN) && !plainColumnList();
     if (!columnsAhead && !in.word(1, "partition")) {
-      return createTableAs(name, ifNotExists, temporary, false);
+      return createTableAs(name, ifNotExists, temporary, unlogged, false);
     }
     SqlIdentifier parent = in.accept("partition", "of") ? statements.name() : null;
     boolean listed = parent == null || in.at(LPAREN);
@@ -77,7 +77,7 @@ final class TableParser {
         new PartitionClauses(
             parent == null ? null : new PartitionClauses.Of(parent, partitions.bound()),
             partitions.by());
-    Map<String, String> options = tail();
+    Ddl.TableOptions options = new Ddl.TableOptions(unlogged, tail());
     return new Ddl.CreateTable(
         name, ifNotExists, temporary, onCommit, columns, constraints, likes, options, clauses);
   }
@@ -169,14 +169,14 @@ final class TableParser {
     in.expect("materialized");
     in.expect("view");
     boolean ifNotExists = statements.ifNotExists();
-    return createTableAs(statements.name(), ifNotExists, false, true);
+    return createTableAs(statements.name(), ifNotExists, false, false, true);
   }
 
   private Statement createTableAs(
-      SqlIdentifier name, boolean ifNotExists, boolean temporary, boolean materialized)
+      SqlIdentifier name, boolean ifNotExists, boolean temporary, boolean unlogged, boolean materialized)
       throws ParseException {
     List<SqlIdentifier> columns = statements.optionalColumnList();
-    var _ = tail();
+    Ddl.TableOptions options = new Ddl.TableOptions(unlogged, tail());
     in.expect(AS);
     SqlToken first = in.peek(1);
     Query query = statements.query();
@@ -187,7 +187,7 @@ final class TableParser {
       in.expect("data");
     }
     return new Ddl.CreateTableAs(
-        name, ifNotExists, temporary, materialized, onCommit, columns, query, text, withData);
+        name, ifNotExists, temporary, materialized, onCommit, columns, query, text, withData, options);
   }
 
   boolean constraintAhead() {
@@ -202,6 +202,7 @@ final class TableParser {
     SqlIdentifier name = in.SimpleIdentifier();
     TypeNames.Read type = TypeNames.read(in);
     ColumnState state = new ColumnState(name, type.type(), type.serial());
+    state.compression = statements.ignored.compression();
     return column(state);
   }
 
@@ -226,7 +227,8 @@ final class TableParser {
         state.sequence,
         state.serial ? Boolean.FALSE : state.nullable,
         state.defaultValue,
-        List.copyOf(state.constraints));
+        List.copyOf(state.constraints),
+ state.compression);
   }
 
   private static final class ColumnState {
@@ -235,6 +237,7 @@ final class TableParser {
     boolean serial;
     ColumnDescriptor.Filling filling = ColumnDescriptor.Filling.DEFAULT;
     Ddl.@Nullable SequenceOptions sequence;
+    @Nullable String compression;
     @Nullable Boolean nullable;
     Statement.@Nullable Expression defaultValue;
     final List<TableConstraint> constraints = new ArrayList<>();
@@ -281,15 +284,12 @@ final class TableParser {
       case PRIMARY -> {
         in.next();
         in.expect("key");
-        indexOptions();
-        column.constraints.add(new TableConstraint.PrimaryKey(name, self, List.of(), timing()));
+        column.constraints.add(primaryKey(name, self));
       }
       case UNIQUE -> {
         in.next();
         boolean notDistinct = nullsNotDistinct();
-        indexOptions();
-        column.constraints.add(
-            new TableConstraint.Unique(name, self, List.of(), notDistinct, timing()));
+        column.constraints.add(unique(name, self, notDistinct));
       }
       case CHECK -> column.constraints.add(check(name));
       case REFERENCES -> column.constraints.add(reference(name, self));
@@ -394,7 +394,7 @@ final class TableParser {
           yield usingIndex(name, true);
         }
         List<SqlIdentifier> columns = statements.columnList();
-        yield new TableConstraint.PrimaryKey(name, columns, indexOptions(), timing());
+        yield primaryKey(name, columns);
       }
       case UNIQUE -> {
         in.next();
@@ -403,7 +403,7 @@ final class TableParser {
         }
         boolean notDistinct = nullsNotDistinct();
         List<SqlIdentifier> columns = statements.columnList();
-        yield new TableConstraint.Unique(name, columns, indexOptions(), notDistinct, timing());
+        yield unique(name, columns, notDistinct);
       }
       case CHECK -> check(name);
       case FOREIGN -> {
@@ -429,22 +429,32 @@ final class TableParser {
     return new TableConstraint.UsingIndex(name, index, primaryKey, timing());
   }
 
-  private List<SqlIdentifier> indexOptions() throws ParseException {
-    List<SqlIdentifier> include = List.of();
-    if (in.accept("include")) {
-      include = statements.columnList();
-    }
-    if (in.at(WITH)) {
-      in.next();
-      statements.ignored.storageParameters();
-    }
+  private TableConstraint primaryKey(@Nullable SqlIdentifier name, List<SqlIdentifier> columns)
+      throws ParseException {
+    return new TableConstraint.PrimaryKey(name, columns, included(), indexOptions(), timing());
+  }
+
+  private TableConstraint unique(
+      @Nullable SqlIdentifier name, List<SqlIdentifier> columns, boolean notDistinct)
+      throws ParseException {
+    return new TableConstraint.Unique(
+        name, columns, included(), indexOptions(), notDistinct, timing());
+  }
+
+  private List<SqlIdentifier> included() throws ParseException {
+    return in.accept("include") ? statements.columnList() : List.of();
+  }
+
+  private Map<String, String> indexOptions() throws ParseException {
+    Map<String, String> options =
+        in.accept(WITH) ? statements.ignored.storageParameters() : Map.of();
     if (in.at(USING)) {
       in.next();
       in.expect("index");
       in.expect("tablespace");
       statements.ignored.tablespace();
     }
-    return include;
+    return options;
   }
 
   /// NOT DEFERRABLE, DEFERRABLE, INITIALLY ..., in any order.

@@ -275,7 +275,7 @@ final class TypeParser {
   }
 
   /// `(source AS target)`.
-  private SqlType[] castTypes() throws ParseException {
+  SqlType[] castTypes() throws ParseException {
     in.expect(LPAREN);
     SqlType source = TypeNames.read(in).type();
     in.expect(AS);

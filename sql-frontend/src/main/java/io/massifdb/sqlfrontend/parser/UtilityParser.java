@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.expression.ignored.Ignored;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.AsOf;
@@ -173,19 +174,37 @@ final class UtilityParser {
       in.next();
       return new RoutineParser(statements).comment(routine);
     }
+    if (in.accept("cast")) {
+      List<SqlType> types = List.of(new TypeParser(statements).castTypes());
+      return comment("cast", new SqlIdentifier(types.getFirst().displayName(), SqlParserPos.ZERO), types);
+    }
+    if (in.accept("large", "object")) {
+      SqlIdentifier oid = new SqlIdentifier(Long.toString(statements.integer()), SqlParserPos.ZERO);
+      return comment("large object", oid, List.of());
+    }
     StringBuilder kind = new StringBuilder(in.next().value);
     while (in.peek(2).kind == IDENT && in.peek(1).kind == IDENT && !in.peek(1).quoted) {
       kind.append(' ').append(in.next().value);
     }
     SqlIdentifier name = statements.name();
     if (in.accept(ON)) {
+      if (in.word(1, "domain") && in.peek(2).kind == IDENT) {
+        kind.insert(0, in.next().value + " ");
+      }
       name = statements.name().plus(name.getSimple(), name.getParserPosition());
+    } else if (in.accept(USING)) {
+      statements.word();
     } else if (in.at(LPAREN)) {
       throw in.unsupported("COMMENT ON " + kind, in.peek(1));
     }
+    return comment(kind.toString(), name, List.of());
+  }
+
+  private Statement comment(String kind, SqlIdentifier name, List<SqlType> types)
+      throws ParseException {
     in.expect(IS);
-    String text = in.accept(NULL) ? null : statements.string();
-    return new Ddl.Comment(kind.toString(), name, text);
+    String text = in.accept(NULL) ? "" : statements.string();
+    return new Ddl.Comment(kind, name, types, text.isEmpty() ? null : text);
   }
 
   /// Reads the rest of ALTER DEFAULT PRIVILEGES.

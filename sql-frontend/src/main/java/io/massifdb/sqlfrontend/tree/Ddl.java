@@ -54,9 +54,14 @@ public sealed interface Ddl extends Statement {
   record Truncate(List<SqlIdentifier> tables, boolean restartIdentity, boolean cascade)
       implements Ddl {}
 
-  /// CREATE TABLE.
+  /// UNLOGGED and WITH (...) of a new table or materialized view.
   ///
-  /// @param options WITH (...) by lower-case name
+  /// @param parameters by lower-case name
+  record TableOptions(boolean unlogged, Map<String, String> parameters) {
+    public static final TableOptions NONE = new TableOptions(false, Map.of());
+  }
+
+  /// CREATE TABLE.
   record CreateTable(
       SqlIdentifier name,
       boolean ifNotExists,
@@ -65,7 +70,7 @@ public sealed interface Ddl extends Statement {
       List<ColumnDefinition> columns,
       List<TableConstraint> constraints,
       List<TableLike> likes,
-      Map<String, String> options,
+      TableOptions options,
       PartitionClauses partitions)
       implements Ddl {
     public CreateTable(
@@ -76,7 +81,7 @@ public sealed interface Ddl extends Statement {
         List<ColumnDefinition> columns,
         List<TableConstraint> constraints,
         List<TableLike> likes,
-        Map<String, String> options) {
+      TableOptions options) {
       this(
           name,
           ifNotExists,
@@ -119,7 +124,8 @@ public sealed interface Ddl extends Statement {
       List<SqlIdentifier> columns,
       Query query,
       String querySql,
-      boolean withData)
+      boolean withData,
+      TableOptions options)
       implements Ddl, QueryHolder {}
 
   /// A column of CREATE TABLE or ADD COLUMN. What it says of keys and checks is found in the table
@@ -138,7 +144,8 @@ public sealed interface Ddl extends Statement {
       @Nullable SequenceOptions sequence,
       @Nullable Boolean nullable,
       @Nullable Expression defaultValue,
-      List<TableConstraint> constraints) {}
+ List<TableConstraint> constraints,
+ @Nullable String compression) {}
 
   /// A constraint of a table; the name is null if the system chooses it.
   sealed interface TableConstraint {
@@ -148,15 +155,17 @@ public sealed interface Ddl extends Statement {
         @Nullable SqlIdentifier name,
         List<SqlIdentifier> columns,
         List<SqlIdentifier> include,
-        ForeignKey.Timing timing)
+ Map<String, String> options,
+ ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Unique(
         @Nullable SqlIdentifier name,
         List<SqlIdentifier> columns,
         List<SqlIdentifier> include,
-        boolean nullsNotDistinct,
-        ForeignKey.Timing timing)
+        Map<String, String> options,
+ boolean nullsNotDistinct,
+ ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Check(@Nullable SqlIdentifier name, Expression condition) implements TableConstraint {}
@@ -210,6 +219,7 @@ public sealed interface Ddl extends Statement {
       @Nullable Expression where)
       implements Ddl {}
 
+  /// @param options those of WITH and CHECK OPTION as they were written
   record CreateView(
       SqlIdentifier name,
       boolean temporary,
@@ -218,7 +228,8 @@ public sealed interface Ddl extends Statement {
       Query query,
       String querySql,
       TableProperties.CheckOption checkOption,
-      Set<RowSecurity.Option> security)
+      Set<RowSecurity.Option> security,
+ Map<String, String> options)
       implements Ddl {}
 
   record DefineType(TypeChange change) implements Ddl {}
@@ -244,7 +255,7 @@ public sealed interface Ddl extends Statement {
   record CreateDatabase(SqlIdentifier name, Map<String, String> options) implements Ddl {}
 
   record CreateSequence(
-      SqlIdentifier name, boolean temporary, boolean ifNotExists, SequenceOptions options)
+      SqlIdentifier name, boolean temporary, boolean unlogged, boolean ifNotExists, SequenceOptions options)
       implements Ddl {}
 
   record AlterSequence(SqlIdentifier name, boolean ifExists, SequenceOptions options)
@@ -418,7 +429,8 @@ public sealed interface Ddl extends Statement {
     /// @param checkOption null if it stays
     record SetViewOptions(
         Map<RowSecurity.Option, Boolean> switches,
-        TableProperties.@Nullable CheckOption checkOption)
+        TableProperties.@Nullable CheckOption checkOption,
+ Declaration.Parameters written)
         implements AlterAction {}
 
     /// @param index empty unless the identity is an index
@@ -440,12 +452,16 @@ public sealed interface Ddl extends Statement {
     /// ALTER PRIMARY KEY USING COLUMNS, as in CockroachDB.
     record AlterPrimaryKey(List<SqlIdentifier> columns) implements AlterAction {}
 
-    /// An option that has no meaning here: SET (fillfactor = ...), SET STATISTICS and the like.
+    record Declare(Declaration declaration) implements AlterAction {}
+
+    /// An option that has no meaning here and is not shown, such as SET TABLESPACE.
     record Ignored(String text) implements AlterAction {}
   }
 
   /// COMMENT ON. The text is null for IS NULL.
-  record Comment(String objectKind, SqlIdentifier name, @Nullable String text) implements Ddl {}
+  ///
+  /// @param types the source and the target of a cast; otherwise empty
+  record Comment(String objectKind, SqlIdentifier name, List<SqlType> types, @Nullable String text) implements Ddl {}
 
   /// ALTER ... CONFIGURE ZONE.
   ///

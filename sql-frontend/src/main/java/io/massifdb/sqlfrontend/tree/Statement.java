@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.tree;
 
 import io.massifdb.catalog.descriptor.IndexColumn;
 import java.util.List;
+import java.util.Map;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -138,6 +139,7 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       @Nullable SqlIdentifier column,
       Expression expression,
       @Nullable SqlIdentifier operatorClass,
+ Map<String, String> classOptions,
       boolean descending,
       boolean nullsFirst) {}
 }

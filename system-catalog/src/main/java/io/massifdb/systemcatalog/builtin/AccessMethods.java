@@ -1,7 +1,14 @@
 package io.massifdb.systemcatalog.builtin;
 
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.IndexMethod;
+import io.massifdb.catalog.descriptor.OptionList;
+import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.function.hash.Shards;
 import io.massifdb.expression.inverted.OperatorClass;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.OperatorClasses;
@@ -9,6 +16,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.database.TableIndex;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +42,25 @@ public final class AccessMethods {
     return OIDS.keySet().stream().filter(name -> oid(name) == oid).findAny().orElse(null);
   }
 
-  public static long oid(IndexDescriptor index) {
+  /// The access method that the index was declared with.
+  public static String of(TableDescriptor table, IndexDescriptor index) {
     IndexMethod method = index.method();
-    return method == null ? BTREE : oid(method.name());
+    if (method != null) {
+      return method.name();
+    }
+    return HashSharding.isSharded(table, index) ? "hash" : OrderedClass.BTREE;
+  }
+
+  /// The method whose operator classes a partition key takes.
+  public static String of(Partitioning.Strategy strategy) {
+    return strategy == Partitioning.Strategy.HASH ? "hash" : OrderedClass.BTREE;
+  }
+
+  public static OrderedClass ofPartitionKey(TableDescriptor table, int place) {
+    return OrderedClass.of(
+        of(requireNonNull(table.partitioning().strategy())),
+        table.declarations().partitionClasses().getOrDefault(place, ""),
+        table.column(table.partitioning().keyColumnIds().get(place)).type());
   }
 
   public static long oid(OperatorClass operatorClass) {
@@ -44,10 +68,14 @@ public final class AccessMethods {
   }
 
   /// The oid of the class of the key column at a place.
-  public static long operatorClass(IndexDescriptor index, int place, SqlType type) {
-    IndexMethod method = index.method();
+  public static long operatorClass(TableIndex found, int place, SqlType type) {
+    IndexMethod method = found.index().method();
     OperatorClass named = method == null ? null : method.operatorClass(place);
-    return named == null ? TypeCatalog.operatorClass(type) : oid(named);
+    return named != null
+        ? oid(named)
+        : OrderedClass.of(
+                of(found.table(), found.index()), found.declared().key(place).operatorClass(), type)
+            .oid();
   }
 
   /// `pg_constraint.conexclop`; null unless the index belongs to an exclusion constraint.
@@ -76,11 +104,10 @@ public final class AccessMethods {
     return ArrayValue.of(SqlType.OID, oids);
   }
 
-  /// `pg_class.reloptions`; null for none.
-  public static @Nullable ArrayValue options(IndexDescriptor index) {
-    IndexMethod method = index.method();
-    return method == null || method.options().isEmpty()
-        ? null
-        : ArrayValue.of(SqlType.TEXT, method.options());
+  /// The storage parameters of the index, and the number of its shards if that is not the default.
+  public static OptionList options(TableIndex found) {
+    Map<String, String> shards = new LinkedHashMap<>(HashSharding.options(found.table(), found.index()));
+    shards.values().remove(String.valueOf(Shards.COUNT));
+    return found.table().declarations().parameters(found.index()).with(shards);
   }
 }

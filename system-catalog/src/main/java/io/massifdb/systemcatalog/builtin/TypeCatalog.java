@@ -1,11 +1,9 @@
 package io.massifdb.systemcatalog.builtin;
 
-import io.massifdb.expression.datatype.range.RangeType;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.systemcatalog.table.FixedTable;
 import java.util.LinkedHashMap;
@@ -16,14 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// Looks up a type's `pg_type` and `pg_opclass` properties, for other tables that repeat them.
 public final class TypeCatalog {
   public static final FixedTable TYPES = new FixedTable("pg_type", TypeCatalog::isKnown);
-  static final FixedTable OPERATOR_CLASSES = new FixedTable("pg_opclass");
+  
 
-  private static final long TEXT = SqlType.TEXT.oid();
-  private static final long ANYARRAY = 2277;
-  private static final long ANYENUM = 3500;
+  
 
   private static final Map<Long, PgType> BY_OID = types();
-  private static final Map<Long, Long> DEFAULT_CLASS = defaultClasses();
+  
 
   /// The columns of a row of pg_type that other tables need.
   public record PgType(
@@ -110,27 +106,7 @@ public final class TypeCatalog {
     return BY_OID.values().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }
 
-  /// The btree operator class that an index over this type uses.
-  public static long operatorClass(SqlType type) {
-    long oid = type.kind() == TypeKind.VARCHAR ? TEXT : type.oid();
-    RangeType ranges = RangeType.of(type);
-    if (ranges != null) {
-      oid = (ranges.isMultirange() ? TypeKind.ANYMULTIRANGE : TypeKind.ANYRANGE).oid();
-    }
-    boolean isEnum = type.kind() == TypeKind.ENUM;
-    Long exact = DEFAULT_CLASS.get(type.isArray() ? ANYARRAY : isEnum ? ANYENUM : oid);
-    return exact == null ? DEFAULT_CLASS.getOrDefault(TEXT, 0L) : exact;
-  }
-
-  public static String operatorClassName(SqlType type) {
-    Long oid = operatorClass(type);
-    int name = OPERATOR_CLASSES.ordinal("opcname");
-    return OPERATOR_CLASSES.content().stream()
-        .filter(row -> oid.equals(row.getFirst()))
-        .map(row -> String.valueOf(row.get(name)))
-        .findFirst()
-        .orElse("");
-  }
+  
 
   private static Map<Long, PgType> types() {
     int length = TYPES.ordinal("typlen");
@@ -156,17 +132,7 @@ public final class TypeCatalog {
     return types;
   }
 
-  private static Map<Long, Long> defaultClasses() {
-    int type = OPERATOR_CLASSES.ordinal("opcintype");
-    int isDefault = OPERATOR_CLASSES.ordinal("opcdefault");
-    Map<Long, Long> classes = new LinkedHashMap<>();
-    for (List<@Nullable Object> row : OPERATOR_CLASSES.content()) {
-      if (Boolean.TRUE.equals(row.get(isDefault))) {
-        classes.put(number(row.get(type)), number(row.getFirst()));
-      }
-    }
-    return classes;
-  }
+  
 
   private static long number(@Nullable Object value) {
     return value instanceof Long number ? number : 0;

@@ -5,7 +5,7 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.descriptor.IndexColumn;
+import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
@@ -413,7 +413,7 @@ public final class DatabaseView {
     TableDescriptor table = found.table();
     List<Attribute> attributes = new ArrayList<>();
     List<Integer> columnIds = new ArrayList<>();
-    found.index().columns().stream().map(IndexColumn::columnId).forEach(columnIds::add);
+    HashSharding.columns(table, found.index()).forEach(it -> columnIds.add(it.columnId()));
     columnIds.addAll(found.index().storedColumnIds());
     for (int columnId : columnIds) {
       ColumnDescriptor column = table.column(columnId);

@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.database;
 
+import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 
@@ -12,5 +13,9 @@ public record TableIndex(TableDescriptor table, IndexDescriptor index) {
   /// Whether the index backs a PRIMARY KEY or UNIQUE constraint.
   public boolean isConstraint() {
     return isPrimary() || index.constraint();
+  }
+
+  public Declarations.OfIndex declared() {
+    return table.declarations().index(index);
   }
 }

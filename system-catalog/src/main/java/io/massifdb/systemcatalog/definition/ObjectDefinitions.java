@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.ConstraintView.Check;
 import io.massifdb.systemcatalog.database.ConstraintView.KeyConstraint;
@@ -46,6 +47,7 @@ public final class ObjectDefinitions {
     if (found.index().nullsNotDistinct()) {
       text.append(" NULLS NOT DISTINCT");
     }
+    text.append(IndexClauses.parameters(found));
     Definition predicate = Definition.predicateOf(found.table(), found.index());
     if (predicate != null) {
       text.append(" WHERE ").append(expression(predicate, pretty));
@@ -74,8 +76,12 @@ public final class ObjectDefinitions {
     return database.deparser().indexKey(Definition.of(table, columnId), style(pretty));
   }
 
-  private String key(TableDescriptor table, IndexColumn column, boolean pretty) {
-    String name = indexed(table, column.columnId(), pretty) + column.collateClause();
+  private String key(TableIndex found, int place, IndexColumn column, boolean pretty) {
+    SqlType type = found.table().column(column.columnId()).type();
+    String name =
+        indexed(found.table(), column.columnId(), pretty)
+            + column.collateClause()
+            + IndexClauses.operatorClass(found, place, type, database);
     if (column.descending()) {
       return name + " DESC" + (column.nullsFirst() ? "" : " NULLS LAST");
     }
@@ -101,22 +107,19 @@ public final class ObjectDefinitions {
     };
   }
 
-  /// Prints the part from USING up to, but not including, WHERE.
+  /// Prints the part from USING to INCLUDE.
   private String keys(TableIndex found, boolean asExclusion, boolean pretty) {
     IndexDescriptor index = found.index();
+    IndexMethod method = index.method();
     List<String> keys = new ArrayList<>();
     for (IndexColumn column : HashSharding.columns(found.table(), index)) {
-      keys.add(key(found.table(), column, pretty));
-    }
-    IndexMethod method = index.method();
-    if (method != null) {
-      return InvertedDefinitions.of(found, method, keys, asExclusion, database);
+      int place = keys.size();
+      keys.add(
+          key(found, place, column, pretty)
+              + (asExclusion && method != null ? " WITH " + method.operators().get(place) : ""));
     }
     return "USING %s (%s)%s"
-        .formatted(
-            HashSharding.isSharded(found.table(), index) ? "hash" : "btree",
-            String.join(", ", keys),
-            included(found));
+        .formatted(AccessMethods.of(found.table(), index), String.join(", ", keys), included(found));
   }
 
   private String exclusion(TableIndex found, boolean pretty) {
@@ -124,6 +127,7 @@ public final class ObjectDefinitions {
     ForeignKey.Timing timing = found.index().timing();
     return "EXCLUDE "
         + keys(found, true, pretty)
+ + IndexClauses.parameters(found)
         + (predicate == null ? "" : " WHERE (" + expression(predicate, pretty) + ")")
         + (timing.isDeferrable() ? " DEFERRABLE" : "")
         + (timing == ForeignKey.Timing.INITIALLY_DEFERRED ? " INITIALLY DEFERRED" : "");
@@ -141,7 +145,7 @@ public final class ObjectDefinitions {
     return pretty ? Style.PRETTY : Style.PLAIN;
   }
 
-  static String included(TableIndex key) {
+  private static String included(TableIndex key) {
     return key.index().storedColumnIds().isEmpty()
         ? ""
         : " INCLUDE (" + columnNames(key.table(), key.index().storedColumnIds()) + ")";

@@ -18,6 +18,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
+import io.massifdb.systemcatalog.builtin.OrderedClass;
 import io.massifdb.systemcatalog.database.Address;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SyntheticOids;
@@ -39,6 +40,10 @@ import org.jspecify.annotations.Nullable;
 /// been created is shown in `public`, so that a dump creates it.
 public final class ExtensionCatalog {
   public static final long OID = 3079;
+
+  /// The oid of the one extension that every database has. Its row is in `pg_extension.txt`.
+  public static final long PLPGSQL = 13700;
+
   private static final long TYPES = 1247;
   private static final long FUNCTIONS = 1255;
   private static final long OPERATORS = 2617;
@@ -193,26 +198,31 @@ public final class ExtensionCatalog {
     }
   }
 
+  private boolean isListed(Extension extension) {
+    return extension == Extension.PLPGSQL || installed(extension) != null;
+  }
+
   private void fillVersions(RowSet rows) {
     for (Extension extension : Extension.values()) {
       rows.add()
           .set("name", extension.sqlName())
           .set("version", extension.version())
-          .set("installed", extension.isPermanent() || installed(extension) != null)
+          .set("installed", isListed(extension))
           .set("superuser", true)
           .set("trusted", true)
-          .set("relocatable", !extension.isPermanent())
+          .set("relocatable", extension != Extension.PLPGSQL)
+.set("schema", extension == Extension.PLPGSQL ? SystemSchemas.PG_CATALOG : null)
           .set("comment", extension.comment());
     }
   }
 
   private void fillAvailable(RowSet rows) {
     for (Extension extension : Extension.values()) {
-      boolean present = extension.isPermanent() || installed(extension) != null;
+      
       rows.add()
           .set("name", extension.sqlName())
           .set("default_version", extension.version())
-          .set("installed_version", present ? extension.version() : null)
+          .set("installed_version", isListed(extension) ? extension.version() : null)
           .set("comment", extension.comment());
     }
   }
@@ -232,6 +242,10 @@ public final class ExtensionCatalog {
       Extension owner = Extension.named(each.extension());
       addMember(rows, OPERATOR_CLASSES, AccessMethods.oid(each), owner);
       addMember(rows, OPERATOR_FAMILIES, AccessMethods.oid(each), owner);
+    }
+    for (OrderedClass each : OrderedClass.OF_EXTENSIONS) {
+      addMember(rows, OPERATOR_CLASSES, each.oid(), each.extension());
+      addMember(rows, OPERATOR_FAMILIES, each.oid(), each.extension());
     }
     addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
     addMember(rows, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
@@ -291,8 +305,13 @@ public final class ExtensionCatalog {
 
   /// The name of an extension's type, with the schema unless the search path has it.
   public static String typeName(SqlType type, DatabaseView database) {
-    Extension owner = Extension.of(type);
-    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath()))
-        + type.displayName();
+    return qualified(Extension.of(type), type.displayName(), database);
+  }
+
+  /// Puts the extension's schema before the name unless the search path has it.
+  ///
+  /// @param owner null for an object of `pg_catalog`
+  public static String qualified(@Nullable Extension owner, String name, DatabaseView database) {
+    return (owner == null ? "" : names(database).qualifier(owner, database.searchPath())) + name;
   }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// `pg_describe_object`: an object in words, read from the system table that lists it. Confined to
 /// one statement.
 final class ObjectDescriptions {
+  private static final long PUBLICATIONS = 6104;
+
   private final DatabaseView database;
   private final RegisteredNames names;
 
@@ -86,6 +88,11 @@ final class ObjectDescriptions {
       case "pg_database" -> "database " + row.text("datname");
       case "pg_tablespace" -> "tablespace " + row.text("spcname");
       case "pg_publication" -> "publication " + row.text("pubname");
+      case "pg_publication_rel" ->
+          "publication of " + relation(row.number("prrelid"), 0) + " in " + of(PUBLICATIONS, row.number("prpubid"), 0);
+      case "pg_publication_namespace" ->
+          "publication of schema " + database.schemaName(row.number("pnnspid")) + " in " + of(PUBLICATIONS, row.number("pnpubid"), 0);
+      case "pg_default_acl" -> defaultPrivileges(row);
       default ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "objects of " + catalog + " cannot be described");
@@ -140,6 +147,23 @@ final class ObjectDescriptions {
   private String part(Row row, String name, String relation) {
     String owner = relation(row.number(relation), 0);
     return row.text(name) + (owner == null ? "" : " on " + owner);
+  }
+
+  private String defaultPrivileges(Row row) {
+    String objects =
+        switch (row.text("defaclobjtype")) {
+          case "r" -> "relations";
+          case "S" -> "sequences";
+          case "f" -> "functions";
+          case "T" -> "types";
+          default -> "schemas";
+        };
+    long schema = row.number("defaclnamespace");
+    return "default privileges on new %s belonging to role %s%s"
+        .formatted(
+            objects,
+            named(TypeKind.REGROLE, row.number("defaclrole"), row.text("defaclrole")),
+            schema == 0 ? "" : " in schema " + database.schemaName(schema));
   }
 
   private String operator(Row row) {

@@ -5,7 +5,6 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.database.DatabaseView;
-import io.massifdb.systemcatalog.pgcatalog.PgSequence;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
@@ -27,7 +26,7 @@ public final class InformationSequences extends CatalogTable {
       if (database.isIdentity(sequence)) {
         continue;
       }
-      SqlType type = PgSequence.type(sequence);
+      SqlType type = sequence.type();
       rows.add()
           .set("sequence_catalog", database.name())
           .set("sequence_schema", database.schemaName(sequence.schemaId()))

@@ -11,6 +11,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.NodeTrees;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,7 +93,7 @@ public final class PartitionCatalog {
           .set(
               "partattrs",
               vector(SqlType.INT2, key, it -> it.hidden() ? 0 : table.columnNumber(it.id())))
-          .set("partclass", vector(SqlType.OID, key, it -> TypeCatalog.operatorClass(it.type())))
+          .set("partclass", RowSet.vector(SqlType.OID, IntStream.range(0, key.size()).mapToObj(place -> AccessMethods.ofPartitionKey(table, place).oid()).toList()))
           .set(
               "partcollation",
               vector(

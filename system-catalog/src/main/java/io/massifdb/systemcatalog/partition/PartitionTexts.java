@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.partition;
 
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionConstraint;
@@ -10,8 +11,12 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.deparse.Style;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import io.massifdb.systemcatalog.builtin.OrderedClass;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -84,12 +89,21 @@ public final class PartitionTexts {
     if (table == null) {
       return null;
     }
-    return table.partitioning().keyColumnIds().stream()
-        .map(id ->
-            table.column(id).hidden()
-                ? database.deparser().indexKey(Definition.of(table, id), Style.PLAIN)
-                : Quoting.identifier(table.column(id).name()))
-        .collect(Collectors.joining(", ", table.partitioning().strategy() + " (", ")"));
+    StringJoiner text = new StringJoiner(", ", table.partitioning().strategy() + " (", ")");
+    List<Integer> ids = table.partitioning().keyColumnIds();
+    for (int place = 0; place < ids.size(); place++) {
+      ColumnDescriptor column = table.column(ids.get(place));
+      String key =
+          column.hidden()
+              ? database.deparser().indexKey(Definition.of(table, column.id()), Style.PLAIN)
+              : Quoting.identifier(column.name());
+      OrderedClass named = AccessMethods.ofPartitionKey(table, place);
+      text.add(
+          table.declarations().partitionClasses().containsKey(place)
+              ? key + " " + ExtensionCatalog.qualified(named.extension(), named.name(), database)
+              : key);
+    }
+    return text.toString();
   }
 
   /// `pg_get_partition_constraintdef`.

@@ -1,6 +1,8 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Declarations;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.value.ArrayValue;
@@ -67,12 +69,15 @@ public final class PgAttribute extends CatalogTable {
   private static void add(
       RowSet rows, RelationView relation, Attribute attribute, DatabaseView database) {
     TypeCatalog.PgType type = TypeCatalog.of(attribute.type());
+    Declarations.OfColumn declared = declared(relation, attribute);
     boolean inherited = relation.index() == null && PartitionCatalog.parent(relation) != 0;
     rows.add()
         .set("attrelid", relation.oid())
         .set("attname", attribute.name())
         .set("atttypid", type.oid())
-        .set("attstattarget", -1)
+        .set("attstattarget", declared.statisticsTarget())
+.set("attcompression", declared.compression())
+.set("attoptions", PgClass.array(declared.options()))
         .set("attlen", type.length())
         .set("attnum", attribute.number())
         .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
@@ -80,7 +85,7 @@ public final class PgAttribute extends CatalogTable {
         .set("atttypmod", attribute.type().typmod())
         .set("attbyval", type.byValue())
         .set("attalign", type.alignment())
-        .set("attstorage", type.storage())
+        .set("attstorage", declared.storage().isEmpty() ? type.storage() : declared.storage())
         .set("attnotnull", attribute.required())
         .set("atthasdef", attribute.value() != null)
         .set("attidentity", attribute.identity())
@@ -93,6 +98,24 @@ public final class PgAttribute extends CatalogTable {
                 .collations()
                 .oid(attribute.type(), relation.schemaId(), collation(relation, attribute, type)))
         .set("attacl", acl(relation, attribute, database));
+  }
+
+  /// A column of an index is stored as that of its table, and has the options of its operator
+  /// class.
+  private static Declarations.OfColumn declared(RelationView relation, Attribute attribute) {
+    if (!(relation.descriptor() instanceof TableDescriptor table)
+        || table.declarations().equals(Declarations.NONE)) {
+      return Declarations.OfColumn.NONE;
+    }
+    Declarations declared = table.declarations();
+    Declarations.OfColumn column =
+        declared.column(table.column(attribute.name()).map(ColumnDescriptor::id).orElse(0));
+    IndexDescriptor index = relation.index();
+    if (index == null) {
+      return column;
+    }
+    Declarations.OfKey key = declared.index(index).key(attribute.number() - 1);
+    return column.withStatisticsTarget(key.statisticsTarget()).withOptions(key.options());
   }
 
   private static @Nullable ArrayValue acl(
@@ -112,7 +135,7 @@ public final class PgAttribute extends CatalogTable {
   private static long collation(
       RelationView relation, Attribute attribute, TypeCatalog.PgType type) {
     boolean stored =
-        relation.index() != null && attribute.number() > relation.index().columns().size();
+        relation.index() != null && attribute.number() > relation.attributes().size() - relation.index().storedColumnIds().size();
     if (stored || type.collation() == 0) {
       return 0;
     }

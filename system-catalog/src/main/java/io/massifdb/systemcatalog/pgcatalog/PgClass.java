@@ -1,10 +1,10 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -16,20 +16,19 @@ import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.RelationView.Kind;
+import io.massifdb.systemcatalog.database.TableIndex;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_class`: every relation.
 public final class PgClass extends CatalogTable {
   public static final long OID = 1259;
   private static final long HEAP = 2;
-  private static final long BTREE = 403;
+  
   private static final int PAGE_BYTES = 8192;
 
   /// The width that PostgreSQL's planner assumes for a value of variable length.
@@ -52,7 +51,6 @@ public final class PgClass extends CatalogTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     for (RelationView relation : rows.wantedRelations(database)) {
-      IndexDescriptor index = relation.index();
       RowSet.Row row =
           rows.add()
               .set("oid", relation.oid())
@@ -60,12 +58,11 @@ public final class PgClass extends CatalogTable {
               .set("reltype", hasRowType(relation) ? relation.oid() : 0)
               .set("relnamespace", relation.schemaId())
               .set("relowner", database.roleOid(relation.owner()))
-              .set(
-                  "relam", index == null ? accessMethod(relation.kind()) : AccessMethods.oid(index))
+              .set("relam", accessMethod(relation))
               .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())
               .setOnRead("reltuples", session -> rowCount(relation, session))
               .setOnRead("relpages", session -> pageCount(relation, rowCount(relation, session)))
-              .set("relpersistence", CatalogNames.isTemporary(relation.schema()) ? "t" : "p")
+              .set("relpersistence", persistence(relation))
               .set("relkind", relation.kind().letter())
               .set("relnatts", PgAttribute.count(relation))
               .set("relhasrules", relation.kind() == Kind.VIEW)
@@ -77,14 +74,11 @@ public final class PgClass extends CatalogTable {
                       : "n");
       row.set("relacl", acl(relation, database));
       PartitionCatalog.describe(row, relation);
-      if (index != null) {
-        row.set("reloptions", AccessMethods.options(index));
-      }
+      row.set("reloptions", array(options(relation)));
       TableDescriptor table = relation.table();
       if (table != null) {
         RowSecurity security = table.properties().security();
-        row.set("reloptions", options(table))
-            .set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))
+        row.set("relrowsecurity", security.has(RowSecurity.Option.ENABLED))
             .set("relforcerowsecurity", security.has(RowSecurity.Option.FORCED));
         if (!table.isView()) {
           row.set(
@@ -97,18 +91,30 @@ public final class PgClass extends CatalogTable {
     }
   }
 
-  private static @Nullable ArrayValue options(TableDescriptor table) {
-    List<String> options = new ArrayList<>();
-    if (table.isView()) {
-      table.properties().security().options().stream()
-          .sorted()
-          .forEach(it -> options.add(it.name().toLowerCase(Locale.ROOT) + "=true"));
+  private static String persistence(RelationView relation) {
+    boolean unlogged =
+        switch (relation.descriptor()) {
+          case TableDescriptor table -> table.declarations().unlogged();
+          case SequenceDescriptor sequence -> sequence.unlogged();
+          case null, default -> false;
+        };
+    return CatalogNames.isTemporary(relation.schema()) ? "t" : unlogged ? "u" : "p";
+  }
+
+  private static OptionList options(RelationView relation) {
+    if (!(relation.descriptor() instanceof TableDescriptor table)) {
+      return OptionList.NONE;
     }
-    TableProperties.CheckOption check = table.properties().checkOption();
-    if (check != TableProperties.CheckOption.NONE) {
-      options.add("check_option=" + check.name().toLowerCase(Locale.ROOT));
+    IndexDescriptor index = relation.index();
+    if (index != null) {
+      return AccessMethods.options(new TableIndex(table, index));
     }
-    return options.isEmpty() ? null : ArrayValue.of(SqlType.TEXT, List.copyOf(options));
+    return table.isView() ? table.properties().viewOptions() : table.declarations().parameters();
+  }
+
+  /// Null for none.
+  static @Nullable ArrayValue array(OptionList options) {
+    return options.isEmpty() ? null : ArrayValue.of(SqlType.TEXT, options.entries());
   }
 
   private static @Nullable ArrayValue acl(RelationView relation, DatabaseView database) {
@@ -133,13 +139,12 @@ public final class PgClass extends CatalogTable {
     return table == null || table.properties().populated();
   }
 
-  private static long accessMethod(Kind kind) {
-    return switch (kind) {
-      case TABLE -> HEAP;
-      case INDEX -> BTREE;
-      case MATERIALIZED_VIEW -> HEAP;
-      case VIEW, SEQUENCE, COMPOSITE_TYPE -> 0;
-    };
+  private static long accessMethod(RelationView relation) {
+    IndexDescriptor index = relation.index();
+    if (index != null && relation.descriptor() instanceof TableDescriptor table) {
+      return AccessMethods.oid(AccessMethods.of(table, index));
+    }
+    return relation.kind() == Kind.TABLE || relation.kind() == Kind.MATERIALIZED_VIEW ? HEAP : 0;
   }
 
   /// PostgreSQL checks foreign keys by triggers, and psql asks for references only of tables that

@@ -145,8 +145,7 @@ public final class PgConstraint extends CatalogTable {
     }
     for (TableIndex index : DatabaseView.indexes(target)) {
       List<Integer> columns = index.index().columnIds();
-      if (index.index().unique()
-          && columns.size() == key.referencedColumnIds().size()
+      if (index.index().unique() && index.index().predicateSql() == null && columns.size() == key.referencedColumnIds().size()
           && columns.containsAll(key.referencedColumnIds())) {
         return index.index().oid();
       }

@@ -8,7 +8,6 @@ import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
-import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
@@ -16,7 +15,6 @@ import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.database.Address;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SyntheticOids;
-import io.massifdb.systemcatalog.database.TableIndex;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
 import io.massifdb.systemcatalog.dependency.Dependent;
 import io.massifdb.systemcatalog.dependency.Referenced;
@@ -35,15 +33,14 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `pg_catalog.pg_depend`: the edges of the [DependencyGraph], which column owns a sequence, which
-/// constraint an index.
+/// `pg_catalog.pg_depend`: the edges of the [DependencyGraph], the [StructuralDependencies], and
+/// the members of extensions.
 public final class PgDepend extends CatalogTable {
   private static final long EXTENSION_CATALOG = 3079;
-  private static final long TYPE_CATALOG = 1247;
-  private static final long COLLATION_CATALOG = 3456;
+  static final long TYPE_CATALOG = 1247;
+  static final long COLLATION_CATALOG = 3456;
 
-  /// Its row is in `pg_extension.txt`.
-  private static final long MASSIF_EXTENSION = 13701;
+  
 
   public PgDepend() {
     super(
@@ -53,13 +50,14 @@ public final class PgDepend extends CatalogTable {
         SystemKey.of("refobjid", ObjectLookup.DEPENDED_ON));
   }
 
-  /// Marks a built-in object as an extension member, so that pg_dump leaves it out.
+  /// Marks a built-in object as a member of the extension that every database has, so that pg_dump
+  /// leaves it out.
   private static void addExtension(RowSet rows, long catalog, long object) {
     rows.add()
         .set("classid", catalog)
         .set("objid", object)
         .set("refclassid", EXTENSION_CATALOG)
-        .set("refobjid", MASSIF_EXTENSION)
+        .set("refobjid", ExtensionCatalog.PLPGSQL)
         .set("deptype", "e");
   }
 
@@ -78,22 +76,14 @@ public final class PgDepend extends CatalogTable {
       Each.filter(List.copyOf(targets), it -> it.column() != 0)
           .forEach(it -> targets.remove(new Address(it.catalog(), it.oid())));
       boolean index = from.catalog() == PgClass.OID && from.oid() != relation.id();
-      targets.forEach(to -> add(rows, from, to, index && to.column() != 0 ? "a" : "n"));
+      // The structure ties an index to its table and columns.
+      targets.stream()
+          .filter(to -> !index || to.catalog() != PgClass.OID || to.oid() != relation.id())
+          .forEach(to -> add(rows, from, to, "n"));
     });
   }
 
-  /// A view's rule and a table's policies are dropped with it.
-  private static void addParts(RowSet rows, TableDescriptor table) {
-    Address owner = new Address(PgClass.OID, table.id());
-    if (table.viewSql() != null) {
-      add(rows, new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0)), owner, "i");
-    }
-    table
-        .properties()
-        .security()
-        .policies()
-        .forEach(it -> add(rows, new Address(PgPolicy.OID, it.id()), owner, "a"));
-  }
+  
 
   private static void addSearchObjects(RowSet rows, DatabaseView database) {
     Installations installed = ExtensionCatalog.names(database).installations();
@@ -183,7 +173,7 @@ public final class PgDepend extends CatalogTable {
     };
   }
 
-  private static long catalogOf(@Nullable Relation object) {
+  static long catalogOf(@Nullable Relation object) {
     return switch (object) {
       case RoutineDescriptor routine -> RoutineRows.catalogOf(routine);
       case TypeDescriptor _ -> TYPE_CATALOG;
@@ -191,7 +181,7 @@ public final class PgDepend extends CatalogTable {
     };
   }
 
-  private static void add(RowSet rows, Address from, Address to, String type) {
+  static void add(RowSet rows, Address from, Address to, String type) {
     rows.add()
         .set("classid", from.catalog())
         .set("objid", from.oid())
@@ -202,15 +192,11 @@ public final class PgDepend extends CatalogTable {
         .set("deptype", type);
   }
 
-  private static int ownerNumber(SequenceDescriptor sequence, DatabaseView database) {
-    return database
-        .table(sequence.ownerTableId())
-        .map(table -> table.columnNumber(sequence.ownerColumnId()))
-        .orElse(sequence.ownerColumnId());
-  }
+  
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    StructuralDependencies structure = new StructuralDependencies(rows, database);
     if (rows.wantsRest()) {
       addExtension(rows, PgNamespace.OID, SystemSchemas.MASSIF_INTERNAL_OID);
       for (SystemRelation table : ListedRelations.ALL.list()) {
@@ -220,32 +206,17 @@ public final class PgDepend extends CatalogTable {
       }
       new ExtensionCatalog(database).addMembers(rows);
       addSearchObjects(rows, database);
+      structure.ofDatabase();
     }
-    List<TableDescriptor> tables = rows.wantedTables(database);
-    tables.forEach(table -> addParts(rows, table));
-    Stream.of(rows.wantedTypes(database), tables, rows.wantedRoutines(database))
+    Stream.of(
+            rows.wantedTypes(database),
+            rows.wantedTables(database),
+            rows.wantedRoutines(database),
+            rows.wantedSequences(database))
         .<Relation>flatMap(List::stream)
-        .forEach(relation -> addEdges(rows, relation, database));
-    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
-      if (sequence.ownerTableId() != 0) {
-        rows.add()
-            .set("classid", PgClass.OID)
-            .set("objid", sequence.id())
-            .set("refclassid", PgClass.OID)
-            .set("refobjid", sequence.ownerTableId())
-            .set("refobjsubid", ownerNumber(sequence, database))
-            .set("deptype", database.isIdentity(sequence) ? "i" : "a");
-      }
-    }
-    for (TableIndex index : rows.wantedIndexes(database)) {
-      if (index.isConstraint()) {
-        rows.add()
-            .set("classid", PgClass.OID)
-            .set("objid", index.index().oid())
-            .set("refclassid", PgConstraint.OID)
-            .set("refobjid", index.index().oid())
-            .set("deptype", "i");
-      }
-    }
+        .forEach(relation -> {
+          structure.of(relation);
+          addEdges(rows, relation, database);
+        });
   }
 }

@@ -1,16 +1,24 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.InstalledExtension;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.state.SystemContext;
@@ -21,6 +29,7 @@ import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
@@ -31,6 +40,9 @@ public final class PgDescription extends CatalogTable {
   private static final int CLASSOID = 1;
   private static final int OBJSUBID = 2;
   private static final int DESCRIPTION = 3;
+  private static final long TYPES = 1247;
+  private static final Map<String, Long> CATALOGS =
+      Map.of("cast", 2605L, "collation", 3456L, "publication", 6104L);
 
   /// The one instance, since the cache of rows is by instance.
   public static final PgDescription TABLE = new PgDescription();
@@ -78,11 +90,14 @@ public final class PgDescription extends CatalogTable {
     List<Description> found = new ArrayList<>();
     if (rows.wantsRest()) {
       found.addAll(ofExtensions(database));
-      // Without this row, pg_dump would emit a statement that removes the comment.
-      database
-          .schema("public")
-          .ifPresent(it ->
-              found.add(new Description(it.oid(), PgNamespace.OID, 0, "standard public schema")));
+      found.addAll(ofDatabase(database));
+    }
+    for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
+      add(found, sequence, sequence.id(), PgClass.OID);
+    }
+    for (TypeDescriptor type : rows.wantedTypes(database)) {
+      add(found, type, type.id(), TYPES);
+      found.addAll(ofParts(type, database));
     }
     for (RoutineDescriptor routine : rows.wantedRoutines(database)) {
       Optional.ofNullable(routine.comment())
@@ -94,7 +109,7 @@ public final class PgDescription extends CatalogTable {
         Optional.ofNullable(trigger.comment())
             .ifPresent(text -> found.add(new Description(trigger.oid(), PgTrigger.OID, 0, text)));
       }
-      for (TableProperties.Comment comment : table.properties().comments()) {
+      for (ObjectComments.Comment comment : table.comments().list()) {
         describe(table, comment).ifPresent(found::add);
       }
     }
@@ -102,12 +117,15 @@ public final class PgDescription extends CatalogTable {
   }
 
   private static Optional<Description> describe(
-      TableDescriptor table, TableProperties.Comment comment) {
-    return switch (comment.on()) {
+      TableDescriptor table, ObjectComments.Comment comment) {
+    String name = comment.target().name();
+    return switch (comment.target().kind()) {
+      case "type" -> Optional.of(new Description(table.id(), TYPES, 0, comment.text()));
+      case "rule" -> Optional.of(new Description(SyntheticOids.of(table.id(), 0), PgRewrite.OID, 0, comment.text()));
       case "table" -> Optional.of(new Description(table.id(), PgClass.OID, 0, comment.text()));
       case "column" ->
           table
-              .column(comment.name())
+              .column(name)
               .map(ColumnDescriptor::id)
               .map(table::columnNumber)
               .map(number -> new Description(table.id(), PgClass.OID, number, comment.text()));
@@ -115,24 +133,69 @@ public final class PgDescription extends CatalogTable {
           table
               .properties()
               .security()
-              .policy(comment.name())
+              .policy(name)
               .map(policy -> new Description(policy.id(), PgPolicy.OID, 0, comment.text()));
       case "index" ->
           table
-              .index(comment.name())
+              .index(name)
               .map(IndexDescriptor::oid)
               .map(oid -> new Description(oid, PgClass.OID, 0, comment.text()));
       default ->
           ConstraintView.of(table).stream()
-              .filter(constraint -> constraint.name().equals(comment.name()))
+              .filter(constraint -> constraint.name().equals(name))
+              .map(ConstraintView::oid)
               .findFirst()
-              .map(found -> new Description(found.oid(), PgConstraint.OID, 0, comment.text()));
+              .or(() -> table.triggers().named(name).map(Trigger::oid))
+              .map(oid -> new Description(oid, PgConstraint.OID, 0, comment.text()));
     };
+  }
+
+  private static void add(List<Description> found, Commented object, long oid, long catalog) {
+    object
+        .comments()
+        .on(ObjectComments.Target.WHOLE)
+        .ifPresent(text -> found.add(new Description(oid, catalog, 0, text)));
+  }
+
+  /// The comments on the checks of a domain and on the fields of a composite type.
+  private static List<Description> ofParts(TypeDescriptor type, DatabaseView database) {
+    List<Description> found = new ArrayList<>();
+    for (DomainConstraint each : DomainConstraint.of(List.of(type), database)) {
+      type.comments()
+          .on(ObjectComments.Target.named("constraint", each.check().name()))
+          .ifPresent(text -> found.add(new Description(each.oid(), PgConstraint.OID, 0, text)));
+    }
+    RowType row = type.type().row();
+    for (ObjectComments.Comment comment : type.comments().list()) {
+      if (row != null && comment.target().kind().equals("column")) {
+        int number = row.indexOf(comment.target().name()) + 1;
+        found.add(new Description(type.id(), PgClass.OID, number, comment.text()));
+      }
+    }
+    return found;
+  }
+
+  /// The comments on schemas, casts, collations and publications.
+  private static List<Description> ofDatabase(DatabaseView database) {
+    List<Description> found = new ArrayList<>();
+    for (SchemaDescriptor schema : database.catalog().schemas(database.id())) {
+      Optional.ofNullable(schema.comment())
+          .ifPresent(text -> found.add(new Description(schema.id(), PgNamespace.OID, 0, text)));
+    }
+    for (ObjectComments.Comment comment :
+        database.descriptor().map(it -> it.comments().list()).orElse(List.of())) {
+      Long catalog = CATALOGS.get(comment.target().kind());
+      if (catalog != null) {
+        found.add(new Description(comment.target().id(), catalog, 0, comment.text()));
+      }
+    }
+    return found;
   }
 
   /// The comments on extensions and on the objects of text search.
   private static List<Description> ofExtensions(DatabaseView database) {
     List<Description> all = new ArrayList<>();
+    all.add(new Description(ExtensionCatalog.PLPGSQL, ExtensionCatalog.OID, 0, Extension.PLPGSQL.comment()));
     Installations installations = ExtensionCatalog.names(database).installations();
     for (InstalledExtension each : installations.extensions()) {
       Optional.ofNullable(each.comment())

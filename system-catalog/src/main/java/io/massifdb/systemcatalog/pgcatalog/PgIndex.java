@@ -52,7 +52,7 @@ public final class PgIndex extends CatalogTable {
               found.table().column(column.columnId()).codePointCollation(),
               database.collations().oid(type, TypeCatalog.of(type).collation()));
       collations.add(BuiltInCollations.codePointOid(column.codePointCollation(), ofColumn));
-      classes.add(AccessMethods.operatorClass(found.index(), classes.size(), type));
+      classes.add(AccessMethods.operatorClass(found, classes.size(), type));
       options.add((column.descending() ? DESCENDING : 0) + (column.nullsFirst() ? NULLS_FIRST : 0));
     }
     found.index().storedColumnIds().stream()
@@ -78,6 +78,7 @@ public final class PgIndex extends CatalogTable {
             ready && PartitionTree.isComplete(database.catalog(), found.table(), found.index()))
         .set("indisready", found.index().state().isWritten())
         .set("indislive", true)
+.set("indisclustered", found.declared().clustered())
         .set("indkey", RowSet.vector(SqlType.INT2, numbers))
         .set("indcollation", RowSet.vector(SqlType.OID, collations))
         .set("indclass", RowSet.vector(SqlType.OID, classes))

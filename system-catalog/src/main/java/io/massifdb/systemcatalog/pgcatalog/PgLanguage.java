@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_language`: the same languages in every database, with the privileges of this one.
 public final class PgLanguage extends ListedTable {
+  /// Its row is in `pg_language.txt`.
+  static final long PLPGSQL = 13563;
+
   private final FixedTable languages = new FixedTable("pg_language");
 
   public PgLanguage() {

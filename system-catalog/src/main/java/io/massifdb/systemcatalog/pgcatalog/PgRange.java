@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.pgcatalog;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.type.RangeDefinition;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.systemcatalog.builtin.OrderedClass;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
@@ -35,7 +36,7 @@ public final class PgRange extends CatalogTable {
             .set(
                 "rngcollation",
                 database.collations().oid(subtype, TypeCatalog.of(subtype).collation()))
-            .set("rngsubopc", TypeCatalog.operatorClass(subtype));
+            .set("rngsubopc", OrderedClass.defaultFor(OrderedClass.BTREE, subtype).oid());
       }
     }
   }

@@ -1,7 +1,6 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -19,7 +18,7 @@ public final class PgSequence extends CatalogTable {
     for (SequenceDescriptor sequence : rows.wantedSequences(database)) {
       rows.add()
           .set("seqrelid", sequence.id())
-          .set("seqtypid", type(sequence).oid())
+          .set("seqtypid", sequence.type().oid())
           .set("seqstart", sequence.start())
           .set("seqincrement", sequence.increment())
           .set("seqmax", sequence.maximum())
@@ -29,12 +28,5 @@ public final class PgSequence extends CatalogTable {
     }
   }
 
-  /// Infers the `AS` type from the sequence's limit. The type is not stored, because the limits are
-  /// its only effect.
-  public static SqlType type(SequenceDescriptor sequence) {
-    long limit = sequence.increment() > 0 ? sequence.maximum() : -1 - sequence.minimum();
-    return limit == Integer.MAX_VALUE
-        ? SqlType.INT4
-        : limit == Short.MAX_VALUE ? SqlType.INT2 : SqlType.INT8;
-  }
+  
 }

@@ -121,6 +121,8 @@ public enum ObjectLookup {
     }
     ids.add(oid);
     add(catalog.ownedSequences(oid), ids);
+    add(catalog.referencing(oid), ids);
+    add(catalog.partitionsOf(oid), ids);
     add(catalog.dependentRelations(oid), ids);
     add(catalog.usersOfRowType(oid), ids);
     add(catalog.typesOfRowType(oid), ids);

@@ -49,7 +49,8 @@ final class Renumbering {
           type.version(),
           type.owner(),
           Each.map(type.privileges(), it -> it.renumbered(ids)),
-          oid(Math.toIntExact(type.baseDomainId())));
+          oid(Math.toIntExact(type.baseDomainId())),
+ type.comments());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

@@ -24,6 +24,10 @@ record CastOwnership(DdlContext context) {
     }
   }
 
+  void comment(SqlType source, SqlType target) {
+    ownEither(context.resolve(source), context.resolve(target));
+  }
+
   private void ownEither(SqlType source, SqlType target) {
     if (!owns(source) && !owns(target)) {
       throw Authorizer.refusal(

@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.table.Truncation;
 import io.massifdb.ddl.type.CollationDefinitions;
@@ -359,7 +360,13 @@ public final class Requirements {
     SqlIdentifier name = comment.name();
     switch (comment.objectKind()) {
       case "table", "view", "materialized view", "sequence" -> ownRelation(name);
-      case "column", "policy", "trigger", "constraint" -> {
+      case "domain constraint" -> ownType(name.skipLast(1));
+      case "collation" -> ownCollation(name);
+      case "publication" ->
+          PublishedTable.find(last(name), context.databaseId(), catalog)
+              .ifPresent(it -> context.requireOwner("publication", it.name(), it.owner()));
+      case "cast" -> new CastOwnership(context).comment(comment.types().getFirst(), comment.types().getLast());
+      case "column", "policy", "trigger", "constraint", "rule" -> {
         if (!name.isSimple()) {
           ownRelation(name.skipLast(1));
         }

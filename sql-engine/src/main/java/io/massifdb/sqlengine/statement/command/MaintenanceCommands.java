@@ -4,6 +4,7 @@ import io.massifdb.ddl.statement.MaintenanceTargets;
 import io.massifdb.pgwire.ResultSink;
 import io.massifdb.sqlengine.execution.portal.TextRows;
 import io.massifdb.sqlengine.statement.ddl.DdlContexts;
+import io.massifdb.sqlengine.statement.ddl.DdlRunner;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.function.Function;
@@ -17,6 +18,7 @@ public final class MaintenanceCommands {
   private final TextRows rows;
   private final SessionTransaction transaction;
   private final DdlContexts contexts;
+  private final DdlRunner ddl;
 
   public MaintenanceCommands(
       Supplier<AnalyzeCommand> analyses,
@@ -24,13 +26,15 @@ public final class MaintenanceCommands {
       ResultSink results,
       TextRows rows,
       SessionTransaction transaction,
-      DdlContexts contexts) {
+      DdlContexts contexts,
+ DdlRunner ddl) {
     this.analyses = analyses;
     this.checks = checks;
     this.results = results;
     this.rows = rows;
     this.transaction = transaction;
     this.contexts = contexts;
+    this.ddl = ddl;
   }
 
   public void analyze(Utility.Analyze analyze) {
@@ -49,6 +53,10 @@ public final class MaintenanceCommands {
   public void upkeep(Utility.Upkeep upkeep) {
     if (!upkeep.tables().isEmpty()) {
       MaintenanceTargets.check(upkeep, contexts.current());
+    }
+    String index = upkeep.index();
+    if (index != null) {
+      ddl.markClustered(upkeep.tables().getFirst(), index);
     }
   }
 }

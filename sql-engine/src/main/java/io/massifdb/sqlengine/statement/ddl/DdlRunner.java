@@ -8,6 +8,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.declaration.DeclarationUpkeep;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.OwnerGrants;
@@ -43,11 +44,13 @@ import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.apache.calcite.sql.SqlIdentifier;
 
 /// Runs DDL: computes the next catalog, takes the locks that the change needs ([DdlLocks]) and
 /// adapts the rows in the session's transaction. After the commit [DdlCommit] tells all nodes.
@@ -140,6 +143,21 @@ public final class DdlRunner {
         statement instanceof Ddl.CreateTableAs && rowsWritten >= 0
             ? "SELECT " + rowsWritten
             : statement.tag());
+  }
+
+  /// Marks the index that CLUSTER names. Any role may run CLUSTER, also in a read-only transaction,
+  /// but only the table's owner changes the catalog by it.
+  public void markClustered(SqlIdentifier table, String index) {
+    transaction.ensure();
+    DdlContext context = contexts.current();
+    if (!transaction.isReadOnly()
+        && context.findRelation(table).orElse(null) instanceof TableDescriptor found
+        && !found.isPartitioned()
+        && context.rights().owns(found.owner())) {
+      Ddl.AlterAction mark = new Ddl.AlterAction.Declare(new Declaration.ClusterOn(index));
+      Ddl alter = new Ddl.Alter(Ddl.ObjectKind.TABLE, table, false, List.of(mark));
+      transaction.schema().runDdl(() -> changeCatalog(alter, false, "CLUSTER", Arguments.NONE));
+    }
   }
 
   private void changeCatalog(
@@ -241,6 +259,7 @@ public final class DdlRunner {
         TableRowTypes.followChanges(
             computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
     change = ReplicatedTables.followChanges(change, statement, before);
+    change = DeclarationUpkeep.storable(DeclarationUpkeep.withoutOrphans(change, before), context);
     ReplicationDdl.check(before, change.catalog(), planner, version);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction);

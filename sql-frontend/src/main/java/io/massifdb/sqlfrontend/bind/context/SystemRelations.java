@@ -1,7 +1,9 @@
 package io.massifdb.sqlfrontend.bind.context;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.expression.call.Extension;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +15,14 @@ public interface SystemRelations {
   /// Returns the schemas to search for a relation. The position of `pg_catalog` depends on whether
   /// its table of that name yields to users' relations.
   default List<String> schemas(List<String> name, SearchOrder order) {
+    if (name.size() > 1 && name.getLast().startsWith(Extension.PG_STAT_STATEMENTS.sqlName())) {
+      // Monitoring tools qualify its views by the schema that `pg_extension` shows.
+      List<String> named = order.schemas(name);
+      String home =
+          new CatalogExtensions(order.catalog(), order.databaseId())
+              .schema(Extension.PG_STAT_STATEMENTS);
+      return named.getFirst().equals(home) ? List.of(named.getFirst(), SystemSchemas.PG_CATALOG) : named;
+    }
     return relation(SystemSchemas.PG_CATALOG, name.getLast())
             .filter(SystemRelation::yields)
             .isPresent()

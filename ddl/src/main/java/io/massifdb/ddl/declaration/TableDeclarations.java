@@ -1,0 +1,134 @@
+package io.massifdb.ddl.declaration;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.OptionList;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.ignored.StorageParameter;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.Declaration;
+import io.massifdb.systemcatalog.builtin.AccessMethods;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// UNLOGGED, storage parameters and CLUSTER ON of tables, materialized views and sequences.
+public final class TableDeclarations {
+
+  /// PostgreSQL 15 has no storage parameters for a partitioned table.
+  private static final String PARTITIONED = "partitioned";
+
+  private TableDeclarations() {}
+
+  /// Keeps the options of a table that the change creates, with the sequences of its columns.
+  public static SchemaChange ofNew(
+      SchemaChange change, long tableId, Ddl.TableOptions options, boolean partitioned) {
+    Warnings warnings = new Warnings();
+    OptionList parameters =
+        OptionList.NONE.with(
+            warnings.valid(partitioned ? PARTITIONED : StorageParameter.TABLE, options.parameters()));
+    if (parameters.isEmpty() && !options.unlogged()) {
+      return warnings.on(change);
+    }
+    TableDescriptor table =
+        change
+            .catalog()
+            .table(tableId)
+            .orElseThrow()
+            .declaring(it -> it.withParameters(parameters).withUnlogged(options.unlogged()));
+    return warnings.on(change.then(SchemaChange.of(withSequences(table, change.catalog().with(table)))));
+  }
+
+  public static SchemaChange alter(
+      TableDescriptor table, Declaration declaration, DdlContext context) {
+    Warnings warnings = new Warnings();
+    TableDescriptor changed =
+        switch (declaration) {
+          case Declaration.Parameters(var options, boolean reset) -> {
+            String holder = table.isPartitioned() ? PARTITIONED : StorageParameter.TABLE;
+            OptionList parameters =
+                warnings.changed(table.declarations().parameters(), holder, options, reset);
+            yield table.declaring(it -> it.withParameters(parameters));
+          }
+          case Declaration.Persistence(boolean unlogged) -> {
+            if (table.isMaterializedView() && unlogged) {
+              warnings.add("materialized views cannot be unlogged");
+            }
+            // PostgreSQL accepts this for a partitioned table, and changes nothing.
+            yield table.isMaterializedView() || table.isPartitioned()
+                ? table
+                : table.declaring(it -> it.withUnlogged(unlogged));
+          }
+          case Declaration.ClusterOn(String index) -> clustered(table, index, warnings);
+          case Declaration.OfColumn column -> ColumnDeclarations.alter(table, column, warnings);
+        };
+    SchemaChange change = stored(table, changed, context);
+    return warnings.on(
+        changed.declarations().unlogged() == table.declarations().unlogged()
+            ? change
+            : SchemaChange.of(withSequences(changed, change.catalog())));
+  }
+
+  public static SchemaChange alter(
+      SequenceDescriptor sequence, Declaration declaration, DdlContext context) {
+    Warnings warnings = new Warnings();
+    CatalogSnapshot catalog = context.catalog();
+    if (!(declaration instanceof Declaration.Persistence(boolean unlogged))) {
+      warnings.add("this ALTER action cannot be performed on sequence \"" + sequence.name() + "\"");
+    } else if (unlogged != sequence.unlogged()) {
+      catalog = catalog.with(sequence.withUnlogged(unlogged));
+    }
+    return warnings.on(SchemaChange.of(catalog));
+  }
+
+  /// A declaration that changes nothing makes no new version.
+  static SchemaChange stored(TableDescriptor old, TableDescriptor changed, DdlContext context) {
+    return changed.equals(old) ? SchemaChange.of(context.catalog()) : context.store(changed);
+  }
+
+  /// The sequences of a table's columns are logged or not as the table is.
+  private static CatalogSnapshot withSequences(TableDescriptor table, CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (SequenceDescriptor sequence : catalog.ownedSequences(table.id())) {
+      if (sequence.unlogged() != table.declarations().unlogged()) {
+        result = result.with(sequence.withUnlogged(table.declarations().unlogged()));
+      }
+    }
+    return result;
+  }
+
+  /// @param name null for none
+  private static TableDescriptor clustered(
+      TableDescriptor table, @Nullable String name, Warnings warnings) {
+    String refusal = name == null ? null : refusal(table, name);
+    if (refusal != null) {
+      warnings.add(refusal);
+      return table;
+    }
+    TableDescriptor result = table;
+    for (IndexDescriptor index : table.allIndexes()) {
+      result =
+          result.declaring(
+              all -> all.withIndex(index, it -> it.withClustered(index.name().equals(name))));
+    }
+    return result;
+  }
+
+  /// Returns why PostgreSQL would not cluster the table on the index, or null.
+  private static @Nullable String refusal(TableDescriptor table, String name) {
+    IndexDescriptor index = table.index(name).orElse(null);
+    if (index == null) {
+      return "index \"%s\" for table \"%s\" does not exist".formatted(name, table.name());
+    }
+    if (!List.of("btree", "gist").contains(AccessMethods.of(table, index))) {
+      return "cannot cluster on index \"%s\" because access method does not support clustering"
+          .formatted(name);
+    }
+    if (index.predicateSql() != null) {
+      return "cannot cluster on partial index \"" + name + "\"";
+    }
+    return table.isPartitioned() ? "cannot mark index clustered in partitioned table" : null;
+  }
+}
