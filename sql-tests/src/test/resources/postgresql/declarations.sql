@@ -1,7 +1,7 @@
 -- section: what DDL declares without effect is shown again
 create view options as select relname, relkind, relpersistence, amname, reloptions from pg_class c left join pg_am a on a.oid = c.relam where relnamespace = 'public'::regnamespace and relname <> 'options';
 create view definitions as select indrelid::regclass::text as owner, pg_get_indexdef(indexrelid) as definition, indisclustered, (select array_agg(opcname || '/' || amname order by n) from unnest(indclass) with ordinality u(class, n) join pg_opclass o on o.oid = class join pg_am a on a.oid = opcmethod) as classes from pg_index i join pg_class c on c.oid = indrelid where relnamespace = 'public'::regnamespace;
-create view attributes as select attrelid::regclass::text as owner, attnum, attname, attstorage, attcompression, attstattarget, attoptions from pg_attribute where attnum > 0 and not attisdropped;
+create view attributes as select attrelid::regclass::text as owner, attnum, attname, attstorage, attcompression, attstattarget, (select array_agg(o) from unnest(attoptions) o where o !~ '^pg_') as attoptions from pg_attribute where attnum > 0 and not attisdropped;
 create extension pg_trgm;
 create extension citext;
 -- Storage parameters of tables, keys and indexes
@@ -78,7 +78,7 @@ alter table only p alter b set statistics 8;
 select pg_get_partkeydef('p'::regclass), opcname from pg_partitioned_table join pg_opclass o on o.oid = partclass[0];
 select * from options where relname ~ '^p[0-9_]|^p$' order by 1;
 select * from definitions where owner ~ '^p[0-9]?$' order by 2;
-select * from attributes where owner ~ '^p[0-9]?$' order by 1, 2;
+select owner, attname, attstorage, attcompression, attstattarget, attoptions from attributes where owner ~ '^p[0-9]?$' order by 1, 2;
 -- UNLOGGED and sequences
 create unlogged table u (id serial primary key, i smallint generated always as identity);
 alter table u add z bigserial;

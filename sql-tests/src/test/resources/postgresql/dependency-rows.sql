@@ -6,7 +6,6 @@ select extname, extnamespace::regnamespace, obj_description(oid, 'pg_extension')
 select count(*) >= 0 from public.pg_stat_statements;
 drop extension pg_stat_statements;
 select extname from pg_extension;
-create view dependencies as select distinct pg_describe_object(classid, objid, objsubid) collate "C" as object, pg_describe_object(refclassid, refobjid, refobjsubid) collate "C" as needs, deptype from pg_depend where objid > 16383;
 create schema d;
 create type d.mood as enum ('sad');
 create type d.pair as (m d.mood, n int);
@@ -30,9 +29,9 @@ create collation d.plain from "C";
 create cast (d.mood as text) with inout;
 create publication pub for table d.parent (id, code);
 alter default privileges in schema d grant select on tables to public;
-select * from dependencies where object ~ 'd\.|above|schema d' and object !~ 'toast|RI_Constraint|^type d\._' order by 1, 2, 3;
+select * from (select distinct pg_describe_object(classid, objid, objsubid) collate "C" as object, pg_describe_object(refclassid, refobjid, refobjsubid) collate "C" as needs, deptype from pg_depend where objid > 16383) d where object ~ 'd\.|above|schema d' and object !~ 'toast|RI_Constraint' order by 1, 2, 3;
 select pg_describe_object(classid, objid, objsubid) collate "C", refobjsubid, deptype from pg_depend where refobjid = 'd.parent'::regclass and classid = 'pg_constraint'::regclass order by 1, 2;
-select pg_describe_object(classid, objid, objsubid), deptype from pg_depend where refobjid = 'd.parent_pkey'::regclass;
+select pg_describe_object(classid, objid, objsubid), deptype from pg_depend where refobjid = 'd.parent_pkey'::regclass and refclassid = 'pg_class'::regclass;
 select objid::regclass, deptype from pg_depend where refobjid = 'd.whole'::regclass and classid = 'pg_class'::regclass and refobjsubid = 0 and objsubid = 0;
 -- A foreign key needs its index.
 create table target (a int);

@@ -1,5 +1,5 @@
 -- section: comments on every kind of object
-create view comments as select pg_describe_object(classoid, objoid, objsubid) as object, description from pg_description where description like '#%';
+prepare comments (text) as select pg_describe_object(classoid, objoid, objsubid) as object, description from pg_description where description like '#%' and coalesce(pg_describe_object(classoid, objoid, objsubid), '') like $1 order by 2;
 create schema s;
 create sequence q;
 create type mood as enum ('sad');
@@ -38,12 +38,12 @@ comment on constraint link on t is '#foreign key';
 comment on constraint late on t is '#constraint trigger';
 comment on role commented_role is '#role';
 do $$ begin execute format('comment on database %I is %L', current_database(), '#database'); end $$;
-select * from comments order by 2;
+execute comments ('%');
 select obj_description('q'::regclass), obj_description('mood'::regtype, 'pg_type'), obj_description('s'::regnamespace, 'pg_namespace'), col_description(typrelid, 2) from pg_type where typname = 'pair';
 select shobj_description(oid, 'pg_database') from pg_database where datname = current_database();
 select shobj_description('commented_role'::regrole, 'pg_authid'), classoid::regclass from pg_shdescription where objoid = 'commented_role'::regrole;
 create table copy (like t including all);
-select * from comments where object like '%copy%' order by 2;
+execute comments ('%copy%');
 drop table copy;
 -- A comment follows its object.
 alter schema s rename to s2;
@@ -64,7 +64,7 @@ alter table t rename constraint one to one2;
 alter table t rename constraint small to small2;
 alter table t rename constraint link to link2;
 reindex table t;
-select * from comments order by 2;
+execute comments ('%');
 select shobj_description('commented_role'::regrole, 'pg_authid');
 -- A new object of an old name has none.
 alter table t drop a2, add a2 int constraint small2 check (a2 < 10);
@@ -80,7 +80,7 @@ drop publication pub2;
 comment on sequence q2 is null;
 comment on type span is '';
 comment on schema s2 is null;
-select * from comments order by 2;
+execute comments ('%');
 select obj_description('public'::regnamespace, 'pg_namespace');
 comment on schema public is 'other';
 select obj_description('public'::regnamespace, 'pg_namespace');

@@ -118,7 +118,6 @@ public final class SystemTables implements SystemRelations {
           "pg_seclabel",
           "pg_seclabels",
           "pg_shdepend",
-          
           "pg_shseclabel",
           "pg_stat_progress_analyze",
           "pg_stat_progress_basebackup",

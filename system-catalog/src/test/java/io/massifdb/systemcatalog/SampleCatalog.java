@@ -82,8 +82,12 @@ final class SampleCatalog {
                 0,
                 0,
                 1,
-                Owner.named(OWNER), List.of(), null, false, ObjectComments.NONE),
- simple(),
+                Owner.named(OWNER),
+                List.of(),
+                null,
+                false,
+                ObjectComments.NONE),
+            simple(),
             oddName()),
         List.of(RoleDescriptor.superuser(10, OWNER)));
   }

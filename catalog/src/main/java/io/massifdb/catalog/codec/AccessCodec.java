@@ -148,7 +148,7 @@ final class AccessCodec {
             it ->
                 new DefinedCollation(
                     it.getId(), TypeCodec.decodeCollation(it.getCollator()), it.getOwnerId())),
- DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static Role encode(RoleDescriptor role) {
@@ -195,7 +195,7 @@ final class AccessCodec {
         role.hasValidUntil() ? Long.valueOf(role.getValidUntil()) : null,
         role.getReplication(),
         role.getBypassRowSecurity(),
- DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static List<Grant> encodeGrants(List<Privilege> privileges) {

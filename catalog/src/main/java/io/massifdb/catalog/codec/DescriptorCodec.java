@@ -95,8 +95,8 @@ public final class DescriptorCodec {
   private static Sequence encodeSequence(SequenceDescriptor sequence) {
     SqlType type = sequence.declaredType();
     return Sequence.newBuilder()
-.setType(type == null ? "" : type.kind().name())
-.setUnlogged(sequence.unlogged())
+        .setType(type == null ? "" : type.kind().name())
+        .setUnlogged(sequence.unlogged())
         .setDatabaseId(sequence.databaseId())
         .setSchemaId(sequence.schemaId())
         .setOwner(sequence.owner().storedName())

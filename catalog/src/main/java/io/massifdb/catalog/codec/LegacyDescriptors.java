@@ -113,14 +113,20 @@ final class LegacyDescriptors {
         Installations.NONE,
         ZoneConfiguration.INHERITED,
         LanguagePrivileges.INITIAL,
- ObjectComments.NONE);
+        ObjectComments.NONE);
   }
 
   private static TableProperties readProperties(DataInputStream in) throws IOException {
     return new TableProperties(
         TableProperties.OnCommit.valueOf(requiredText(in)),
         in.readBoolean(),
-        new ObjectComments(list(from -> new ObjectComments.Comment(ObjectComments.Target.named(requiredText(from), requiredText(from)), requiredText(from)), in)),
+        new ObjectComments(
+            list(
+                from ->
+                    new ObjectComments.Comment(
+                        ObjectComments.Target.named(requiredText(from), requiredText(from)),
+                        requiredText(from)),
+                in)),
         list(LegacyDescriptors::readPrivilege, in),
         // The last field of a table, missing in descriptors that predate the option.
         in.available() == 0
@@ -131,7 +137,7 @@ final class LegacyDescriptors {
         TableReplication.NONE,
         ZoneConfiguration.INHERITED,
         Partitioning.NONE,
- Declarations.NONE);
+        Declarations.NONE);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {
@@ -255,7 +261,10 @@ final class LegacyDescriptors {
         in.readInt(),
         in.readLong(),
         Owner.named(requiredText(in)),
- list(LegacyDescriptors::readPrivilege, in), null, false, ObjectComments.NONE);
+        list(LegacyDescriptors::readPrivilege, in),
+        null,
+        false,
+        ObjectComments.NONE);
   }
 
   private static RoleDescriptor readRole(DataInputStream in) throws IOException {
@@ -285,7 +294,10 @@ final class LegacyDescriptors {
         memberOf,
         version,
         settings(stored),
-        validUntil(stored), false, false, ObjectComments.NONE);
+        validUntil(stored),
+        false,
+        false,
+        ObjectComments.NONE);
   }
 
   static @Nullable String text(DataInputStream in) throws IOException {

@@ -101,7 +101,7 @@ final class TableCodec {
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone()),
             PartitioningCodec.decode(table.getPartitions()),
- DeclarationCodec.decode(table)));
+            DeclarationCodec.decode(table)));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

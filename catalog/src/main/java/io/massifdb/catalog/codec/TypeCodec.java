@@ -55,7 +55,7 @@ final class TypeCodec {
             ? AccessCodec.decodeGrants(type.getUsage().getPrivilegesList())
             : Privilege.USAGE_FOR_ALL,
         type.getBaseDomainId(),
- DeclarationCodec.comments(stored.getCommentsList()));
+        DeclarationCodec.comments(stored.getCommentsList()));
   }
 
   static Type encodeType(SqlType type) {

@@ -3,6 +3,7 @@ package io.massifdb.catalog.descriptor;
 import static java.util.Objects.requireNonNull;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
@@ -104,5 +105,16 @@ public record ForeignKey(
           validated,
           setOnDelete);
     }
+  }
+
+  /// The unique index of the referenced table in which the key looks up its rows.
+  public Optional<IndexDescriptor> indexIn(TableDescriptor parent) {
+    return parent.allIndexes().stream()
+        .filter(index ->
+            index.unique()
+                && index.predicateSql() == null
+                && index.columnIds().size() == referencedColumnIds.size()
+                && index.columnIds().containsAll(referencedColumnIds))
+        .findFirst();
   }
 }

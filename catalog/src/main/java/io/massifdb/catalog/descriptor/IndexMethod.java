@@ -17,7 +17,7 @@ public record IndexMethod(
     String name, List<String> classes, OptionList options, List<String> operators) {
   public IndexMethod {
     classes = List.copyOf(classes);
-    
+
     operators = List.copyOf(operators);
   }
 

@@ -56,13 +56,43 @@ public record RoleDescriptor(
   /// The role that a new cluster starts with.
   public static RoleDescriptor superuser(long id, String name) {
     return new RoleDescriptor(
-        id, name, true, true, true, true, true, -1, null, List.of(), 1, List.of(), null, false, false, ObjectComments.NONE);
+        id,
+        name,
+        true,
+        true,
+        true,
+        true,
+        true,
+        -1,
+        null,
+        List.of(),
+        1,
+        List.of(),
+        null,
+        false,
+        false,
+        ObjectComments.NONE);
   }
 
   /// Creates a role with default attributes.
   public static RoleDescriptor plain(long id, String name) {
     return new RoleDescriptor(
-        id, name, false, false, false, false, true, -1, null, List.of(), 1, List.of(), null, false, false, ObjectComments.NONE);
+        id,
+        name,
+        false,
+        false,
+        false,
+        false,
+        true,
+        -1,
+        null,
+        List.of(),
+        1,
+        List.of(),
+        null,
+        false,
+        false,
+        ObjectComments.NONE);
   }
 
   /// Creates the role [#DATABASE_OWNER], with PostgreSQL's oid.

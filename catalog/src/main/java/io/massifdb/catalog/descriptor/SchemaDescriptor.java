@@ -45,7 +45,8 @@ public record SchemaDescriptor(
 
   @Override
   public SchemaDescriptor withVersion(long newVersion) {
-    return new SchemaDescriptor(id, databaseId, name, owner, privileges, newVersion, collations, comments);
+    return new SchemaDescriptor(
+        id, databaseId, name, owner, privileges, newVersion, collations, comments);
   }
 
   public SchemaDescriptor withName(String newName) {
@@ -70,7 +71,8 @@ public record SchemaDescriptor(
 
   @Override
   public SchemaDescriptor withComments(ObjectComments changed) {
-    return new SchemaDescriptor(id, databaseId, name, owner, privileges, version, collations, changed);
+    return new SchemaDescriptor(
+        id, databaseId, name, owner, privileges, version, collations, changed);
   }
 
   /// The schema `public` has PostgreSQL's comment until it gets another, or the empty one for none.

@@ -41,7 +41,7 @@ public record TableProperties(
           Declarations.NONE);
 
   public TableProperties {
-    
+
     privileges = List.copyOf(privileges);
   }
 

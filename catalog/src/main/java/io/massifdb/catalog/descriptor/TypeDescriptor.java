@@ -49,7 +49,17 @@ public record TypeDescriptor(
       SqlType type,
       long version,
       Owner owner) {
-    this(id, databaseId, schemaId, name, type, version, owner, Privilege.USAGE_FOR_ALL, 0, ObjectComments.NONE);
+    this(
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        version,
+        owner,
+        Privilege.USAGE_FOR_ALL,
+        0,
+        ObjectComments.NONE);
   }
 
   public TypeDescriptor withPrivileges(List<Privilege> changed) {
@@ -64,7 +74,8 @@ public record TypeDescriptor(
 
   @Override
   public TypeDescriptor withComments(ObjectComments changed) {
-    return new TypeDescriptor(id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed);
+    return new TypeDescriptor(
+        id, databaseId, schemaId, name, type, version, owner, privileges, baseDomainId, changed);
   }
 
   public boolean isDomain() {
@@ -85,13 +96,24 @@ public record TypeDescriptor(
         newType,
         version + 1,
         newOwner,
-        privileges, baseDomainId, comments);
+        privileges,
+        baseDomainId,
+        comments);
   }
 
   @Override
   public TypeDescriptor withVersion(long newVersion) {
     return new TypeDescriptor(
-        id, databaseId, schemaId, name, type, newVersion, owner, privileges, baseDomainId, comments);
+        id,
+        databaseId,
+        schemaId,
+        name,
+        type,
+        newVersion,
+        owner,
+        privileges,
+        baseDomainId,
+        comments);
   }
 
   public TypeDescriptor withType(SqlType newType) {

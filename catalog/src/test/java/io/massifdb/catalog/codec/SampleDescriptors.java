@@ -79,7 +79,12 @@ final class SampleDescriptors {
             true,
             20_000,
             1,
-            6, Owner.named("root"), GRANTS, null, false, ObjectComments.NONE),
+            6,
+            Owner.named("root"),
+            GRANTS,
+            null,
+            false,
+            ObjectComments.NONE),
         new TypeDescriptor(30, 5, 2200, "mood", MOOD, 2, Owner.named("root")),
         new TypeDescriptor(32, 5, 2200, "flag", FLAG, 3, Owner.named("root")),
         new TypeDescriptor(34, 5, 2200, "pair", PAIR, 4, Owner.named("root")),
@@ -107,7 +112,10 @@ final class SampleDescriptors {
             List.of(new Membership(11, true, 0), new Membership(13, false, 10)),
             8,
             List.of(new DefaultSetting(0, "work_mem", "1024")),
-            -17L, false, false, ObjectComments.NONE));
+            -17L,
+            false,
+            false,
+            ObjectComments.NONE));
   }
 
   static TableDescriptor table() {
@@ -170,7 +178,9 @@ final class SampleDescriptors {
             TableProperties.NONE
                 .withOnCommit(TableProperties.OnCommit.DROP)
                 .withPopulated(false)
-                .withComments(ObjectComments.NONE.with(ObjectComments.Target.named("column", "id"), "the key"))
+                .withComments(
+                    ObjectComments.NONE.with(
+                        ObjectComments.Target.named("column", "id"), "the key"))
                 .withPrivileges(GRANTS))
         .withVersion(9);
   }

@@ -76,7 +76,7 @@ public final class ColumnTypes {
         column.nullable(),
         column.defaultValue(),
         column.constraints(),
- column.compression());
+        column.compression());
   }
 
   public static void requireKeyType(ColumnDescriptor column) {

@@ -96,7 +96,10 @@ public final class ColumnDeclarations {
       return old;
     }
     if (usual.equals(PLAIN) && !letter.equals(PLAIN)) {
-      warnings.add("column data type " + type.withoutModifiers().displayName() + " can only have storage PLAIN");
+      warnings.add(
+          "column data type "
+              + type.withoutModifiers().displayName()
+              + " can only have storage PLAIN");
       return old;
     }
     return old.withStorage(letter.equals(usual) ? "" : letter);
@@ -110,7 +113,10 @@ public final class ColumnDeclarations {
       return old;
     }
     if (!letter.isEmpty() && TypeCatalog.of(type).storage().equals(PLAIN)) {
-      warnings.add("column data type " + type.withoutModifiers().displayName() + " does not support compression");
+      warnings.add(
+          "column data type "
+              + type.withoutModifiers().displayName()
+              + " does not support compression");
       return old;
     }
     return old.withCompression(letter);

@@ -53,14 +53,16 @@ public final class DeclarationUpkeep {
         : catalog.with(commented.withComments(kept).withVersion(holder.version() + (next ? 1 : 0)));
   }
 
-  private static boolean has(Descriptor holder, ObjectComments.Target part, CatalogSnapshot catalog) {
+  private static boolean has(
+      Descriptor holder, ObjectComments.Target part, CatalogSnapshot catalog) {
     String name = part.name();
     return switch (holder) {
       case TableDescriptor table ->
           switch (part.kind()) {
             case "column" -> table.column(name).isPresent();
             case "index" -> table.index(name).isPresent();
-            case "constraint" -> table.hasConstraint(name) || table.triggers().named(name).isPresent();
+            case "constraint" ->
+                table.hasConstraint(name) || table.triggers().named(name).isPresent();
             default -> true;
           };
       case TypeDescriptor type -> {

@@ -98,14 +98,18 @@ public final class IndexDeclarations {
       IndexMethod before = old.index(index.name()).map(IndexDescriptor::method).orElse(null);
       for (var key : table.declarations().index(index).keys().entrySet()) {
         int place = key.getKey();
-        SqlType type = table.column(HashSharding.columns(table, index).get(place).columnId()).type();
-        OrderedClass named = OrderedClass.named(method, key.getValue().operatorClass()).orElse(null);
+        SqlType type =
+            table.column(HashSharding.columns(table, index).get(place).columnId()).type();
+        OrderedClass named =
+            OrderedClass.named(method, key.getValue().operatorClass()).orElse(null);
         boolean unfit = named != null && !named.accepts(type);
         if (named != null && unfit) {
           warnings.add(notAccepted(named, type));
         }
         if (unfit
-            || (now != null && before != null && !Objects.equals(now.operatorClass(place), before.operatorClass(place)))) {
+            || (now != null
+                && before != null
+                && !Objects.equals(now.operatorClass(place), before.operatorClass(place)))) {
           result =
               result.declaring(all ->
                   all.withIndex(
@@ -130,7 +134,9 @@ public final class IndexDeclarations {
             }
             OptionList old = table.declarations().parameters(index);
             yield withParameters(
-                table, index, warnings.changed(old, AccessMethods.of(table, index), options, reset));
+                table,
+                index,
+                warnings.changed(old, AccessMethods.of(table, index), options, reset));
           }
           case Declaration.OfColumn(var column, Declaration.Statistics(String target)) ->
               withTarget(table, index, last(column), target, warnings);
@@ -161,7 +167,8 @@ public final class IndexDeclarations {
     int place = column.matches("[0-9]{1,4}") ? Integer.parseInt(column) - 1 : -1;
     if (place < 0 || place >= keys.size() || !table.column(keys.get(place).columnId()).hidden()) {
       warnings.add(
-          "column %s of index \"%s\" is not the number of an expression".formatted(column, index.name()));
+          "column %s of index \"%s\" is not the number of an expression"
+              .formatted(column, index.name()));
       return table;
     }
     int old = table.declarations().index(index).key(place).statisticsTarget();

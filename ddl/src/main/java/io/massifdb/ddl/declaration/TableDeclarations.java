@@ -28,7 +28,8 @@ public final class TableDeclarations {
     Warnings warnings = new Warnings();
     OptionList parameters =
         OptionList.NONE.with(
-            warnings.valid(partitioned ? PARTITIONED : StorageParameter.TABLE, options.parameters()));
+            warnings.valid(
+                partitioned ? PARTITIONED : StorageParameter.TABLE, options.parameters()));
     if (parameters.isEmpty() && !options.unlogged()) {
       return warnings.on(change);
     }
@@ -38,7 +39,8 @@ public final class TableDeclarations {
             .table(tableId)
             .orElseThrow()
             .declaring(it -> it.withParameters(parameters).withUnlogged(options.unlogged()));
-    return warnings.on(change.then(SchemaChange.of(withSequences(table, change.catalog().with(table)))));
+    return warnings.on(
+        change.then(SchemaChange.of(withSequences(table, change.catalog().with(table)))));
   }
 
   public static SchemaChange alter(

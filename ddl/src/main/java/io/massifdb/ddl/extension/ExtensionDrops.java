@@ -93,7 +93,10 @@ public final class ExtensionDrops {
     }
     for (InstalledExtension each : all.extensions()) {
       if (each.schemaId() == schema.id()) {
-        requireCascade(cascade || each.extension().isPermanent(), "extension " + each.extension().sqlName(), schema);
+        requireCascade(
+            cascade || each.extension().isPermanent(),
+            "extension " + each.extension().sqlName(),
+            schema);
         context = context.with(without(each.extension(), true, context).catalog());
       }
     }

@@ -61,7 +61,8 @@ public final class Extensions {
       ExtensionChange.Create create, Predicate<FormatFeature> active, DdlContext context) {
     Extension extension = create.extension();
     boolean lenient = extension.isAlwaysAccepted();
-    if (extension == Extension.PLPGSQL || context.database().installations().find(extension) != null) {
+    if (extension == Extension.PLPGSQL
+        || context.database().installations().find(extension) != null) {
       String text = "extension \"" + extension.sqlName() + "\" already exists";
       if (create.ifNotExists() || lenient) {
         return SchemaChange.nothing(context.catalog(), "42710", text + ", skipping");
@@ -266,7 +267,7 @@ public final class Extensions {
     }
     InstalledExtension found = existing(name, context);
     if (found == null || isOutOfReach(found, context)) {
- return unchanged("DROP", requireNonNull(Extension.named(name)), context);
+      return unchanged("DROP", requireNonNull(Extension.named(name)), context);
     }
     requireOwner(name, context);
     return ExtensionDrops.without(found.extension(), drop.cascade(), context);

@@ -204,9 +204,9 @@ public final class IndexDefinition {
                 statement.nullsNotDistinct(),
                 method,
                 false,
- List.of()),
- statement.elements(),
- statement.options());
+                List.of()),
+            statement.elements(),
+            statement.options());
     return change.then(created);
   }
 

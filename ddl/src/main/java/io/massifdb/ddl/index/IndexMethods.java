@@ -56,7 +56,7 @@ public final class IndexMethods {
                 .name());
       }
     }
-    
+
     IndexMethod method = new IndexMethod(name, classes, OptionList.NONE, operators);
     for (int place = 0; place < operators.size(); place++) {
       checkOperator(method, place, types.get(place));

@@ -206,8 +206,8 @@ public final class PartitionAlterations {
         null,
         added.nullable(),
         value,
- List.of(),
- column.compression());
+        List.of(),
+        column.compression());
   }
 
   /// Refuses to change what a partition inherits from its parent.

@@ -38,7 +38,7 @@ public final class PartitionIndexes {
                 PartitionTree.parentIndex(table, it) == 0
                     && !it.name().startsWith("........")
                     && classes(parent, index).equals(classes(table, it))
- && fits(parent, index, table, it, context))
+                    && fits(parent, index, table, it, context))
             .findFirst()
             .orElse(null);
     if (present != null) {

@@ -42,8 +42,8 @@ public final class PartitionedTables {
     SchemaChange change =
         TableDefinition.create(
             ColumnTypes.resolved(of == null ? written : like(written, of.parent()), context),
- written.partitions().by() != null,
- context);
+            written.partitions().by() != null,
+            context);
     TableDescriptor table =
         change.catalog().tablesChangedSince(context.catalog()).stream()
             .filter(it -> context.catalog().table(it.id()).isEmpty())
@@ -85,7 +85,12 @@ public final class PartitionedTables {
             parent,
             0,
             Set.of(
-                Including.CONSTRAINTS, Including.DEFAULTS, Including.GENERATED, Including.INDEXES, Including.STORAGE, Including.COMPRESSION),
+                Including.CONSTRAINTS,
+                Including.DEFAULTS,
+                Including.GENERATED,
+                Including.INDEXES,
+                Including.STORAGE,
+                Including.COMPRESSION),
             /* ofParent= */ true);
     return new Ddl.CreateTable(
         written.name(),

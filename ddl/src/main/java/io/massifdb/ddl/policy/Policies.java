@@ -84,7 +84,10 @@ public final class Policies {
   public static TableDescriptor without(Policy policy, TableDescriptor table) {
     TableProperties old = table.properties();
     return table.withProperties(
-        old.withSecurity(old.security().without(policy)).withComments(old.comments().with(ObjectComments.Target.named(COMMENT_KIND, policy.name()), null)));
+        old.withSecurity(old.security().without(policy))
+            .withComments(
+                old.comments()
+                    .with(ObjectComments.Target.named(COMMENT_KIND, policy.name()), null)));
   }
 
   /// Removes the role from all policies of the database, for DROP OWNED.
@@ -154,7 +157,11 @@ public final class Policies {
   private SchemaChange rename(PolicyStatement.Rename rename) {
     requireFree(rename.newName());
     Policy renamed = existing(rename.name(), table).withName(rename.newName());
-    return context.store(security.with(renamed).on(table).withCommentMoved(COMMENT_KIND, rename.name(), rename.newName()));
+    return context.store(
+        security
+            .with(renamed)
+            .on(table)
+            .withCommentMoved(COMMENT_KIND, rename.name(), rename.newName()));
   }
 
   private SchemaChange drop(PolicyStatement.Drop drop) {

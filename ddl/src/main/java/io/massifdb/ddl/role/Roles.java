@@ -264,7 +264,7 @@ public final class Roles {
         until == null ? role.validUntil() : Long.valueOf(LoginOptions.validUntil(until, context)),
         or(options.replication(), role.replication()),
         or(options.bypassRowSecurity(), role.bypassRowSecurity()),
- role.comments());
+        role.comments());
   }
 
   private static boolean or(@Nullable Boolean given, boolean otherwise) {

@@ -40,7 +40,10 @@ public final class Sequences {
     context.requireFree(schema.id(), name);
     SequenceDescriptor sequence =
         created(statement.options(), context.newId().getAsLong(), schema, name, context);
-    return stored(statement.unlogged() ? sequence.withUnlogged(true) : sequence, statement.options(), context);
+    return stored(
+        statement.unlogged() ? sequence.withUnlogged(true) : sequence,
+        statement.options(),
+        context);
   }
 
   private static SequenceDescriptor created(
@@ -198,7 +201,11 @@ public final class Sequences {
   }
 
   private static SequenceDescriptor changed(
-      SequenceDescriptor from, SequenceOptions options, @Nullable SqlType type, boolean fresh, DdlContext context) {
+      SequenceDescriptor from,
+      SequenceOptions options,
+      @Nullable SqlType type,
+      boolean fresh,
+      DdlContext context) {
     long increment = or(options.increment(), from.increment());
     if (increment == 0) {
       throw invalidParameter("INCREMENT must not be zero");
@@ -241,7 +248,8 @@ public final class Sequences {
     }
     Boolean cycle = options.cycle();
     SqlType declared = from.declaredType();
-    if ((fresh || type != null) && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
+    if ((fresh || type != null)
+        && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
       declared = type == null ? SqlType.INT8 : SqlType.of(type.kind());
     } else if (declared != null && !fits(declared, minimum, maximum)) {
       // Releases that did not store the type accepted any limit.

@@ -39,8 +39,8 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.Objects;
 import org.apache.calcite.sql.SqlIdentifier;
 
-/// Implements COMMENT. Earlier releases accepted a comment on many kinds of objects without
-/// looking for the object, so one that is missing gives a warning there, not an error.
+/// Implements COMMENT. Earlier releases accepted a comment on many kinds of objects without looking
+/// for the object, so one that is missing gives a warning there, not an error.
 public final class Comments {
 
   private final Ddl.Comment statement;
@@ -89,9 +89,17 @@ public final class Comments {
               : missing();
       case "type", "domain" -> type();
       case "database" ->
-          context.catalog().database(last(name)).map(it -> storeNew(it, Target.WHOLE)).orElseGet(this::missing);
+          context
+              .catalog()
+              .database(last(name))
+              .map(it -> storeNew(it, Target.WHOLE))
+              .orElseGet(this::missing);
       case "role" ->
-          context.catalog().role(last(name)).map(it -> storeNew(it, Target.WHOLE)).orElseGet(this::missing);
+          context
+              .catalog()
+              .role(last(name))
+              .map(it -> storeNew(it, Target.WHOLE))
+              .orElseGet(this::missing);
       case "collation" ->
           CollationDefinitions.find(name, context)
               .map(it -> ofDatabase(it.defined().id()))
@@ -139,7 +147,8 @@ public final class Comments {
 
   private SchemaChange domainConstraint() {
     TypeDescriptor type = TypeDefinitions.type(name.skipLast(1), true, context);
-    if (!Each.any(CatalogTypes.ownChecks(type, context.catalog()), it -> it.name().equals(last(name)))) {
+    if (!Each.any(
+        CatalogTypes.ownChecks(type, context.catalog()), it -> it.name().equals(last(name)))) {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT,
           "constraint \"%s\" for domain %s does not exist".formatted(last(name), type.name()));
@@ -193,7 +202,8 @@ public final class Comments {
   }
 
   private TableDescriptor table(SqlIdentifier named) {
-    Relation found = context.findRelation(named).orElseThrow(() -> DdlContext.undefinedTable(named));
+    Relation found =
+        context.findRelation(named).orElseThrow(() -> DdlContext.undefinedTable(named));
     if (found instanceof TableDescriptor table) {
       context.requireOwner(table);
       return table;

@@ -4,6 +4,7 @@ import static io.massifdb.ddl.DdlContext.last;
 import static java.util.stream.Collectors.toSet;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
@@ -25,6 +26,7 @@ import io.massifdb.ddl.policy.Policies;
 import io.massifdb.ddl.publication.Publications;
 import io.massifdb.ddl.role.Owners;
 import io.massifdb.ddl.role.Roles;
+import io.massifdb.ddl.table.ConstraintChanges;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
@@ -178,12 +180,11 @@ public final class Drops {
           null,
           "You can drop constraint %s on table %s instead.".formatted(last(name), table.name()));
     }
-    return SchemaChange.of(
-        context
-            .catalog()
-            .with(
-                ExpressionColumns.withoutUnused(table.withoutIndex(found.get().index().id()))
-                    .withVersion(table.version() + 1)));
+    IndexDescriptor index = found.get().index();
+    CatalogSnapshot catalog =
+        ConstraintChanges.withoutReferences(table, index, statement.cascade(), context.catalog());
+    TableDescriptor rest = catalog.table(table.id()).orElseThrow().withoutIndex(index.id());
+    return context.with(catalog).store(ExpressionColumns.withoutUnused(rest));
   }
 
   private static SchemaChange dropSchema(

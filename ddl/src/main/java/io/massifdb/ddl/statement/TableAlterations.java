@@ -164,7 +164,8 @@ public final class TableAlterations {
         context.requireFree(target, sequence.name());
         yield SchemaChange.of(context.catalog().with(sequence.withSchema(target)));
       }
-      case AlterAction.Declare(var declaration) -> TableDeclarations.alter(sequence, declaration, context);
+      case AlterAction.Declare(var declaration) ->
+          TableDeclarations.alter(sequence, declaration, context);
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       default -> throw unsupported(action);
     };
@@ -218,7 +219,8 @@ public final class TableAlterations {
         context.requireFree(target, table.name());
         yield SchemaChange.of(moved(table, target, context.catalog()));
       }
-      case AlterAction.Declare(var declaration) -> TableDeclarations.alter(table, declaration, context);
+      case AlterAction.Declare(var declaration) ->
+          TableDeclarations.alter(table, declaration, context);
       case AlterAction.Ignored _ -> SchemaChange.of(context.catalog());
       case AlterAction.SplitAt _,
           AlterAction.AttachPartition _,
@@ -269,7 +271,7 @@ public final class TableAlterations {
           AlterAction.SetSchema _ -> {}
       // A view's options restrict what may be read or written, so none may be ignored.
       case AlterAction.Declare _, AlterAction.Ignored _ ->
- throw new SqlException(
+          throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "this form of ALTER VIEW is not supported");
       default ->
           throw new SqlException(

@@ -152,7 +152,8 @@ public final class ColumnChanges {
       TableDescriptor table, SqlIdentifier column, String newName, DdlContext context) {
     SchemaChange change =
         change(
-            IndexColumnNames.beforeRename(table, column(table, column).id(), context).withCommentMoved("column", last(column), newName),
+            IndexColumnNames.beforeRename(table, column(table, column).id(), context)
+                .withCommentMoved("column", last(column), newName),
             column,
             it -> it.withName(newName),
             context);

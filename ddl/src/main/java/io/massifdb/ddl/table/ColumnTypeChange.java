@@ -64,7 +64,9 @@ public final class ColumnTypeChange {
       settled = settled.withColumn(column.id(), _ -> declared);
     }
     return warnings.on(
-        settled.equals(changed) ? change : change.then(context.with(change.catalog()).store(settled)));
+        settled.equals(changed)
+            ? change
+            : change.then(context.with(change.catalog()).store(settled)));
   }
 
   /// USING reads the row as it was before the statement, and the columns that the statement adds.

@@ -57,7 +57,9 @@ public final class ConstraintChanges {
       case TableConstraint.Unique unique -> addKey(table, unique, false, context);
       case TableConstraint.PrimaryKey(var name, var keys, var include, var options, var timing) ->
           addPrimaryKey(
-              table, new TableConstraint.Unique(name, keys, include, options, false, timing), context);
+              table,
+              new TableConstraint.Unique(name, keys, include, options, false, timing),
+              context);
       case TableConstraint.Exclusion exclusion ->
           IndexDefinition.exclusion(table, exclusion, context);
       case TableConstraint.UsingIndex using -> usingIndex(table, using, context);
@@ -161,7 +163,8 @@ public final class ConstraintChanges {
             .asConstraint(primary)
             .withNullsNotDistinct(definition.nullsNotDistinct())
             .withTiming(definition.timing());
-    SchemaChange added = IndexDefinition.add(context, table, index, List.of(), definition.options());
+    SchemaChange added =
+        IndexDefinition.add(context, table, index, List.of(), definition.options());
     return index.isDeferrableKey()
         ? added.with(IndexDefinition.duplicates(table, index, context.catalog()))
         : added;
@@ -198,7 +201,10 @@ public final class ConstraintChanges {
     TableDescriptor result =
         table
             .withCommentMoved("index", index.name(), changed.name())
-            .declaring(all -> all.withIndex(index, it -> new Declarations.OfIndex(it.parameters(), it.clustered(), Map.of())));
+            .declaring(all ->
+                all.withIndex(
+                    index,
+                    it -> new Declarations.OfIndex(it.parameters(), it.clustered(), Map.of())));
     SchemaChange checks = SchemaChange.of(context.catalog());
     if (using.primaryKey()) {
       requireNoPrimaryKey(table);
@@ -211,7 +217,7 @@ public final class ConstraintChanges {
     }
     if (using.timing().isDeferrable()) {
       // A deferrable key's entries have another layout, so the index is rebuilt.
-      withoutReferences(table, index, false, context.catalog());
+      withoutReferences(table, index.asConstraint(false), false, context.catalog());
       IndexDescriptor rebuilt =
           changed
               .withId(table.nextIndexId())
@@ -278,7 +284,7 @@ public final class ConstraintChanges {
 
   /// Drops the foreign keys that need the index. Throws 2BP01 if there are any and `cascade` is
   /// false.
-  private static CatalogSnapshot withoutReferences(
+  public static CatalogSnapshot withoutReferences(
       TableDescriptor table, IndexDescriptor index, boolean cascade, CatalogSnapshot before) {
     CatalogSnapshot catalog = before;
     for (TableDescriptor child : catalog.referencing(table.id())) {
@@ -286,12 +292,16 @@ public final class ConstraintChanges {
         if (!index.excludes()
             && key.referencedTableId() == table.id()
             && key.referencedColumnIds().size() == index.columnIds().size()
-            && key.referencedColumnIds().containsAll(index.columnIds())) {
+            && key.referencedColumnIds().containsAll(index.columnIds())
+            && (index.constraint() || isLastKey(index, table, key))) {
           if (!cascade) {
             throw new SqlException(
                 SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
-                "cannot drop constraint %s on table %s because other objects depend on it"
-                    .formatted(index.name(), table.name()),
+                "cannot drop %s because other objects depend on it"
+                    .formatted(
+                        index.constraint()
+                            ? "constraint " + index.name() + " on table " + table.name()
+                            : "index " + index.name()),
                 "constraint %s on table %s depends on index %s"
                     .formatted(key.name(), child.name(), index.name()),
                 "Use DROP ... CASCADE to drop the dependent objects too.");
@@ -307,6 +317,14 @@ public final class ConstraintChanges {
       }
     }
     return catalog;
+  }
+
+  /// Whether the foreign key could not be checked without the index.
+  private static boolean isLastKey(IndexDescriptor index, TableDescriptor table, ForeignKey key) {
+    return key.indexIn(table).isPresent()
+        && key.indexIn(
+                table.withIndexes(Each.filter(table.publicIndexes(), it -> it.id() != index.id())))
+            .isEmpty();
   }
 
   public static SchemaChange validate(TableDescriptor table, String name, DdlContext context) {
@@ -384,7 +402,11 @@ public final class ConstraintChanges {
           "constraint \"%s\" for table \"%s\" does not exist".formatted(name, table.name()));
     }
     return context.store(
-        table.withCommentMoved("constraint", name, newName).withChecks( table.checks().stream() .map(check -> check.name().equals(name) ? check.withName(newName) : check)
+        table
+            .withCommentMoved("constraint", name, newName)
+            .withChecks(
+                table.checks().stream()
+                    .map(check -> check.name().equals(name) ? check.withName(newName) : check)
                     .toList())
             .withForeignKeys(
                 table.foreignKeys().stream()

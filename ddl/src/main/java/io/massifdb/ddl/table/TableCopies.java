@@ -113,8 +113,8 @@ final class TableCopies {
         hasDefault && column.defaultSql() != null
             ? copied(Definition.of(copy.source(), column.id()))
             : null,
- List.of(),
- null);
+        List.of(),
+        null);
   }
 
   private Ddl.@Nullable SequenceOptions options(ColumnDescriptor column) {
@@ -201,7 +201,8 @@ final class TableCopies {
     Map<String, String> options = source.declarations().parameters(index).values();
     return index.primaryKey() || index.id() == source.primary().id()
         ? new TableConstraint.PrimaryKey(null, keys, stored, options, index.timing())
-        : new TableConstraint.Unique(null, keys, stored, options, index.nullsNotDistinct(), index.timing());
+        : new TableConstraint.Unique(
+            null, keys, stored, options, index.nullsNotDistinct(), index.timing());
   }
 
   /// Returns the public indexes, including the primary one if the table declares a primary key.
@@ -263,7 +264,7 @@ final class TableCopies {
                   : SqlParser.parseExpression(
                       Quoting.identifier(column.name()) + key.collateClause()),
               operatorClass.isEmpty() ? null : name(operatorClass),
- declared.options().values(),
+              declared.options().values(),
               key.descending(),
               key.nullsFirst()));
     }
@@ -283,7 +284,8 @@ final class TableCopies {
   }
 
   /// Copies the comments on the columns, and on the checks and indexes that were copied.
-  private static TableDescriptor withComments(TableDescriptor table, Copy copy, DdlContext context) {
+  private static TableDescriptor withComments(
+      TableDescriptor table, Copy copy, DdlContext context) {
     TableDescriptor source = copy.source();
     ObjectComments comments = table.comments();
     for (ObjectComments.Comment comment : source.comments().list()) {
@@ -296,11 +298,14 @@ final class TableCopies {
       }
     }
     if (copy.has(Including.INDEXES) && !source.comments().list().isEmpty()) {
-      List<IndexDescriptor> copied = new ArrayList<>(table.hasImplicitKey() ? table.indexes() : table.allIndexes());
+      List<IndexDescriptor> copied =
+          new ArrayList<>(table.hasImplicitKey() ? table.indexes() : table.allIndexes());
       for (IndexDescriptor index : indexes(source)) {
         IndexDescriptor twin =
             copied.stream()
-                .filter(it -> it.constraint() == index.constraint() && TableParts.areAlike(source, index, table, it, context))
+                .filter(it ->
+                    it.constraint() == index.constraint()
+                        && TableParts.areAlike(source, index, table, it, context))
                 .findFirst()
                 .orElse(null);
         if (twin != null) {
@@ -308,7 +313,10 @@ final class TableCopies {
           comments =
               comments.with(
                   ObjectComments.Target.named("index", twin.name()),
-                  source.comments().on(ObjectComments.Target.named("index", index.name())).orElse(null));
+                  source
+                      .comments()
+                      .on(ObjectComments.Target.named("index", index.name()))
+                      .orElse(null));
         }
       }
     }

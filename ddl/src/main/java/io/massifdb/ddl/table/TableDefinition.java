@@ -80,7 +80,8 @@ public final class TableDefinition {
   }
 
   /// @param partitioned whether the caller will give the table a partition key
-  public static SchemaChange create(Ddl.CreateTable written, boolean partitioned, DdlContext given) {
+  public static SchemaChange create(
+      Ddl.CreateTable written, boolean partitioned, DdlContext given) {
     DdlContext context = given.forCreating(written.name(), written.temporary());
     SchemaDescriptor schema = context.targetSchema(written.name());
     String name = last(written.name());
@@ -168,14 +169,18 @@ public final class TableDefinition {
           ColumnDescriptor.of(definition.columns.size() + 1, columnNames.get(i), type, true)
               .withDeclaredType(ColumnTypes.collatedAs(types.get(i), type, context)));
     }
-    SchemaChange change = created(statement.onCommit(), context, definition.finish(table -> {
-          TableDescriptor result =
-              table.withProperties(table.properties().withOnCommit(statement.onCommit()));
-          return statement.materializedView()
-              ? Definitions.resolved(result.asMaterializedView(statement.querySql()), context)
-                  .withProperties(result.properties().withPopulated(statement.withData()))
-              : result;
- }));
+    SchemaChange change =
+        created(
+            statement.onCommit(),
+            context,
+            definition.finish(table -> {
+              TableDescriptor result =
+                  table.withProperties(table.properties().withOnCommit(statement.onCommit()));
+              return statement.materializedView()
+                  ? Definitions.resolved(result.asMaterializedView(statement.querySql()), context)
+                      .withProperties(result.properties().withPopulated(statement.withData()))
+                  : result;
+            }));
     return TableDeclarations.ofNew(change, definition.tableId, statement.options(), false);
   }
 
@@ -235,7 +240,12 @@ public final class TableDefinition {
 
   private void addConstraint(TableConstraint constraint) {
     switch (constraint) {
-      case TableConstraint.PrimaryKey(var given, var keys, var include, var options, var timing) -> {
+      case TableConstraint.PrimaryKey(
+              var given,
+              var keys,
+              var include,
+              var options,
+              var timing) -> {
         if (primary != null || indexes.stream().anyMatch(IndexDescriptor::primaryKey)) {
           throw new SqlException(
               SqlState.INVALID_TABLE_DEFINITION,
@@ -263,7 +273,9 @@ public final class TableDefinition {
       case TableConstraint.Unique(
               var given,
               var keys,
-              var include, var options, boolean notDistinct,
+              var include,
+              var options,
+              boolean notDistinct,
               var timing) -> {
         List<IndexColumn> columnsOfKey = keyColumns(keys);
         String indexName =

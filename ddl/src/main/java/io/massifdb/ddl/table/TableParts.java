@@ -36,8 +36,8 @@ public final class TableParts {
                         index, indexed, indexed.indexes().getLast(), context))));
   }
 
-  /// Whether the same statement would create both indexes, apart from their names and from
-  /// what is only shown.
+  /// Whether the same statement would create both indexes, apart from their names and from what is
+  /// only shown.
   public static boolean areAlike(
       TableDescriptor source,
       IndexDescriptor index,

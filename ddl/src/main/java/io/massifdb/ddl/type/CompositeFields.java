@@ -41,7 +41,8 @@ public final class CompositeFields {
     }
     type = type.withComments(comments);
     RowType changed = new RowType(row.oid(), row.arrayOid(), row.name(), fields);
-    return TypeUses.respelled(type, SqlType.row(changed), context.with(context.catalog().with(type)));
+    return TypeUses.respelled(
+        type, SqlType.row(changed), context.with(context.catalog().with(type)));
   }
 
   private static void apply(

@@ -92,7 +92,8 @@ public final class RangeTypes {
               + " for the subtype.");
     }
     String operatorClass = create.operatorClass();
-    if (operatorClass != null && !operatorClass.equals(OrderedClass.defaultFor(OrderedClass.BTREE, subtype).name())) {
+    if (operatorClass != null
+        && !operatorClass.equals(OrderedClass.defaultFor(OrderedClass.BTREE, subtype).name())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED,
           "an operator class other than the subtype's default is not supported");

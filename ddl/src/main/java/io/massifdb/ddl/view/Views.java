@@ -110,7 +110,7 @@ public final class Views {
   private static TableProperties withOptions(TableProperties view, Ddl.CreateView statement) {
     return view.withCheckOption(statement.checkOption())
         .withSecurity(view.security().withOptions(statement.security()))
-.withViewOptions(OptionList.NONE.with(statement.options()));
+        .withViewOptions(OptionList.NONE.with(statement.options()));
   }
 
   private static long replaceable(Relation existing, List<String> names, List<SqlType> types) {

@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
 public final class IgnoredOptions {
   private static final Set<String> OFF = Set.of("off", "false", "no", "0", "f", "n");
 
-  
-
   private IgnoredOptions() {}
 
   /// An option in the WITH clause of a table, an index or a key.

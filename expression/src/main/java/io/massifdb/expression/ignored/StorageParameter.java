@@ -121,7 +121,8 @@ public record StorageParameter(
           case BOOLEAN -> TRUTH.matcher(value).matches();
           case INTEGER, REAL -> NUMBER.matcher(value).matches();
           case SWITCH ->
-              value.matches(name.equals("buffering") ? "auto|on|off" : "auto|on|off|true|false|yes|no|1|0");
+              value.matches(
+                  name.equals("buffering") ? "auto|on|off" : "auto|on|off|true|false|yes|no|1|0");
         };
     if (!wellFormed) {
       String type =

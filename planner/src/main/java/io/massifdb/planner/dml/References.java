@@ -23,7 +23,6 @@ import io.massifdb.planner.scalar.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -103,7 +102,7 @@ public final class References {
       IntFunction<SqlType> types,
       TableDescriptor parent,
       BiFunction<TableDescriptor, IndexDescriptor, PartitionedKey> partitions) {
-    return keyOf(parent, key)
+    return key.indexIn(parent)
         .map(index -> {
           IndexLayout target = TableLayout.of(parent, "").index(index.id());
           List<Expression> values = new ArrayList<>();
@@ -152,17 +151,6 @@ public final class References {
   private static Expression when(Expression condition, Expression value) {
     return new Expression.CaseWhen(
         List.of(new Expression.When(condition, value)), null, value.type());
-  }
-
-  static Optional<IndexDescriptor> keyOf(TableDescriptor parent, ForeignKey key) {
-    return parent.allIndexes().stream()
-        .filter(index ->
-            index.unique()
-                && index.predicateSql() == null
-                && index.columnIds().size() == key.referencedColumnIds().size()
-                && new TreeSet<>(index.columnIds())
-                    .equals(new TreeSet<>(key.referencedColumnIds())))
-        .findFirst();
   }
 
   /// Returns the foreign keys that refer to the table, including its own.

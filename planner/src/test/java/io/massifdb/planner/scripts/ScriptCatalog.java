@@ -69,7 +69,9 @@ final class ScriptCatalog {
   }
 
   private void createTable(Ddl.CreateTable create) {
-    require(!create.temporary() && create.likes().isEmpty() && create.options().parameters().isEmpty(), create);
+    require(
+        !create.temporary() && create.likes().isEmpty() && create.options().parameters().isEmpty(),
+        create);
     String name = create.name().getSimple();
     List<ColumnDescriptor> columns = new ArrayList<>();
     List<TableConstraint> constraints = new ArrayList<>(create.constraints());

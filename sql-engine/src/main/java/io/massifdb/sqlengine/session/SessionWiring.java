@@ -433,7 +433,11 @@ final class SessionWiring {
                 attempts,
                 executor,
                 check),
- writer, rows, transaction, contexts, ddl);
+        writer,
+        rows,
+        transaction,
+        contexts,
+        ddl);
   }
 
   /// Forwards to the commit, which is built after [Attempts] because its components need that.

@@ -35,6 +35,7 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 
 /// Binds definitions and prints them. Confined to one statement.
@@ -125,16 +126,30 @@ public final class Deparser {
     return TextFormat.format(value, type, session);
   }
 
-  /// Prints an index key, in parentheses unless it looks like a call or is a collated column.
+  /// Prints an index key, in parentheses unless it looks like a call or is a column. Its COLLATE
+  /// stands behind them.
   public String indexKey(Definition definition, Style style) {
-    if (DefinitionTree.of(definition).getFirst().expression() instanceof Expr.Collate it
-        && it.operand() instanceof Expr.ColumnRef) {
-      return shown(definition, Style.PRETTY);
-    }
-    Printed key = show(definition, style, 0);
-    return key.shape() == Shape.CALL || key.shape() == Shape.KEYWORD_CALL
-        ? key.text()
-        : "(" + key.text() + ")";
+    return show(definition, style, 0, Deparser::indexKey).text();
+  }
+
+  private static Printed indexKey(Printer printer, Expr key) {
+    Expr bare = key instanceof Expr.Collate it ? it.operand() : key;
+    Printed printed = printer.expressions.print(bare);
+    String text =
+        printed.shape() == Shape.CALL
+                || printed.shape() == Shape.KEYWORD_CALL
+                || (key instanceof Expr.Collate && bare instanceof Expr.ColumnRef)
+            ? printed.text()
+            : "(" + printed.text() + ")";
+    return new Printed(
+        key instanceof Expr.Collate it
+            ? text + " COLLATE " + printer.objects.ofCollation(it.collation())
+            : text,
+        Shape.OPEN);
+  }
+
+  private static Printed expression(Printer printer, Expr expression) {
+    return printer.expressions.print(expression);
   }
 
   /// Binds an expression over the table's row that DDL will run within a statement of its own,
@@ -158,6 +173,12 @@ public final class Deparser {
   }
 
   private Printed show(Definition definition, Style style, int width) {
+    return show(definition, style, width, Deparser::expression);
+  }
+
+  /// @param root prints the definition if it is an expression
+  private Printed show(
+      Definition definition, Style style, int width, BiFunction<Printer, Expr, Printed> root) {
     Definition resolved = definition.withText(migrated(definition));
     try {
       return print(
@@ -165,7 +186,8 @@ public final class Deparser {
           style,
           width,
           (text, type) -> CanonicalText.shown(text, type, session),
-          UnaryOperator.identity());
+          UnaryOperator.identity(),
+          root);
     } catch (SqlException e) {
       Work.checkpoint();
       if (StoredText.references(resolved.text()).isEmpty()) {
@@ -178,7 +200,8 @@ public final class Deparser {
 
   private String store(
       Definition definition, Literals.Spelling spelling, UnaryOperator<SqlType> retyped) {
-    return StoredText.resolved(print(definition, Style.STORED, 0, spelling, retyped).text());
+    return StoredText.resolved(
+        print(definition, Style.STORED, 0, spelling, retyped, Deparser::expression).text());
   }
 
   private Printed print(
@@ -186,11 +209,12 @@ public final class Deparser {
       Style style,
       int width,
       Literals.Spelling spelling,
-      UnaryOperator<SqlType> retyped) {
+      UnaryOperator<SqlType> retyped,
+      BiFunction<Printer, Expr, Printed> root) {
     List<Printed> parts =
         Each.map(
             DefinitionTree.of(definition),
-            it -> print(definition, it, style, width, spelling, retyped));
+            it -> print(definition, it, style, width, spelling, retyped, root));
     return parts.size() == 1
         ? parts.getFirst()
         : new Printed(String.join(";\n", Each.map(parts, Printed::text)), Shape.OPEN);
@@ -202,7 +226,8 @@ public final class Deparser {
       Style style,
       int width,
       Literals.Spelling spelling,
-      UnaryOperator<SqlType> retyped) {
+      UnaryOperator<SqlType> retyped,
+      BiFunction<Printer, Expr, Printed> root) {
     Resolutions resolutions = new Resolutions();
     bind(definition, tree, resolutions);
     ObjectTexts objects = new ObjectTexts(context, style);
@@ -229,7 +254,7 @@ public final class Deparser {
       Expr expression = tree.expression();
       Printed printed =
           expression != null
-              ? printer.expressions.print(expression)
+              ? root.apply(printer, expression)
               : new Printed(
                   tree.statement() instanceof Statement.Query query
                       ? new QueryPrinter(printer)

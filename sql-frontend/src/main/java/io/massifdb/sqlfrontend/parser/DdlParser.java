@@ -249,8 +249,8 @@ final class DdlParser {
         query,
         text,
         check,
- PolicyParser.securityOf(options),
- written);
+        PolicyParser.securityOf(options),
+        written);
   }
 
   /// Rewrites a recursive view as a WITH RECURSIVE query.

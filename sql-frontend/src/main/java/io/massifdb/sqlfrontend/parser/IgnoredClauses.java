@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the clauses that have no effect, and collects the notices of one statement.
 final class IgnoredClauses {
-  
 
   private final StatementParser statements;
   private final QueryParser in;
@@ -53,7 +52,7 @@ final class IgnoredClauses {
                   name.equals("bucket_count") && create.method().equalsIgnoreCase("hash")
                       ? Optional.empty()
                       : IgnoredOptions.storageParameter(name, value));
-      
+
       default -> {}
     }
     return List.copyOf(notices);

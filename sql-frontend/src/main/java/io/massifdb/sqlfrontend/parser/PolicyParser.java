@@ -109,7 +109,8 @@ final class PolicyParser {
         throw invalidParameter("unrecognized parameter \"" + given.getKey() + "\"");
       }
     }
-    return new Ddl.AlterAction.SetViewOptions(switches, check, new Declaration.Parameters(options, reset));
+    return new Ddl.AlterAction.SetViewOptions(
+        switches, check, new Declaration.Parameters(options, reset));
   }
 
   /// Returns the security options that CREATE VIEW enables.

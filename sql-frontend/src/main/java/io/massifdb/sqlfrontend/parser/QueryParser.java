@@ -63,7 +63,8 @@ public class QueryParser extends MassifGrammar {
   ///
   /// @param first the word INTO
   /// @param last the name's last word
-  record Into(SqlIdentifier name, boolean temporary, boolean unlogged, SqlToken first, SqlToken last) {}
+  record Into(
+      SqlIdentifier name, boolean temporary, boolean unlogged, SqlToken first, SqlToken last) {}
 
   /// The INTO read since the last call.
   @Nullable Into takeInto() {

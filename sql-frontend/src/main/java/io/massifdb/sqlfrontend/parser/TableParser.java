@@ -173,7 +173,11 @@ final class TableParser {
   }
 
   private Statement createTableAs(
-      SqlIdentifier name, boolean ifNotExists, boolean temporary, boolean unlogged, boolean materialized)
+      SqlIdentifier name,
+      boolean ifNotExists,
+      boolean temporary,
+      boolean unlogged,
+      boolean materialized)
       throws ParseException {
     List<SqlIdentifier> columns = statements.optionalColumnList();
     Ddl.TableOptions options = new Ddl.TableOptions(unlogged, tail());
@@ -187,7 +191,16 @@ final class TableParser {
       in.expect("data");
     }
     return new Ddl.CreateTableAs(
-        name, ifNotExists, temporary, materialized, onCommit, columns, query, text, withData, options);
+        name,
+        ifNotExists,
+        temporary,
+        materialized,
+        onCommit,
+        columns,
+        query,
+        text,
+        withData,
+        options);
   }
 
   boolean constraintAhead() {
@@ -228,7 +241,7 @@ final class TableParser {
         state.serial ? Boolean.FALSE : state.nullable,
         state.defaultValue,
         List.copyOf(state.constraints),
- state.compression);
+        state.compression);
   }
 
   private static final class ColumnState {

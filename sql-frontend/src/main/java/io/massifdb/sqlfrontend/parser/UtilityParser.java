@@ -176,7 +176,8 @@ final class UtilityParser {
     }
     if (in.accept("cast")) {
       List<SqlType> types = List.of(new TypeParser(statements).castTypes());
-      return comment("cast", new SqlIdentifier(types.getFirst().displayName(), SqlParserPos.ZERO), types);
+      return comment(
+          "cast", new SqlIdentifier(types.getFirst().displayName(), SqlParserPos.ZERO), types);
     }
     if (in.accept("large", "object")) {
       SqlIdentifier oid = new SqlIdentifier(Long.toString(statements.integer()), SqlParserPos.ZERO);

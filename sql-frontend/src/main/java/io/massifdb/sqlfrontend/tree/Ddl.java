@@ -81,7 +81,7 @@ public sealed interface Ddl extends Statement {
         List<ColumnDefinition> columns,
         List<TableConstraint> constraints,
         List<TableLike> likes,
-      TableOptions options) {
+        TableOptions options) {
       this(
           name,
           ifNotExists,
@@ -144,8 +144,8 @@ public sealed interface Ddl extends Statement {
       @Nullable SequenceOptions sequence,
       @Nullable Boolean nullable,
       @Nullable Expression defaultValue,
- List<TableConstraint> constraints,
- @Nullable String compression) {}
+      List<TableConstraint> constraints,
+      @Nullable String compression) {}
 
   /// A constraint of a table; the name is null if the system chooses it.
   sealed interface TableConstraint {
@@ -155,8 +155,8 @@ public sealed interface Ddl extends Statement {
         @Nullable SqlIdentifier name,
         List<SqlIdentifier> columns,
         List<SqlIdentifier> include,
- Map<String, String> options,
- ForeignKey.Timing timing)
+        Map<String, String> options,
+        ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Unique(
@@ -164,8 +164,8 @@ public sealed interface Ddl extends Statement {
         List<SqlIdentifier> columns,
         List<SqlIdentifier> include,
         Map<String, String> options,
- boolean nullsNotDistinct,
- ForeignKey.Timing timing)
+        boolean nullsNotDistinct,
+        ForeignKey.Timing timing)
         implements TableConstraint {}
 
     record Check(@Nullable SqlIdentifier name, Expression condition) implements TableConstraint {}
@@ -229,7 +229,7 @@ public sealed interface Ddl extends Statement {
       String querySql,
       TableProperties.CheckOption checkOption,
       Set<RowSecurity.Option> security,
- Map<String, String> options)
+      Map<String, String> options)
       implements Ddl {}
 
   record DefineType(TypeChange change) implements Ddl {}
@@ -255,7 +255,11 @@ public sealed interface Ddl extends Statement {
   record CreateDatabase(SqlIdentifier name, Map<String, String> options) implements Ddl {}
 
   record CreateSequence(
-      SqlIdentifier name, boolean temporary, boolean unlogged, boolean ifNotExists, SequenceOptions options)
+      SqlIdentifier name,
+      boolean temporary,
+      boolean unlogged,
+      boolean ifNotExists,
+      SequenceOptions options)
       implements Ddl {}
 
   record AlterSequence(SqlIdentifier name, boolean ifExists, SequenceOptions options)
@@ -430,7 +434,7 @@ public sealed interface Ddl extends Statement {
     record SetViewOptions(
         Map<RowSecurity.Option, Boolean> switches,
         TableProperties.@Nullable CheckOption checkOption,
- Declaration.Parameters written)
+        Declaration.Parameters written)
         implements AlterAction {}
 
     /// @param index empty unless the identity is an index
@@ -461,7 +465,8 @@ public sealed interface Ddl extends Statement {
   /// COMMENT ON. The text is null for IS NULL.
   ///
   /// @param types the source and the target of a cast; otherwise empty
-  record Comment(String objectKind, SqlIdentifier name, List<SqlType> types, @Nullable String text) implements Ddl {}
+  record Comment(String objectKind, SqlIdentifier name, List<SqlType> types, @Nullable String text)
+      implements Ddl {}
 
   /// ALTER ... CONFIGURE ZONE.
   ///

@@ -139,7 +139,7 @@ public sealed interface Statement permits Statement.Planned, Ddl, Utility, JobSt
       @Nullable SqlIdentifier column,
       Expression expression,
       @Nullable SqlIdentifier operatorClass,
- Map<String, String> classOptions,
+      Map<String, String> classOptions,
       boolean descending,
       boolean nullsFirst) {}
 }

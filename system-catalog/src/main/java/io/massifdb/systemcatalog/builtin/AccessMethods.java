@@ -106,7 +106,8 @@ public final class AccessMethods {
 
   /// The storage parameters of the index, and the number of its shards if that is not the default.
   public static OptionList options(TableIndex found) {
-    Map<String, String> shards = new LinkedHashMap<>(HashSharding.options(found.table(), found.index()));
+    Map<String, String> shards =
+        new LinkedHashMap<>(HashSharding.options(found.table(), found.index()));
     shards.values().remove(String.valueOf(Shards.COUNT));
     return found.table().declarations().parameters(found.index()).with(shards);
   }

@@ -14,12 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Looks up a type's `pg_type` and `pg_opclass` properties, for other tables that repeat them.
 public final class TypeCatalog {
   public static final FixedTable TYPES = new FixedTable("pg_type", TypeCatalog::isKnown);
-  
-
-  
 
   private static final Map<Long, PgType> BY_OID = types();
-  
 
   /// The columns of a row of pg_type that other tables need.
   public record PgType(
@@ -106,8 +102,6 @@ public final class TypeCatalog {
     return BY_OID.values().stream().filter(it -> it.name().equals(name)).findFirst().orElse(null);
   }
 
-  
-
   private static Map<Long, PgType> types() {
     int length = TYPES.ordinal("typlen");
     int byValue = TYPES.ordinal("typbyval");
@@ -131,8 +125,6 @@ public final class TypeCatalog {
     }
     return types;
   }
-
-  
 
   private static long number(@Nullable Object value) {
     return value instanceof Long number ? number : 0;

@@ -119,7 +119,8 @@ public final class ObjectDefinitions {
               + (asExclusion && method != null ? " WITH " + method.operators().get(place) : ""));
     }
     return "USING %s (%s)%s"
-        .formatted(AccessMethods.of(found.table(), index), String.join(", ", keys), included(found));
+        .formatted(
+            AccessMethods.of(found.table(), index), String.join(", ", keys), included(found));
   }
 
   private String exclusion(TableIndex found, boolean pretty) {
@@ -127,7 +128,7 @@ public final class ObjectDefinitions {
     ForeignKey.Timing timing = found.index().timing();
     return "EXCLUDE "
         + keys(found, true, pretty)
- + IndexClauses.parameters(found)
+        + IndexClauses.parameters(found)
         + (predicate == null ? "" : " WHERE (" + expression(predicate, pretty) + ")")
         + (timing.isDeferrable() ? " DEFERRABLE" : "")
         + (timing == ForeignKey.Timing.INITIALLY_DEFERRED ? " INITIALLY DEFERRED" : "");

@@ -118,7 +118,7 @@ public record DependencyGraph(CatalogSnapshot catalog) {
   }
 
   /// A user's type ends the search: it has edges of its own to its parts.
-  static Set<Referenced> ofType(SqlType type) {
+  public static Set<Referenced> ofType(SqlType type) {
     Set<Referenced> found = new LinkedHashSet<>();
     Collation collation = type.collation();
     if (collation != null) {

@@ -211,14 +211,14 @@ public final class ExtensionCatalog {
           .set("superuser", true)
           .set("trusted", true)
           .set("relocatable", extension != Extension.PLPGSQL)
-.set("schema", extension == Extension.PLPGSQL ? SystemSchemas.PG_CATALOG : null)
+          .set("schema", extension == Extension.PLPGSQL ? SystemSchemas.PG_CATALOG : null)
           .set("comment", extension.comment());
     }
   }
 
   private void fillAvailable(RowSet rows) {
     for (Extension extension : Extension.values()) {
-      
+
       rows.add()
           .set("name", extension.sqlName())
           .set("default_version", extension.version())

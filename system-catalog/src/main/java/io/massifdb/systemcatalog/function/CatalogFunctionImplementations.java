@@ -182,7 +182,8 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "obj_description" ->
           description(oid(arguments, 0), 0, arguments.size() > 1 ? text(arguments, 1) : "");
       case "col_description" -> description(oid(arguments, 0), (int) oid(arguments, 1), "pg_class");
-      case "shobj_description" -> PgShdescription.of(oid(arguments, 0), text(arguments, 1), database);
+      case "shobj_description" ->
+          PgShdescription.of(oid(arguments, 0), text(arguments, 1), database);
       case "pg_describe_object" ->
           objects.of(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
       case "pg_partition_root" ->

@@ -12,6 +12,7 @@ import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.definition.ObjectDefinitions;
 import io.massifdb.systemcatalog.table.SystemTable;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,7 @@ final class ObjectDescriptions {
       case "pg_proc" -> "function " + named(TypeKind.REGPROCEDURE, oid, row.text("proname"));
       case "pg_operator" -> operator(row);
       case "pg_cast" -> "cast from " + type(row, "castsource") + " to " + type(row, "casttarget");
-      case "pg_collation" -> "collation " + Quoting.identifier(row.text("collname"));
+      case "pg_collation" -> "collation " + collation(row);
       case "pg_opclass" -> "operator class " + ofMethod(row, "opc");
       case "pg_opfamily" -> "operator family " + ofMethod(row, "opf");
       case "pg_ts_config" -> "text search configuration " + names.display(TypeKind.REGCONFIG, oid);
@@ -89,9 +90,15 @@ final class ObjectDescriptions {
       case "pg_tablespace" -> "tablespace " + row.text("spcname");
       case "pg_publication" -> "publication " + row.text("pubname");
       case "pg_publication_rel" ->
-          "publication of " + relation(row.number("prrelid"), 0) + " in " + of(PUBLICATIONS, row.number("prpubid"), 0);
+          "publication of "
+              + relation(row.number("prrelid"), 0)
+              + " in "
+              + of(PUBLICATIONS, row.number("prpubid"), 0);
       case "pg_publication_namespace" ->
-          "publication of schema " + database.schemaName(row.number("pnnspid")) + " in " + of(PUBLICATIONS, row.number("pnpubid"), 0);
+          "publication of schema "
+              + database.schemaName(row.number("pnnspid"))
+              + " in "
+              + of(PUBLICATIONS, row.number("pnpubid"), 0);
       case "pg_default_acl" -> defaultPrivileges(row);
       default ->
           throw new SqlException(
@@ -147,6 +154,13 @@ final class ObjectDescriptions {
   private String part(Row row, String name, String relation) {
     String owner = relation(row.number(relation), 0);
     return row.text(name) + (owner == null ? "" : " on " + owner);
+  }
+
+  private String collation(Row row) {
+    String schema = database.schemaName(row.number("collnamespace"));
+    return database.searchPath().contains(schema)
+        ? Quoting.identifier(row.text("collname"))
+        : ObjectDefinitions.qualified(schema, row.text("collname"));
   }
 
   private String defaultPrivileges(Row row) {

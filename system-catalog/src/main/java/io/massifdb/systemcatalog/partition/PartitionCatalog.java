@@ -93,7 +93,13 @@ public final class PartitionCatalog {
           .set(
               "partattrs",
               vector(SqlType.INT2, key, it -> it.hidden() ? 0 : table.columnNumber(it.id())))
-          .set("partclass", RowSet.vector(SqlType.OID, IntStream.range(0, key.size()).mapToObj(place -> AccessMethods.ofPartitionKey(table, place).oid()).toList()))
+          .set(
+              "partclass",
+              RowSet.vector(
+                  SqlType.OID,
+                  IntStream.range(0, key.size())
+                      .mapToObj(place -> AccessMethods.ofPartitionKey(table, place).oid())
+                      .toList()))
           .set(
               "partcollation",
               vector(

@@ -76,8 +76,8 @@ public final class PgAttribute extends CatalogTable {
         .set("attname", attribute.name())
         .set("atttypid", type.oid())
         .set("attstattarget", declared.statisticsTarget())
-.set("attcompression", declared.compression())
-.set("attoptions", PgClass.array(declared.options()))
+        .set("attcompression", declared.compression())
+        .set("attoptions", PgClass.array(declared.options()))
         .set("attlen", type.length())
         .set("attnum", attribute.number())
         .set("attndims", type.isArray() && relation.index() == null ? 1 : 0)
@@ -135,7 +135,9 @@ public final class PgAttribute extends CatalogTable {
   private static long collation(
       RelationView relation, Attribute attribute, TypeCatalog.PgType type) {
     boolean stored =
-        relation.index() != null && attribute.number() > relation.attributes().size() - relation.index().storedColumnIds().size();
+        relation.index() != null
+            && attribute.number()
+                > relation.attributes().size() - relation.index().storedColumnIds().size();
     if (stored || type.collation() == 0) {
       return 0;
     }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class PgClass extends CatalogTable {
   public static final long OID = 1259;
   private static final long HEAP = 2;
-  
+
   private static final int PAGE_BYTES = 8192;
 
   /// The width that PostgreSQL's planner assumes for a value of variable length.

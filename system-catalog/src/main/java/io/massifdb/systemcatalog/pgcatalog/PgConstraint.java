@@ -2,6 +2,7 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.type.SqlType;
@@ -14,7 +15,6 @@ import io.massifdb.systemcatalog.database.ConstraintView.Reference;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
 import io.massifdb.systemcatalog.database.NodeTrees;
-import io.massifdb.systemcatalog.database.TableIndex;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.ObjectLookup;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -139,18 +139,11 @@ public final class PgConstraint extends CatalogTable {
 
   /// The unique index that the foreign key refers to, 0 if it is gone.
   public static long referencedKey(ForeignKey key, DatabaseView database) {
-    TableDescriptor target = database.table(key.referencedTableId()).orElse(null);
-    if (target == null) {
-      return 0;
-    }
-    for (TableIndex index : DatabaseView.indexes(target)) {
-      List<Integer> columns = index.index().columnIds();
-      if (index.index().unique() && index.index().predicateSql() == null && columns.size() == key.referencedColumnIds().size()
-          && columns.containsAll(key.referencedColumnIds())) {
-        return index.index().oid();
-      }
-    }
-    return 0;
+    return database
+        .table(key.referencedTableId())
+        .flatMap(key::indexIn)
+        .map(IndexDescriptor::oid)
+        .orElse(0L);
   }
 
   private static String letter(ForeignKey.Action action) {

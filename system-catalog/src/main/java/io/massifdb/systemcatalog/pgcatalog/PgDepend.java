@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.database.Address;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -40,8 +41,6 @@ public final class PgDepend extends CatalogTable {
   static final long TYPE_CATALOG = 1247;
   static final long COLLATION_CATALOG = 3456;
 
-  
-
   public PgDepend() {
     super(
         "pg_depend",
@@ -63,6 +62,10 @@ public final class PgDepend extends CatalogTable {
 
   /// pg_dump creates objects in the order of these rows.
   private static void addEdges(RowSet rows, Relation relation, DatabaseView database) {
+    if (relation instanceof TypeDescriptor type && type.type().user() instanceof RowType row) {
+      addFields(rows, type, row, database);
+      return;
+    }
     Map<Address, Set<Address>> all = new LinkedHashMap<>();
     for (DependencyGraph.Edge edge : new DependencyGraph(database.catalog()).edges(relation)) {
       Address to = address(edge.to(), relation.schemaId(), database);
@@ -83,7 +86,18 @@ public final class PgDepend extends CatalogTable {
     });
   }
 
-  
+  /// The fields of a composite type have their dependencies as columns do.
+  private static void addFields(
+      RowSet rows, TypeDescriptor type, RowType row, DatabaseView database) {
+    for (int i = 0; i < row.fields().size(); i++) {
+      for (Referenced used : DependencyGraph.ofType(row.fields().get(i).type())) {
+        Address to = address(used, type.schemaId(), database);
+        if (to != null) {
+          add(rows, new Address(PgClass.OID, type.id(), i + 1), to, "n");
+        }
+      }
+    }
+  }
 
   private static void addSearchObjects(RowSet rows, DatabaseView database) {
     Installations installed = ExtensionCatalog.names(database).installations();
@@ -191,8 +205,6 @@ public final class PgDepend extends CatalogTable {
         .set("refobjsubid", to.column())
         .set("deptype", type);
   }
-
-  
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {

@@ -121,7 +121,9 @@ public final class PgDescription extends CatalogTable {
     String name = comment.target().name();
     return switch (comment.target().kind()) {
       case "type" -> Optional.of(new Description(table.id(), TYPES, 0, comment.text()));
-      case "rule" -> Optional.of(new Description(SyntheticOids.of(table.id(), 0), PgRewrite.OID, 0, comment.text()));
+      case "rule" ->
+          Optional.of(
+              new Description(SyntheticOids.of(table.id(), 0), PgRewrite.OID, 0, comment.text()));
       case "table" -> Optional.of(new Description(table.id(), PgClass.OID, 0, comment.text()));
       case "column" ->
           table
@@ -195,7 +197,9 @@ public final class PgDescription extends CatalogTable {
   /// The comments on extensions and on the objects of text search.
   private static List<Description> ofExtensions(DatabaseView database) {
     List<Description> all = new ArrayList<>();
-    all.add(new Description(ExtensionCatalog.PLPGSQL, ExtensionCatalog.OID, 0, Extension.PLPGSQL.comment()));
+    all.add(
+        new Description(
+            ExtensionCatalog.PLPGSQL, ExtensionCatalog.OID, 0, Extension.PLPGSQL.comment()));
     Installations installations = ExtensionCatalog.names(database).installations();
     for (InstalledExtension each : installations.extensions()) {
       Optional.ofNullable(each.comment())

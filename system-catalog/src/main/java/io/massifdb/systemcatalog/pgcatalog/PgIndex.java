@@ -78,7 +78,7 @@ public final class PgIndex extends CatalogTable {
             ready && PartitionTree.isComplete(database.catalog(), found.table(), found.index()))
         .set("indisready", found.index().state().isWritten())
         .set("indislive", true)
-.set("indisclustered", found.declared().clustered())
+        .set("indisclustered", found.declared().clustered())
         .set("indkey", RowSet.vector(SqlType.INT2, numbers))
         .set("indcollation", RowSet.vector(SqlType.OID, collations))
         .set("indclass", RowSet.vector(SqlType.OID, classes))

@@ -35,12 +35,18 @@ public final class PgOpclass extends ListedTable {
     listed.fill(rows, database);
     ExtensionCatalog extensions = new ExtensionCatalog(database);
     for (OrderedClass it : OrderedClass.OF_EXTENSIONS) {
-      add(rows, new Entry(it.oid(), it.method(), it.name(), it.inputType(), it.isDefault()), extensions.namespace(it.extension()));
+      add(
+          rows,
+          new Entry(it.oid(), it.method(), it.name(), it.inputType(), it.isDefault()),
+          extensions.namespace(it.extension()));
     }
     for (OperatorClass it : OperatorClasses.all()) {
       SqlType input = SqlType.fromName(it.inputType());
       if (input != null) {
-        add(rows, new Entry(AccessMethods.oid(it), it.method(), it.name(), input.oid(), it.isDefault()), extensions.namespace(Extension.named(it.extension())));
+        add(
+            rows,
+            new Entry(AccessMethods.oid(it), it.method(), it.name(), input.oid(), it.isDefault()),
+            extensions.namespace(Extension.named(it.extension())));
       }
     }
   }

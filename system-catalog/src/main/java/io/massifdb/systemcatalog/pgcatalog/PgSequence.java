@@ -27,6 +27,4 @@ public final class PgSequence extends CatalogTable {
           .set("seqcycle", sequence.cycle());
     }
   }
-
-  
 }

@@ -26,8 +26,8 @@ public final class PgShdescription extends ListedTable {
 
   private static void add(RowSet rows, long oid, long catalog, Commented object) {
     comment(object)
-        .ifPresent(
-            text -> rows.add().set("objoid", oid).set("classoid", catalog).set("description", text));
+        .ifPresent(text ->
+            rows.add().set("objoid", oid).set("classoid", catalog).set("description", text));
   }
 
   /// `shobj_description`.

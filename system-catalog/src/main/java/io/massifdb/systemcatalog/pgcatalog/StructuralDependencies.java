@@ -38,8 +38,8 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/// The rows of `pg_depend` that follow from how objects are put together, and not from the names
-/// in their definitions: an object needs its schema, and a part goes with its whole.
+/// The rows of `pg_depend` that follow from how objects are put together, and not from the names in
+/// their definitions: an object needs its schema, and a part goes with its whole.
 ///
 /// The kinds are PostgreSQL's: `n` needs CASCADE, `a` is dropped along, `i` is an internal part,
 /// and `P` and `S` tie the index of a partition to the parent's index and to its table.
@@ -76,7 +76,10 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
 
   /// The objects that the descriptors of the database and of its schemas hold.
   void ofDatabase() {
-    add(new Address(LANGUAGES, PgLanguage.PLPGSQL), new Address(ExtensionCatalog.OID, ExtensionCatalog.PLPGSQL), "e");
+    add(
+        new Address(LANGUAGES, PgLanguage.PLPGSQL),
+        new Address(ExtensionCatalog.OID, ExtensionCatalog.PLPGSQL),
+        "e");
     for (SchemaDescriptor schema : database.catalog().schemas(database.id())) {
       schema
           .collations()
@@ -87,7 +90,8 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
 
   private void parts(DatabaseDescriptor owner) {
     for (InstalledExtension it : owner.installations().extensions()) {
-      inSchema(new Address(ExtensionCatalog.OID, ExtensionCatalog.oid(it.extension())), it.schemaId());
+      inSchema(
+          new Address(ExtensionCatalog.OID, ExtensionCatalog.oid(it.extension())), it.schemaId());
     }
     for (SearchObject it : owner.installations().searchObjects()) {
       inSchema(new Address(ExtensionCatalog.catalogOf(it), it.oid()), it.schemaId());
@@ -128,7 +132,9 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     add(typeOf(table.id()), whole, "i");
     add(typeOf(DatabaseView.rowType(table).arrayOid()), typeOf(table.id()), "i");
     if (table.viewSql() != null) {
-      add(new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0)), whole, "i");
+      Address rule = new Address(PgRewrite.OID, SyntheticOids.of(table.id(), 0));
+      add(rule, whole, "i");
+      add(rule, whole, "n");
     }
     for (ColumnDescriptor column : table.visibleColumns()) {
       if (column.defaultSql() != null && !column.filling().isIdentity()) {

@@ -50,7 +50,7 @@ final class Renumbering {
           type.owner(),
           Each.map(type.privileges(), it -> it.renumbered(ids)),
           oid(Math.toIntExact(type.baseDomainId())),
- type.comments());
+          type.comments());
     }
     Descriptor renumbered = DescriptorIdCodec.renumbered(descriptor, ids);
     if (renumbered instanceof RoutineDescriptor routine) {

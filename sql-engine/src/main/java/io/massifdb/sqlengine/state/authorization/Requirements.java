@@ -365,7 +365,8 @@ public final class Requirements {
       case "publication" ->
           PublishedTable.find(last(name), context.databaseId(), catalog)
               .ifPresent(it -> context.requireOwner("publication", it.name(), it.owner()));
-      case "cast" -> new CastOwnership(context).comment(comment.types().getFirst(), comment.types().getLast());
+      case "cast" ->
+          new CastOwnership(context).comment(comment.types().getFirst(), comment.types().getLast());
       case "column", "policy", "trigger", "constraint", "rule" -> {
         if (!name.isSimple()) {
           ownRelation(name.skipLast(1));

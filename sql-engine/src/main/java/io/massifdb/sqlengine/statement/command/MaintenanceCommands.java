@@ -27,7 +27,7 @@ public final class MaintenanceCommands {
       TextRows rows,
       SessionTransaction transaction,
       DdlContexts contexts,
- DdlRunner ddl) {
+      DdlRunner ddl) {
     this.analyses = analyses;
     this.checks = checks;
     this.results = results;

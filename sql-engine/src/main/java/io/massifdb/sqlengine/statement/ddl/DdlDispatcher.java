@@ -269,7 +269,10 @@ public final class DdlDispatcher {
 
   private static LockMode lockMode(AlterAction action) {
     return switch (action) {
-      case AlterAction.ValidateConstraint _, AlterAction.AttachPartition _, AlterAction.Declare _, AlterAction.Ignored _ ->
+      case AlterAction.ValidateConstraint _,
+          AlterAction.AttachPartition _,
+          AlterAction.Declare _,
+          AlterAction.Ignored _ ->
           SHARE_UPDATE_EXCLUSIVE;
       case AlterAction.DetachPartition it when it.finalizes() -> SHARE_UPDATE_EXCLUSIVE;
       case AlterAction.SetTriggerMode _,

@@ -21,7 +21,9 @@ public interface SystemRelations {
       String home =
           new CatalogExtensions(order.catalog(), order.databaseId())
               .schema(Extension.PG_STAT_STATEMENTS);
-      return named.getFirst().equals(home) ? List.of(named.getFirst(), SystemSchemas.PG_CATALOG) : named;
+      return named.getFirst().equals(home)
+          ? List.of(named.getFirst(), SystemSchemas.PG_CATALOG)
+          : named;
     }
     return relation(SystemSchemas.PG_CATALOG, name.getLast())
             .filter(SystemRelation::yields)
