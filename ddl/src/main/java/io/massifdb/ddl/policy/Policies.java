@@ -24,7 +24,7 @@ import org.apache.calcite.sql.SqlIdentifier;
 
 /// Creates, changes and drops policies. They are kept in their table's descriptor.
 public final class Policies {
-  /// The object kind under which [TableProperties#comment] stores a policy's comment.
+  /// The object kind under which [ObjectComments] stores a policy's comment.
   public static final String COMMENT_KIND = "policy";
 
   private final DdlContext context;
