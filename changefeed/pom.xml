@@ -11,6 +11,7 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>execution</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>planner</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sql-frontend</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>system-catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>catalog</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>pgwire</artifactId></dependency>

@@ -23,6 +23,9 @@
     <dependency><groupId>io.massifdb</groupId><artifactId>raft</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>kv-api</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>
+    <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
+    <!-- Annotations in PgJDBC's classes; javac wants to see them, nobody at run time. -->
+    <dependency><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-codec-base</artifactId></dependency>

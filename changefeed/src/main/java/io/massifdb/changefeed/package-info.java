@@ -7,7 +7,7 @@
 /// - `decode`: turns the feed into transactions of published rows.
 /// - `protocol`: the commands and functions of clients, and the stream.
 ///
-/// Sessions call it through [NodeStreams].
+/// Sessions call it through [NodeStreams]. The package `subscription` is the protocol's client.
 @NullMarked
 package io.massifdb.changefeed;
 

@@ -88,6 +88,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgViews;
 import io.massifdb.systemcatalog.replication.PgReplicationSlots;
 import io.massifdb.systemcatalog.replication.PgStatReplication;
 import io.massifdb.systemcatalog.replication.PublicationCatalog;
+import io.massifdb.systemcatalog.replication.SubscriptionCatalog;
 import io.massifdb.systemcatalog.statistics.StatisticsViews;
 import io.massifdb.systemcatalog.table.EmptyTable;
 import io.massifdb.systemcatalog.table.FixedTable;
@@ -113,7 +114,6 @@ public final class SystemTables implements SystemRelations {
           "pg_largeobject",
           "pg_parameter_acl",
           "pg_prepared_xacts",
-          "pg_replication_origin",
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
@@ -125,13 +125,10 @@ public final class SystemTables implements SystemRelations {
           "pg_stat_progress_vacuum",
           "pg_stat_replication_slots",
           "pg_stat_slru",
-          "pg_stat_subscription",
-          "pg_stat_subscription_stats",
           "pg_stat_user_functions",
           "pg_stat_wal_receiver",
           "pg_stat_xact_user_functions",
           "pg_statistic_ext",
-          "pg_subscription",
           "pg_transform",
           "pg_user_mapping",
           "pg_user_mappings");
@@ -178,6 +175,7 @@ public final class SystemTables implements SystemRelations {
     tables.addAll(PgAuthid.withViews());
     tables.addAll(StatisticsViews.all());
     tables.addAll(PublicationCatalog.tables());
+    tables.addAll(SubscriptionCatalog.tables());
     tables.addAll(PartitionCatalog.tables());
     tables.addAll(fixed());
     tables.addAll(ExtensionCatalog.tables());

@@ -5,7 +5,8 @@ public enum JobKind {
   BACKUP,
   RESTORE,
   CREATE_INDEX,
-  DROP_INDEX;
+  DROP_INDEX,
+  SUBSCRIPTION;
 
   /// Whether the job works on one index, which its [Job.Target] names.
   public boolean isOnIndex() {

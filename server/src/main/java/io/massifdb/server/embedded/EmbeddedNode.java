@@ -19,6 +19,7 @@ import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.DeepStackScheduler;
+import io.massifdb.server.seam.JdbcPublishers;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.archive.DirectoryRules;
@@ -88,7 +89,8 @@ final class EmbeddedNode {
       node =
           new Node(
               new NodeSeams(clock, random, scheduler, transport, storage.disk(), engine)
-                  .with(new NodeDestinations(DirectoryRules.ANYWHERE)),
+                  .with(new NodeDestinations(DirectoryRules.ANYWHERE))
+                  .with(new JdbcPublishers()),
               identity,
               self,
               addresses,

@@ -65,6 +65,7 @@ final class HealthPart {
     metrics.source(repairs);
     metrics.source(storage.diskWatch);
     metrics.source(sql.slotUpkeep);
+    metrics.source(sql.subscriptionMetrics);
     metrics.source(new JobMetrics(sql.services.jobs().counts()));
     metrics.source(new AdmissionMetrics(storage.admission));
     metrics.source(new HealthMetrics(self, monitor, store, placements));

@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.changefeed.subscription.source.Publishers;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.AdmittingClock;
@@ -24,7 +25,8 @@ public record NodeSeams(
     Disk disk,
     Engine engine,
     Tracer tracer,
-    Destinations destinations) {
+    Destinations destinations,
+    Publishers publishers) {
   public NodeSeams(
       Clock clock,
       RandomSource random,
@@ -33,7 +35,16 @@ public record NodeSeams(
       Disk disk,
       Engine engine,
       Tracer tracer) {
-    this(clock, random, scheduler, transport, disk, engine, tracer, Destinations.NONE);
+    this(
+        clock,
+        random,
+        scheduler,
+        transport,
+        disk,
+        engine,
+        tracer,
+        Destinations.NONE,
+        Publishers.NONE);
   }
 
   public NodeSeams(
@@ -47,7 +58,13 @@ public record NodeSeams(
   }
 
   public NodeSeams with(Destinations storage) {
-    return new NodeSeams(clock, random, scheduler, transport, disk, engine, tracer, storage);
+    return new NodeSeams(
+        clock, random, scheduler, transport, disk, engine, tracer, storage, publishers);
+  }
+
+  public NodeSeams with(Publishers sources) {
+    return new NodeSeams(
+        clock, random, scheduler, transport, disk, engine, tracer, destinations, sources);
   }
 
   /// The same seams, with waits and background jobs known to the admission control, and messages
@@ -61,6 +78,7 @@ public record NodeSeams(
         new TimedDisk(disk, clock, metrics),
         engine,
         tracer,
-        destinations);
+        destinations,
+        publishers);
   }
 }

@@ -11,6 +11,10 @@ import io.massifdb.changefeed.decode.StreamServices;
 import io.massifdb.changefeed.feed.FeedServices;
 import io.massifdb.changefeed.slot.SlotUpkeep;
 import io.massifdb.changefeed.slot.Slots;
+import io.massifdb.changefeed.subscription.NodeSubscriptions;
+import io.massifdb.changefeed.subscription.worker.SubscriptionJob;
+import io.massifdb.changefeed.subscription.worker.SubscriptionMetrics;
+import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.Jobs;
 import io.massifdb.cluster.metrics.Metrics;
@@ -26,7 +30,10 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.kvapi.seam.Transport;
 import io.massifdb.kvapi.seam.Transport.Channel;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.rangestore.mvcc.SpanCuts;
+import io.massifdb.sqlengine.session.Session;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.notification.NotificationHub;
@@ -43,6 +50,7 @@ import io.massifdb.sqlengine.transaction.usage.StatisticsCollection;
 import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.txnlayer.coordinator.GatewayTransactions;
 import java.io.IOException;
+import java.util.Map;
 
 /// The part of a [Node] that runs SQL: the services of sessions, change streams, backups, and the
 /// jobs in the background.
@@ -51,6 +59,7 @@ final class SqlPart {
   final BackupServices backups;
   final SqlServices services;
   final SlotUpkeep slotUpkeep;
+  final SubscriptionMetrics subscriptionMetrics;
   private final StoragePart storage;
   private final NodeSeams seams;
   private final StatisticsCollection statistics;
@@ -112,6 +121,21 @@ final class SqlPart {
             storage.clusterSettings,
             cluster.storedSettings,
             clock);
+    SubscriptionServices subscriptions =
+        new SubscriptionServices(
+            transactions,
+            catalog,
+            backups.jobs(),
+            storage.version,
+            seams.publishers(),
+            cluster.backends.local(),
+            this::openWorkerSession,
+            clock,
+            scheduler);
+    this.subscriptionMetrics = new SubscriptionMetrics(clock);
+    backups
+        .jobs()
+        .register(JobKind.SUBSCRIPTION, new SubscriptionJob(subscriptions, subscriptionMetrics));
     PlanCache plans = new PlanCache(metrics);
     NodeUsage usage =
         new NodeUsage(self, cluster.backends.questions(), catalog, tableStatistics, clock);
@@ -121,6 +145,7 @@ final class SqlPart {
             catalog,
             streams.history(),
             new NodeStreams(streams),
+            new NodeSubscriptions(subscriptions),
             backups.jobs(),
             new BackupCommands(backups),
             streams.planner(),
@@ -205,6 +230,13 @@ final class SqlPart {
                 self));
     this.schedules = new Schedules(backups, storage.localRanges, scheduler);
     backups.backups().serve(backups, self, storage.localRanges, scheduler);
+  }
+
+  private Session openWorkerSession(
+      MessageWriter writer, int processId, Map<String, String> parameters) {
+    // A client that guessed the key could cancel the worker's statement.
+    int key = (int) services.random().nextLong();
+    return new Session(services, writer, processId, key, parameters, new Authentication.Trust());
   }
 
   /// Best effort: the other nodes also poll for notifications.

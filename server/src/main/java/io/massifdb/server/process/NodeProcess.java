@@ -40,6 +40,7 @@ import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
 import io.massifdb.server.node.NodeSettings;
 import io.massifdb.server.seam.FileFailures;
+import io.massifdb.server.seam.JdbcPublishers;
 import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
@@ -360,7 +361,8 @@ public final class NodeProcess implements AutoCloseable {
                 disk,
                 opened,
                 tracer,
-                new NodeDestinations(configuration.backupDirectories())),
+                new NodeDestinations(configuration.backupDirectories()),
+                new JdbcPublishers()),
             identity,
             numbered(identity.self()),
             addresses,

@@ -26,6 +26,7 @@ import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.state.settings.Timeouts;
 import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
 import io.massifdb.sqlengine.statement.lifecycle.StatementLifecycle;
+import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import io.massifdb.sqlfrontend.lexer.LegacyStrings;
@@ -67,6 +68,7 @@ public final class Session implements SessionPort {
   private final ExtendedQueries extended;
   private final Runnable commitImplicit;
   private final StatementLifecycle lifecycle;
+  private final ReplicaWrites replicaWrites;
 
   /// Null unless this is a replication connection.
   private ChangeStreams.@Nullable Commands replication;
@@ -103,6 +105,7 @@ public final class Session implements SessionPort {
     this.extended = parts.extended;
     this.commitImplicit = parts.lifecycle::commitImplicit;
     this.lifecycle = parts.lifecycle;
+    this.replicaWrites = parts.replicaWrites;
     context.usage().opened();
   }
 
@@ -163,6 +166,11 @@ public final class Session implements SessionPort {
   /// Returns the activity together with the locks held and awaited. Callable from any thread.
   public SessionReport report(SystemState.SessionActivity shown, Activity.Encryption encryption) {
     return transaction.shown().report(shown, encryption);
+  }
+
+  /// Returns the writes of a subscription's worker. They check no privileges.
+  public ReplicaWrites replicaWrites() {
+    return replicaWrites;
   }
 
   // ---- simple queries

@@ -61,6 +61,7 @@ import io.massifdb.sqlengine.statement.lifecycle.StatementListeners;
 import io.massifdb.sqlengine.statement.lifecycle.StatementWatch;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
+import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.LinkedHashMap;
@@ -79,6 +80,7 @@ final class SessionWiring {
   final SimpleQueries simple;
   final ExtendedQueries extended;
   final StatementLifecycle lifecycle;
+  final ReplicaWrites replicaWrites;
   private final SessionCommit commit;
   private final SqlServices services;
   private final MessageWriter writer;
@@ -195,6 +197,9 @@ final class SessionWiring {
     // Commands.
     var rows = new TextRows(writer);
     var copyRunner = new CopyRunner(session, writer, transaction, executor);
+    replicaWrites =
+        new ReplicaWrites(
+            session, services.catalog(), transaction, executor, lifecycle, copyRunner);
     var commands =
         new CommandRunner(
             writer,
@@ -387,6 +392,7 @@ final class SessionWiring {
         session,
         services.catalog(),
         services.backups(),
+        resources.subscriptions(),
         services.planner(),
         services.ranges(),
         services.version(),

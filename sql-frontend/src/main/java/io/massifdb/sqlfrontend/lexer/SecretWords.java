@@ -5,6 +5,7 @@ package io.massifdb.sqlfrontend.lexer;
 /// here, so it reads a text once and allocates nothing.
 public final class SecretWords {
   private static final String PASSWORD = "password";
+  private static final String CONNECTION = "connection";
 
   private SecretWords() {}
 
@@ -23,13 +24,24 @@ public final class SecretWords {
   }
 
   static boolean areNamedIn(String sql) {
+    // A statement with a mistake has its connection string all the same.
+    boolean afterSubscription = false;
     for (int at = 0; at + 4 < sql.length(); at++) {
       int first = sql.charAt(at) | 0x20;
       if (first == 'p' && is(sql, at, "pass")) {
         if (is(sql, at, "passphrase")
+            || (afterSubscription && is(sql, at, PASSWORD))
             || (is(sql, at, PASSWORD) && introducesValue(sql, at + PASSWORD.length()))) {
           return true;
         }
+      } else if (first == 'c' && is(sql, at, CONNECTION)) {
+        if (introducesValue(sql, at + CONNECTION.length())) {
+          return true;
+        }
+      } else if (first == 's' && !afterSubscription && is(sql, at, "subscription")) {
+        afterSubscription = true;
+      } else if (first == ':' && afterSubscription && is(sql, at, "://")) {
+        return true;
       } else if (first == 's'
           && (is(sql, at, "secret_access")
               || is(sql, at, "session_token")

@@ -71,7 +71,7 @@ final class AlterParser {
         yield new Utility.AlterLargeObject(oid, new RoleParser(statements).role());
       }
       case "default" -> new UtilityParser(statements).grantByDefault();
-      case "system", "language", "subscription" ->
+      case "system", "language" ->
           throw in.unsupported("ALTER " + word.value.toUpperCase(java.util.Locale.ROOT), word);
       default -> throw in.syntaxError(word);
     };

@@ -93,14 +93,7 @@ final class DdlParser {
       case "function", "procedure", "aggregate" -> new RoutineParser(statements).create(orReplace);
       case "publication" -> new PublicationParser(statements).create();
       case "operator" -> new OperatorParser(statements).create();
-      case "rule",
-          "language",
-          "subscription",
-          "server",
-          "foreign",
-          "event",
-          "statistics",
-          "tablespace" ->
+      case "rule", "language", "server", "foreign", "event", "statistics", "tablespace" ->
           throw in.unsupported("CREATE " + kind.value.toUpperCase(java.util.Locale.ROOT), kind);
       default -> throw in.syntaxError(kind);
     };

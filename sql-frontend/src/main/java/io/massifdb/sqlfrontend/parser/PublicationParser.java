@@ -127,7 +127,7 @@ final class PublicationParser {
     return new PublicationChange.Table(name, columns, filter);
   }
 
-  private Map<String, String> options() throws ParseException {
+  Map<String, String> options() throws ParseException {
     Map<String, String> options = new LinkedHashMap<>();
     in.expect(LPAREN);
     do {

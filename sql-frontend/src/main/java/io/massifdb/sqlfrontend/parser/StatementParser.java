@@ -141,6 +141,9 @@ final class StatementParser {
         || !SqlScanner.isWordStart(first.image.isEmpty() ? ' ' : first.image.charAt(0))) {
       throw in.syntaxError(first);
     }
+    if (SubscriptionParser.applies(in)) {
+      return new SubscriptionParser(this).statement();
+    }
     if (ScheduleParser.applies(in)) {
       return new ScheduleParser(this).statement();
     }

@@ -32,8 +32,7 @@ final class UnsupportedObjects {
           new Kind("operator class", null),
           new Kind("operator family", null),
           new Kind("conversion", null),
-          new Kind("transform", null),
-          new Kind("subscription", null));
+          new Kind("transform", null));
 
   private static final List<String> MODIFIERS =
       List.of("or", "replace", "trusted", "procedural", "default");

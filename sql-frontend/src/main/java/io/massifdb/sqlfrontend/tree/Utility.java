@@ -43,6 +43,7 @@ public sealed interface Utility extends Statement {
       case LockTable _ -> "LOCK TABLE";
       case Do _ -> "DO";
       case Call _ -> "CALL";
+      case DefineSubscription it -> it.change().tag();
     };
   }
 
@@ -160,6 +161,8 @@ public sealed interface Utility extends Statement {
 
   /// ALTER LARGE OBJECT … OWNER TO, which dumps have.
   record AlterLargeObject(long oid, SqlIdentifier owner) implements Utility {}
+
+  record DefineSubscription(SubscriptionChange change) implements Utility {}
 
   record Listen(String channel) implements SessionChange {}
 

@@ -62,6 +62,11 @@ public interface SystemState {
     return null;
   }
 
+  /// The subscriptions of all databases.
+  default List<SubscriptionStatus> subscriptions() {
+    return List.of();
+  }
+
   default List<SlotStatus> slots() {
     return List.of();
   }

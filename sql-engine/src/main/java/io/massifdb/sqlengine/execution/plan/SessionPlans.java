@@ -296,11 +296,16 @@ public final class SessionPlans {
 
   /// Plans an internal statement that reads the given rows. The plan is not cached.
   public PlannedStatement over(StoredRows rows, String sql) {
+    return over(rows, sql, transaction::catalog);
+  }
+
+  /// Like [#over(StoredRows, String)], under a variant of the transaction's catalog.
+  public PlannedStatement over(StoredRows rows, String sql, Supplier<CatalogSnapshot> catalog) {
     return locked(() ->
         planTree(
             SqlParser.parseOne(StoredText.resolved(sql)),
             key(sql, List.of(), Viewer.SERVER),
-            transaction.catalog(),
+            catalog.get(),
             rows,
             RunValues.NONE));
   }

@@ -33,11 +33,13 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.SubscriptionChange;
 import io.massifdb.sqlfrontend.tree.Utility;
 import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -227,6 +229,13 @@ public final class CommandRunner {
               role -> role.useLanguage(it.language()), () -> resources.plPgSql().run(it));
       case Utility.AlterLargeObject it ->
           new CommandHandler(ITEM_BY_ITEM, () -> changeOwner(it)).audited(Kind.PRIVILEGE);
+      case Utility.DefineSubscription(SubscriptionChange it) ->
+          new CommandHandler(
+                  role ->
+                      role.superuser(
+                          it.tag().split(" ", 2)[0].toLowerCase(Locale.ROOT) + " subscriptions"),
+                  () -> resources.subscriptions().run(it, contexts.current()))
+              .audited(Kind.DDL);
       case Utility.Listen it ->
           forAnyRole(() -> resources.notifications().request(new Request.Listen(it.channel())));
       case Utility.Unlisten it ->

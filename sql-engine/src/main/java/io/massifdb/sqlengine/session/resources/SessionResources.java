@@ -17,6 +17,7 @@ import io.massifdb.sqlengine.state.monitor.SessionMonitor;
 import io.massifdb.sqlengine.state.settings.SessionSettings;
 import io.massifdb.sqlengine.statement.lifecycle.SessionStatistics;
 import io.massifdb.sqlengine.statement.plpgsql.PlPgSql;
+import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.SessionLocks;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.SnapshotSharing;
@@ -54,6 +55,7 @@ public final class SessionResources implements SessionView {
   private final SessionState state;
   private final SnapshotSharing snapshots;
   private final ChangeStreams.Replication replication;
+  private final SubscriptionStatements.OfSession subscriptions;
   private @Nullable NestedStatements nested;
   private @Nullable PlPgSql plPgSql;
   private @Nullable HistoryAccess history;
@@ -110,6 +112,8 @@ public final class SessionResources implements SessionView {
             services.transactions(), services.notifications(), transaction, databaseId, processId);
     this.replication =
         services.streams().open(session, writer, transaction, processId, this::neverRepeat);
+    this.subscriptions =
+        services.subscriptions().open(session, writer, transaction, this::neverRepeat);
     this.statistics =
         new SessionStatistics(
             services.jobs(),
@@ -126,6 +130,7 @@ public final class SessionResources implements SessionView {
             statements,
             portals.all(),
             largeObjects::all,
+            subscriptions::shown,
             sequences,
             settings,
             writer::ignored);
@@ -183,6 +188,10 @@ public final class SessionResources implements SessionView {
 
   public SessionNotifications notifications() {
     return notifications;
+  }
+
+  public SubscriptionStatements.OfSession subscriptions() {
+    return subscriptions;
   }
 
   public ChangeStreams.Replication replication() {

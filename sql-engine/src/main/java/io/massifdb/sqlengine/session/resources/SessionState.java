@@ -22,6 +22,7 @@ import io.massifdb.systemcatalog.state.NodeMetrics;
 import io.massifdb.systemcatalog.state.PlacementState;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import io.massifdb.systemcatalog.state.StatisticsPort;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.systemcatalog.state.SystemState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,6 +47,7 @@ public final class SessionState implements SystemState {
   private final Map<String, PreparedStatement> statements;
   private final Map<String, Portal> portals;
   private final Supplier<List<LargeObject>> largeObjects;
+  private final Supplier<List<SubscriptionStatus>> subscriptions;
 
   /// When and how each named statement was prepared.
   private final Map<String, Origin> origins = new LinkedHashMap<>();
@@ -60,6 +62,7 @@ public final class SessionState implements SystemState {
       Map<String, PreparedStatement> statements,
       Map<String, Portal> portals,
       Supplier<List<LargeObject>> largeObjects,
+      Supplier<List<SubscriptionStatus>> subscriptions,
       SessionSequences sequences,
       SessionSettings settings,
       Consumer<IgnoredNotice> notices) {
@@ -73,6 +76,7 @@ public final class SessionState implements SystemState {
     this.statements = statements;
     this.portals = portals;
     this.largeObjects = largeObjects;
+    this.subscriptions = subscriptions;
   }
 
   @Override
@@ -144,6 +148,11 @@ public final class SessionState implements SystemState {
   @Override
   public List<LargeObject> largeObjects() {
     return largeObjects.get();
+  }
+
+  @Override
+  public List<SubscriptionStatus> subscriptions() {
+    return subscriptions.get();
   }
 
   @Override

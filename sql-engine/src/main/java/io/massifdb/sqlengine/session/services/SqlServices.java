@@ -23,6 +23,7 @@ import io.massifdb.sqlengine.state.sequence.SequenceStore;
 import io.massifdb.sqlengine.state.statistics.StatisticsStore;
 import io.massifdb.sqlengine.state.statistics.TableSampler;
 import io.massifdb.sqlengine.statement.job.BackupStatements;
+import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.statement.telemetry.Telemetry;
 import io.massifdb.sqlengine.transaction.usage.NodeUsage;
 import io.massifdb.systemcatalog.state.SystemState;
@@ -34,6 +35,7 @@ public record SqlServices(
     CatalogStore catalog,
     History history,
     ChangeStreams streams,
+    SubscriptionStatements subscriptions,
     Jobs jobs,
     BackupStatements backups,
     StatementPlanner planner,
@@ -65,6 +67,7 @@ public record SqlServices(
         catalog,
         history,
         streams,
+        subscriptions,
         jobs,
         backups,
         planner,

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,39 @@ public final class CopyRunner {
           SqlState.WRONG_OBJECT_TYPE, "cannot copy to view \"" + table.name() + "\"");
     }
     CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
-    List<ColumnDescriptor> columns = columns(copy, table);
+    CopyIn started =
+        load(
+            table,
+            columns(copy, table),
+            options,
+            (sql, types) -> authorized(executor.plans().of(sql, types), table),
+            !ofPortal && !transaction.inBlock());
+    writer.copyIn(started.width(), options.formatCode());
+    return started;
+  }
+
+  private PlannedStatement authorized(PlannedStatement plan, TableDescriptor table) {
+    executor.requireRights(plan);
+    if (session.user().rights().isSubjectToPolicies(table)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "COPY FROM not supported with row-level security",
+          null,
+          "Use INSERT statements instead.");
+    }
+    return plan;
+  }
+
+  /// Begins to load data that the caller passes to the result.
+  ///
+  /// @param planner plans the INSERT of one row, and checks whatever rights it needs
+  /// @param commitsAtEnd whether the transaction commits as soon as the load is finished
+  public CopyIn load(
+      TableDescriptor table,
+      List<ColumnDescriptor> columns,
+      CopyOptions options,
+      BiFunction<String, List<@Nullable SqlType>, PlannedStatement> planner,
+      boolean commitsAtEnd) {
     CopyTarget target =
         new CopyTarget(
             table.name(),
@@ -83,28 +116,15 @@ public final class CopyRunner {
       types.add(column.type().withoutModifiers());
     }
     sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
-    String text = sql.toString();
-    PlannedStatement plan = executor.plans().of(text, types);
-    executor.requireRights(plan);
-    if (session.user().rights().isSubjectToPolicies(table)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "COPY FROM not supported with row-level security",
-          null,
-          "Use INSERT statements instead.");
-    }
-
+    PlannedStatement plan = planner.apply(sql.toString(), types);
     session.progress().beginCopy(table.id(), true);
-    CopyIn started =
-        new CopyIn(
-            new TableLoad(executor, plan, !ofPortal && !transaction.inBlock()),
-            target,
-            options,
-            executor.evaluation(List.of()),
-            writer,
-            session.progress());
-    writer.copyIn(started.width(), options.formatCode());
-    return started;
+    return new CopyIn(
+        new TableLoad(executor, plan, commitsAtEnd),
+        target,
+        options,
+        executor.evaluation(List.of()),
+        writer,
+        session.progress());
   }
 
   private TableDescriptor table(Utility.Copy copy) {

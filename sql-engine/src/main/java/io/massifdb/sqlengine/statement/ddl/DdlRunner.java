@@ -39,6 +39,7 @@ import io.massifdb.sqlengine.statement.ddl.job.IndexStates;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlJournal;
 import io.massifdb.sqlengine.statement.ddl.rows.RowRewrite;
 import io.massifdb.sqlengine.statement.job.BackupStatements;
+import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
 import io.massifdb.sqlengine.transaction.SchemaWork;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -61,6 +62,7 @@ public final class DdlRunner {
   private final SessionContext session;
   private final CatalogStore catalogStore;
   private final BackupStatements backups;
+  private final SubscriptionStatements.OfSession subscriptions;
   private final StatementPlanner planner;
   private final RangeAdministration ranges;
   private final ClusterVersion version;
@@ -84,6 +86,7 @@ public final class DdlRunner {
       SessionContext session,
       CatalogStore catalogStore,
       BackupStatements backups,
+      SubscriptionStatements.OfSession subscriptions,
       StatementPlanner planner,
       RangeAdministration ranges,
       ClusterVersion version,
@@ -101,6 +104,7 @@ public final class DdlRunner {
     this.session = session;
     this.catalogStore = catalogStore;
     this.backups = backups;
+    this.subscriptions = subscriptions;
     this.planner = planner;
     this.ranges = ranges;
     this.version = version;
@@ -263,6 +267,7 @@ public final class DdlRunner {
     ReplicationDdl.check(before, change.catalog(), planner, version);
     largeObjects.follow(statement, context, change.catalog());
     change = backups.followRoles(statement, context, change, transaction);
+    subscriptions.follow(statement, context, change.catalog());
     if (statement instanceof Ddl.Drop drop && drop.kind() == Ddl.ObjectKind.DATABASE) {
       databaseUse.end(before, change.catalog(), drop.cascade());
     } else if (statement instanceof Ddl.Alter alter && alter.kind() == Ddl.ObjectKind.DATABASE) {

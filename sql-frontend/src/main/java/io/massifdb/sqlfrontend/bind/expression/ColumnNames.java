@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.bind.expression;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.name.CatalogNames;
@@ -120,6 +121,10 @@ public final class ColumnNames {
       binding.resolutions().noteEntry(name, table);
       return Value.of(tableOid(table, position));
     }
+    Value hidden = qualifier.isEmpty() ? null : hiddenColumn(qualifier, last, position);
+    if (hidden != null) {
+      return hidden;
+    }
     if (qualifier.isEmpty()) {
       Found row = entry(name.parts(), position);
       if (row != null) {
@@ -135,6 +140,20 @@ public final class ColumnNames {
     }
     throw Errors.at(
         position, SqlState.UNDEFINED_COLUMN, "column " + owner + "." + last + " does not exist");
+  }
+
+  /// The server's own statements name the hidden parts of a storage key by id, which no client can.
+  private @Nullable Value hiddenColumn(List<String> qualifier, String name, int position) {
+    RangeEntry entry = StoredText.isOwnColumn(name) ? required(qualifier, position) : null;
+    TableDescriptor table = entry == null ? null : entry.table();
+    if (entry == null || table == null) {
+      return null;
+    }
+    return table
+        .findColumn(StoredText.columnId(name))
+        .filter(ColumnDescriptor::hidden)
+        .map(it -> Value.of(entry.columns().get(table.publicColumns().indexOf(it)).read(position)))
+        .orElse(null);
   }
 
   private boolean isColumn(Expr.ColumnRef name) {

@@ -1,0 +1,389 @@
+package io.massifdb.changefeed.subscription;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.DescriptorChange;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.changefeed.subscription.source.ConnectionInfo;
+import io.massifdb.changefeed.subscription.source.Publisher;
+import io.massifdb.changefeed.subscription.store.Subscription;
+import io.massifdb.changefeed.subscription.store.SubscriptionStore;
+import io.massifdb.changefeed.subscription.worker.SubscriptionJob;
+import io.massifdb.changefeed.subscription.worker.SubscriptionServices;
+import io.massifdb.cluster.job.JobStatus;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.value.Lsns;
+import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.statement.subscription.SubscriptionStatements;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.SubscriptionChange;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one session's statements on subscriptions, in its transaction. Confined to the session's
+/// thread.
+final class SessionSubscriptions implements SubscriptionStatements.OfSession {
+  private final SubscriptionServices services;
+  private final SessionContext session;
+  private final ResultSink results;
+  private final SessionTransaction transaction;
+  private final PublisherWork remote;
+
+  /// The jobs that the open transaction has created.
+  private final List<Long> newJobs = new ArrayList<>();
+
+  private boolean hasChanges;
+
+  SessionSubscriptions(
+      SubscriptionServices services,
+      SessionContext session,
+      ResultSink results,
+      SessionTransaction transaction,
+      PublisherWork remote) {
+    this.services = services;
+    this.session = session;
+    this.results = results;
+    this.transaction = transaction;
+    this.remote = remote;
+    transaction.onEnd(this::transactionEnded);
+  }
+
+  private void transactionEnded(boolean committed) {
+    if (hasChanges) {
+      if (committed) {
+        newJobs.forEach(services.jobs()::adopt);
+      }
+      newJobs.clear();
+      hasChanges = false;
+    }
+  }
+
+  private boolean isAvailable() {
+    return services.version().isActive(FormatFeature.SUBSCRIPTIONS);
+  }
+
+  private SubscriptionStore store() {
+    return new SubscriptionStore(transaction.open());
+  }
+
+  @Override
+  public List<SubscriptionStatus> shown() {
+    if (!isAvailable()) {
+      return List.of();
+    }
+    long now = services.nowMicros();
+    return hasChanges ? store().shown(now) : services.read(store -> store.shown(now));
+  }
+
+  @Override
+  public void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context) {
+    services.version().require(FormatFeature.SUBSCRIPTIONS, change.tag());
+    if (transaction.isReadOnly()) {
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot execute " + change.tag() + " in a read-only transaction");
+    }
+    boolean alone = !transaction.inBlock() && transaction.isUntouched();
+    transaction.open().beginStatement();
+    hasChanges = true;
+    Subscription found = store().lock(session.databaseId(), change.name());
+    if (change instanceof SubscriptionChange.Create create) {
+      create(create, found, alone, context);
+    } else if (found != null && newOwner != null) {
+      store().put(ownedBy(newOwner, found, context));
+    } else if (found != null) {
+      alter(change, found, alone, context);
+    } else if (change instanceof SubscriptionChange.Drop drop && drop.ifExists()) {
+      results.notice(
+          "NOTICE", "00000", "subscription \"" + change.name() + "\" does not exist, skipping");
+    } else {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "subscription \"" + change.name() + "\" does not exist");
+    }
+  }
+
+  private void create(
+      SubscriptionChange.Create create,
+      @Nullable Subscription found,
+      boolean alone,
+      DdlContext context) {
+    SubscriptionOptions given =
+        new SubscriptionOptions(create.options(), SubscriptionOptions.OF_CREATE);
+    SubscriptionStatus.Options options =
+        given.over(new SubscriptionStatus.Options(create.name(), false, false, "off", false));
+    given.requireConsistent(options.slot() != null);
+    boolean connects = given.flag("connect", true);
+    boolean createsSlot = given.flag("create_slot", connects);
+    if (createsSlot) {
+      requireAlone(alone, "CREATE SUBSCRIPTION ... WITH (create_slot = true)");
+    }
+    requireFree(create.name(), found);
+    Subscription subscription =
+        new Subscription(
+            services.catalog().newId(),
+            session.databaseId(),
+            create.name(),
+            Owner.named(session.user().current()).byId(context.catalog()),
+            ConnectionInfo.parse(create.connection().text()),
+            distinct(create.publications()),
+            options,
+            0,
+            0,
+            null,
+            1);
+    given.noteIgnored(results);
+    store().put(given.flag("enabled", connects) ? withNewJob(subscription, context) : subscription);
+    if (!connects) {
+      results.notice(
+          "WARNING",
+          "01000",
+          "tables were not subscribed, you will have to run ALTER SUBSCRIPTION ... REFRESH"
+              + " PUBLICATION to subscribe the tables");
+      return;
+    }
+    try (Publisher publisher = remote.connect(subscription, context.catalog())) {
+      remote.check(publisher, subscription.publications());
+      remote.refresh(
+          publisher, subscription, given.flag("copy_data", true), store(), context.catalog());
+      if (createsSlot) {
+        remote.createSlot(publisher, requireNonNull(options.slot()));
+      }
+    }
+  }
+
+  private void alter(
+      SubscriptionChange change, Subscription old, boolean alone, DdlContext context) {
+    Subscription next =
+        switch (change) {
+          case SubscriptionChange.SetConnection it ->
+              old.revised(draft -> draft.connection = ConnectionInfo.parse(it.connection().text()));
+          case SubscriptionChange.EditPublications it -> withPublications(it, old, alone, context);
+          case SubscriptionChange.Refresh it -> {
+            var given = new SubscriptionOptions(it.options(), Set.of("copy_data"));
+            yield refreshed(old, given, alone, "ALTER SUBSCRIPTION ... REFRESH", context);
+          }
+          case SubscriptionChange.SetEnabled it ->
+              it.enabled() ? enabled(old, context) : old.revised(draft -> draft.jobId = 0);
+          case SubscriptionChange.SetOptions it -> withOptions(it, old);
+          case SubscriptionChange.Skip it -> skipping(it, old);
+
+          case SubscriptionChange.Rename it -> {
+            requireFree(it.newName(), store().lock(old.databaseId(), it.newName()));
+            store().releaseName(old);
+            yield old.revised(draft -> draft.name = it.newName());
+          }
+          case SubscriptionChange.Comment it -> old.edited(draft -> draft.comment = it.text());
+          case SubscriptionChange.Drop _ -> {
+            drop(old, alone, context);
+            yield null;
+          }
+          case SubscriptionChange.Create _, SubscriptionChange.SetOwner _ ->
+              throw new AssertionError("handled before: " + change.tag());
+        };
+    if (next != null) {
+      store().put(next);
+    }
+  }
+
+  private void drop(Subscription old, boolean alone, DdlContext context) {
+    String slot = old.options().slot();
+    if (slot != null) {
+      requireAlone(alone, "DROP SUBSCRIPTION");
+      remote.dropSlot(old, slot, context.catalog());
+    }
+    store().remove(old);
+  }
+
+  /// A job that is paused or about to end is replaced, so the subscription runs in any case.
+  private Subscription enabled(Subscription old, DdlContext context) {
+    if (old.options().slot() == null) {
+      throw notNow("cannot enable subscription that does not have a slot name");
+    }
+    boolean runs =
+        old.isEnabled()
+            && services
+                .jobs()
+                .find(old.jobId())
+                .map(it -> it.status() == JobStatus.RUNNING)
+                .orElse(newJobs.contains(old.jobId()));
+    return runs ? old : withNewJob(old, context);
+  }
+
+  private Subscription withNewJob(Subscription old, DdlContext context) {
+    Subscription next = old.revised(draft -> draft.jobId = services.catalog().newId());
+    services.jobs().create(transaction.open(), SubscriptionJob.definition(next, context.catalog()));
+    newJobs.add(next.jobId());
+    return next;
+  }
+
+  private Subscription withOptions(SubscriptionChange.SetOptions change, Subscription old) {
+    var given = new SubscriptionOptions(change.options(), SubscriptionOptions.OF_SET);
+    SubscriptionStatus.Options options = given.over(old.options());
+    if (options.slot() == null && old.isEnabled()) {
+      throw notNow("cannot set slot_name = NONE for enabled subscription");
+    }
+    given.noteIgnored(results);
+    return old.revised(draft -> draft.options = options);
+  }
+
+  private Subscription skipping(SubscriptionChange.Skip skip, Subscription old) {
+    long lsn = new SubscriptionOptions(skip.options(), Set.of("lsn")).lsn();
+    long applied = store().origin(old.id()).lsn();
+    if (lsn != 0 && Long.compareUnsigned(lsn, applied) < 0) {
+      throw SqlException.invalidParameter(
+          "skip WAL location (LSN %s) must be greater than origin LSN %s"
+              .formatted(Lsns.format(lsn), Lsns.format(applied)));
+    }
+    return old.revised(draft -> draft.skipLsn = lsn);
+  }
+
+  private Subscription withPublications(
+      SubscriptionChange.EditPublications change,
+      Subscription old,
+      boolean alone,
+      DdlContext context) {
+    var given = new SubscriptionOptions(change.options(), Set.of("refresh", "copy_data"));
+    List<String> names = new ArrayList<>(old.publications());
+    if (change.edit() == SubscriptionChange.Edit.SET) {
+      names.clear();
+    }
+    boolean drops = change.edit() == SubscriptionChange.Edit.DROP;
+    for (String name : distinct(change.publications())) {
+      if (drops != names.contains(name)) {
+        throw new SqlException(
+            drops ? SqlState.INVALID_OBJECT_DEFINITION : SqlState.DUPLICATE_OBJECT,
+            "publication \"%s\" is %s in subscription \"%s\""
+                .formatted(name, drops ? "not" : "already", old.name()));
+      }
+      var _ = drops ? names.remove(name) : names.add(name);
+    }
+    if (names.isEmpty()) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "cannot drop all the publications from a subscription");
+    }
+    Subscription next = old.revised(draft -> draft.publications = names);
+    return given.flag("refresh", true)
+        ? refreshed(next, given, alone, "ALTER SUBSCRIPTION with refresh", context)
+        : next;
+  }
+
+  private Subscription refreshed(
+      Subscription old, SubscriptionOptions given, boolean alone, String what, DdlContext context) {
+    boolean copies = given.flag("copy_data", true);
+    if (!old.isEnabled()) {
+      throw notNow(what + " is not allowed for disabled subscriptions");
+    }
+    requireAlone(alone, what);
+    try (Publisher publisher = remote.connect(old, context.catalog())) {
+      remote.check(publisher, old.publications());
+      remote.refresh(publisher, old, copies, store(), context.catalog());
+    }
+    return old.revised(_ -> {});
+  }
+
+  private static Subscription ownedBy(String role, Subscription old, DdlContext context) {
+    RoleDescriptor owner = context.role(role);
+    if (!owner.superuser()) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "permission denied to change owner of subscription \"" + old.name() + "\"",
+          null,
+          "The owner of a subscription must be a superuser.");
+    }
+    return old.revised(draft -> draft.owner = Owner.ofRole(owner.id()));
+  }
+
+  @Override
+  public void reassign(List<String> roles, String newOwner, DdlContext context) {
+    for (Subscription seen : isAvailable() ? store().all() : List.<Subscription>of()) {
+      if (seen.databaseId() == session.databaseId()
+          && roles.contains(seen.owner().name(context.catalog()))) {
+        if (!context.rights().isUnrestricted()) {
+          throw new SqlException(
+              SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to alter subscriptions");
+        }
+        hasChanges = true;
+        Subscription old = store().lock(seen.databaseId(), seen.name());
+        if (old != null) {
+          store().put(ownedBy(newOwner, old, context));
+        }
+      }
+    }
+  }
+
+  @Override
+  public void requireKept(CatalogSnapshot before, CatalogSnapshot after) {
+    if (!isAvailable()) {
+      return;
+    }
+    for (DescriptorChange change : after.changesSince(before)) {
+      if (change.after() == null && change.before() instanceof DatabaseDescriptor database) {
+        int count = Each.filter(store().all(), it -> it.databaseId() == database.id()).size();
+        if (count > 0) {
+          throw new SqlException(
+              SqlState.OBJECT_IN_USE,
+              "database \""
+                  + database.name()
+                  + "\" is being used by logical replication subscription",
+              count == 1 ? "There is 1 subscription." : "There are " + count + " subscriptions.",
+              null);
+        }
+      } else if (change.after() == null && change.before() instanceof RoleDescriptor role) {
+        for (Subscription owned : Each.filter(store().all(), it -> it.owner().is(role))) {
+          throw new SqlException(
+              SqlState.DEPENDENT_OBJECTS_STILL_EXIST,
+              "role \"" + role.name() + "\" cannot be dropped because some objects depend on it",
+              "owner of subscription " + owned.name(),
+              null);
+        }
+      }
+    }
+  }
+
+  private static List<String> distinct(List<String> publications) {
+    Set<String> seen = new HashSet<>();
+    for (String name : publications) {
+      if (!seen.add(name)) {
+        throw new SqlException(
+            SqlState.DUPLICATE_OBJECT, "publication name \"" + name + "\" used more than once");
+      }
+    }
+    return publications;
+  }
+
+  private static void requireFree(String name, @Nullable Subscription found) {
+    if (found != null) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT, "subscription \"" + name + "\" already exists");
+    }
+  }
+
+  /// A rollback could not undo what the statement does on the publisher.
+  private void requireAlone(boolean alone, String what) {
+    if (!alone) {
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION,
+          what
+              + (transaction.nesting().isNested()
+                  ? " cannot be executed from a function"
+                  : " cannot run inside a transaction block"));
+    }
+  }
+
+  private static SqlException notNow(String message) {
+    return new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, message);
+  }
+}

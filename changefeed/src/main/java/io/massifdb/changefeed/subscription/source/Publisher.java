@@ -1,0 +1,233 @@
+package io.massifdb.changefeed.subscription.source;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.cluster.job.Pauses;
+import io.massifdb.ddl.Names;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.text.Quoting;
+import io.massifdb.expression.value.Lsns;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// A session on the publisher, with the questions and commands that a subscriber has for it.
+public final class Publisher implements AutoCloseable {
+  /// These make the text of values exact and independent of the publisher's defaults. Streams
+  /// ignore policies, so a copy that a policy would filter must fail.
+  private static final String SETTINGS =
+      """
+      SET DateStyle = 'ISO, MDY'; SET IntervalStyle = 'postgres'; SET extra_float_digits = 3;
+      SET TimeZone = 'UTC'; SET bytea_output = 'hex'; SET lc_monetary = 'C';
+      SET search_path = pg_catalog; SET row_security = off; SET statement_timeout = 0;
+      SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0
+      """;
+
+  private static final Backoff SLOT_IN_USE =
+      Backoff.constant("subscription-slot", Duration.ofMillis(100));
+  private static final int SLOT_ATTEMPTS = 30;
+
+  private final Publishers.Connection connection;
+  private final int version;
+
+  /// A slot's starting point.
+  ///
+  /// @param name for SET TRANSACTION SNAPSHOT; it shows the transactions that commit before `lsn`
+  public record Snapshot(String name, long lsn) {}
+
+  private Publisher(Publishers.Connection connection) {
+    this.connection = connection;
+    connection.query(SETTINGS);
+    this.version = Integer.parseInt(field(connection.query("SHOW server_version_num"), 0)) / 10_000;
+  }
+
+  /// @throws SqlException 08006 whatever keeps it from logging in, as in PostgreSQL
+  public static Publisher connect(
+      Publishers publishers, ConnectionInfo info, boolean replication, Runnable cancelled) {
+    Publishers.Connection connection;
+    try {
+      connection = publishers.connect(info, replication, cancelled);
+    } catch (SqlException e) {
+      cancelled.run();
+      throw new SqlException(
+          SqlState.CONNECTION_FAILURE, "could not connect to the publisher: " + e.message());
+    }
+    try {
+      return new Publisher(connection);
+    } catch (RuntimeException e) {
+      connection.close();
+      throw e;
+    }
+  }
+
+  public Publishers.Connection connection() {
+    return connection;
+  }
+
+  /// Identifies the publisher's cluster, within which its positions have a meaning.
+  public String systemId() {
+    return field(connection.query("IDENTIFY_SYSTEM"), 0);
+  }
+
+  /// Returns those of the publications that do not exist.
+  public List<String> missing(List<String> publications) {
+    List<String> missing = new ArrayList<>(publications);
+    connection
+        .query("SELECT pubname FROM pg_publication WHERE pubname IN " + list(publications))
+        .forEach(row -> missing.remove(row.getFirst()));
+    return missing;
+  }
+
+  /// Returns the tables of the publications. A partition is left out if one of them sends its rows
+  /// as those of a table above it.
+  public List<SourceTable> tables(List<String> publications) {
+    String sql =
+        """
+        SELECT c.oid, t.schemaname, t.tablename, c.relkind, t.pubname, %s, a.attname
+        FROM pg_publication_tables t
+        JOIN pg_namespace n ON n.nspname = t.schemaname
+        JOIN pg_class c ON c.relnamespace = n.oid AND c.relname = t.tablename
+        LEFT JOIN pg_attribute a ON a.attrelid = c.oid AND a.attnum > 0 AND NOT a.attisdropped %s %s
+        WHERE t.pubname IN %s ORDER BY t.schemaname, t.tablename, t.pubname, a.attnum
+        """
+            .formatted(
+                version >= 15 ? "t.rowfilter" : "NULL",
+                // From version 18 on, attnames says which generated columns are published.
+                version >= 12 && version < 18 ? "AND a.attgenerated = ''" : "",
+                version >= 15 ? "AND a.attname = ANY (t.attnames)" : "",
+                list(publications));
+    Map<String, List<List<@Nullable String>>> byOid = new LinkedHashMap<>();
+    for (List<@Nullable String> row : connection.query(sql)) {
+      byOid.computeIfAbsent(requireNonNull(row.getFirst()), _ -> new ArrayList<>()).add(row);
+    }
+    Map<String, String> parents = partitionParents();
+    List<SourceTable> tables = new ArrayList<>();
+    for (Map.Entry<String, List<List<@Nullable String>>> entry : byOid.entrySet()) {
+      String above = parents.get(entry.getKey());
+      while (above != null && !byOid.containsKey(above)) {
+        above = parents.get(above);
+      }
+      if (above == null) {
+        tables.add(table(entry.getValue()));
+      }
+    }
+    return tables;
+  }
+
+  private Map<String, String> partitionParents() {
+    Map<String, String> parents = new HashMap<>();
+    for (List<@Nullable String> row :
+        connection.query(
+            "SELECT inhrelid, inhparent FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid"
+                + " WHERE c.relispartition")) {
+      parents.put(requireNonNull(row.get(0)), requireNonNull(row.get(1)));
+    }
+    return parents;
+  }
+
+  private static SourceTable table(List<List<@Nullable String>> rows) {
+    Map<String, List<String>> columns = new LinkedHashMap<>();
+    Set<String> filters = new LinkedHashSet<>();
+    boolean allRows = false;
+    for (List<@Nullable String> row : rows) {
+      List<String> names =
+          columns.computeIfAbsent(requireNonNull(row.get(4)), _ -> new ArrayList<>());
+      Optional.ofNullable(row.get(6)).ifPresent(names::add);
+      Optional.ofNullable(row.get(5)).ifPresent(it -> filters.add("(" + it + ")"));
+      allRows |= row.get(5) == null;
+    }
+    if (Set.copyOf(columns.values()).size() > 1) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "cannot use different column lists for table \"%s.%s\" in different publications"
+              .formatted(field(rows, 1), field(rows, 2)));
+    }
+    return new SourceTable(
+        field(rows, 1),
+        field(rows, 2),
+        field(rows, 3).equals("p"),
+        columns.values().iterator().next(),
+        allRows ? null : String.join(" OR ", filters));
+  }
+
+  public void createSlot(String slot) {
+    connection.query(
+        "CREATE_REPLICATION_SLOT " + Names.quoted(slot) + " LOGICAL pgoutput NOEXPORT_SNAPSHOT");
+  }
+
+  public void dropSlot(String slot) {
+    connection.query("DROP_REPLICATION_SLOT " + Names.quoted(slot));
+  }
+
+  /// Exports a snapshot through a temporary slot. It lasts until this session's next command.
+  public Snapshot exportSnapshot(String slot) {
+    List<List<@Nullable String>> created =
+        connection.query(
+            "CREATE_REPLICATION_SLOT "
+                + Names.quoted(slot)
+                + " TEMPORARY LOGICAL pgoutput EXPORT_SNAPSHOT");
+    return new Snapshot(field(created, 2), Lsns.parse(field(created, 1)));
+  }
+
+  /// Begins a transaction that reads the snapshot.
+  public void read(Snapshot snapshot) {
+    connection.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
+    connection.query("SET TRANSACTION SNAPSHOT " + Quoting.literal(snapshot.name()));
+  }
+
+  /// Asks for the transactions that commit at or after the position, each after its commit.
+  ///
+  /// A former reader holds the slot until the publisher notices that it is gone, so this waits for
+  /// a moment before it fails with 55006.
+  public void beginStream(
+      String slot, long lsn, List<String> publications, boolean binary, Clock clock) {
+    String names = String.join(",", Each.map(publications, Names::quoted));
+    String command =
+        "START_REPLICATION SLOT %s LOGICAL %s (proto_version '1', publication_names '%s'%s)"
+            .formatted(
+                Names.quoted(slot),
+                Lsns.format(lsn),
+                names.replace("'", "''"),
+                binary && version >= 14 ? ", binary 'true'" : "");
+    for (int attempt = 1; ; attempt++) {
+      try {
+        connection.beginStream(command);
+        return;
+      } catch (SqlException e) {
+        if (!e.state().equals(SqlState.OBJECT_IN_USE) || attempt == SLOT_ATTEMPTS) {
+          throw e;
+        }
+      }
+      Pauses.pause(clock, SLOT_IN_USE, attempt);
+    }
+  }
+
+  private static String list(List<String> names) {
+    return "(" + String.join(", ", Each.map(names, Quoting::literal)) + ")";
+  }
+
+  private static String field(List<List<@Nullable String>> rows, int column) {
+    String value =
+        rows.isEmpty() || rows.getFirst().size() <= column ? null : rows.getFirst().get(column);
+    if (value == null) {
+      throw new SqlException(SqlState.PROTOCOL_VIOLATION, "invalid response from the publisher");
+    }
+    return value;
+  }
+
+  @Override
+  public void close() {
+    connection.close();
+  }
+}

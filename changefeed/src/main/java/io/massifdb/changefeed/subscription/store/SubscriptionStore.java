@@ -1,0 +1,180 @@
+package io.massifdb.changefeed.subscription.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.cluster.job.JobTransactions;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.Keys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.WaitPolicy;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
+import io.massifdb.txnlayer.NewestValue;
+import io.massifdb.txnlayer.ScanSpec;
+import io.massifdb.txnlayer.Transaction;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/// The subscriptions as one transaction sees them. They lie in the catalog's area: `50` + id: the
+/// definition, `51` + database + name: the id, `52` + id + table: a [SubscribedTable], `53` + id:
+/// the [Origin], `54` + id: the [WorkerReport].
+///
+/// The lock on a definition guards all keys of its subscription. A statement holds it exclusively,
+/// and a worker shares it for each commit.
+public record SubscriptionStore(Transaction transaction) {
+  private static final Key DEFINITIONS = Key.of(0x03, 0x50);
+  private static final Key NAMES = Key.of(0x03, 0x51);
+  private static final Key TABLES = Key.of(0x03, 0x52);
+  private static final Key ORIGINS = Key.of(0x03, 0x53);
+  private static final Key REPORTS = Key.of(0x03, 0x54);
+
+  public List<Subscription> all() {
+    return Each.map(values(DEFINITIONS), SubscriptionCodec::subscription);
+  }
+
+  public @Nullable Subscription find(long id) {
+    return decoded(transaction.get(key(DEFINITIONS, id)));
+  }
+
+  /// Locks the name, and the subscription if there is one.
+  public @Nullable Subscription lock(long databaseId, String name) {
+    byte[] id = locked(name(databaseId, name));
+    return id == null ? null : decoded(locked(Keys.append(DEFINITIONS, id)));
+  }
+
+  private byte @Nullable [] locked(Key key) {
+    return transaction.check(List.of(key), LockStrength.EXCLUSIVE, WaitPolicy.WAIT).getFirst();
+  }
+
+  /// Returns the newest committed definition, which stays so until this transaction ends.
+  public @Nullable Subscription hold(long id) {
+    return decoded(transaction.getNewest(key(DEFINITIONS, id), LockStrength.SHARED).value());
+  }
+
+  /// Changes the newest committed definition, if there is one.
+  public void update(long id, UnaryOperator<Subscription> change) {
+    Key key = key(DEFINITIONS, id);
+    NewestValue stored = transaction.getNewest(key, LockStrength.EXCLUSIVE);
+    Subscription old = decoded(stored.value());
+    if (old != null) {
+      transaction.put(key, SubscriptionCodec.encode(change.apply(old)), stored.readAt());
+    }
+  }
+
+  /// Stores a subscription whose name is [#lock]ed.
+  public void put(Subscription subscription) {
+    transaction.put(
+        key(DEFINITIONS, subscription.id()), SubscriptionCodec.encode(subscription), null);
+    transaction.put(
+        name(subscription.databaseId(), subscription.name()),
+        CatalogKeys.longBytes(subscription.id()),
+        null);
+  }
+
+  public void releaseName(Subscription subscription) {
+    transaction.delete(name(subscription.databaseId(), subscription.name()), null);
+  }
+
+  public void remove(Subscription subscription) {
+    long id = subscription.id();
+    tables(id).forEach(table -> removeTable(id, table.id()));
+    releaseName(subscription);
+    List.of(DEFINITIONS, ORIGINS, REPORTS).forEach(it -> transaction.delete(key(it, id), null));
+  }
+
+  /// Only statements add and remove tables, so a worker's change of their states is no conflict.
+  public List<SubscribedTable> tables(long id) {
+    return Each.map(
+        transaction.withoutValidation(() -> values(key(TABLES, id))), SubscriptionCodec::table);
+  }
+
+  /// Returns the newest committed state of a table, and locks it.
+  public @Nullable SubscribedTable lockTable(long id, long tableId) {
+    byte[] stored =
+        transaction.getNewest(key(key(TABLES, id), tableId), LockStrength.EXCLUSIVE).value();
+    return stored == null ? null : SubscriptionCodec.table(stored);
+  }
+
+  public void putTable(long id, SubscribedTable table) {
+    transaction.put(key(key(TABLES, id), table.id()), SubscriptionCodec.encode(table), null);
+  }
+
+  public void removeTable(long id, long tableId) {
+    transaction.delete(key(key(TABLES, id), tableId), null);
+  }
+
+  public Origin origin(long id) {
+    return SubscriptionCodec.origin(
+        transaction
+            .withoutValidation(() -> Optional.ofNullable(transaction.get(key(ORIGINS, id))))
+            .orElse(null));
+  }
+
+  /// Moves the origin. Returns false if another transaction has moved it from `expected`.
+  public boolean advance(long id, Origin expected, Origin next) {
+    Key key = key(ORIGINS, id);
+    NewestValue stored = transaction.getNewest(key, LockStrength.EXCLUSIVE);
+    if (!SubscriptionCodec.origin(stored.value()).equals(expected)) {
+      return false;
+    }
+    transaction.put(key, SubscriptionCodec.encode(next), stored.readAt());
+    return true;
+  }
+
+  public WorkerReport report(long id) {
+    return SubscriptionCodec.report(
+        transaction
+            .withoutValidation(() -> Optional.ofNullable(transaction.get(key(REPORTS, id))))
+            .orElse(null));
+  }
+
+  public void putReport(long id, WorkerReport report) {
+    transaction.put(key(REPORTS, id), SubscriptionCodec.encode(report), null);
+  }
+
+  /// Returns all subscriptions as the system tables show them.
+  public List<SubscriptionStatus> shown(long nowMicros) {
+    return Each.map(all(), it -> shown(it, nowMicros));
+  }
+
+  private SubscriptionStatus shown(Subscription it, long nowMicros) {
+    long applied = origin(it.id()).lsn();
+    return new SubscriptionStatus(
+        it.id(),
+        it.databaseId(),
+        it.name(),
+        it.owner(),
+        it.isEnabled(),
+        it.connection().toString(),
+        it.publications(),
+        it.options(),
+        it.skipLsn(),
+        it.comment(),
+        Each.map(tables(it.id()), table -> table.shown(applied)),
+        applied,
+        report(it.id()).shown(nowMicros, it.isEnabled()));
+  }
+
+  private List<byte[]> values(Key prefix) {
+    return Each.map(
+        JobTransactions.scan(transaction, ScanSpec.all(KeySpan.prefix(prefix))),
+        pair -> requireNonNull(pair.value()));
+  }
+
+  private static @Nullable Subscription decoded(byte @Nullable [] stored) {
+    return stored == null ? null : SubscriptionCodec.subscription(stored);
+  }
+
+  private static Key key(Key prefix, long id) {
+    return Keys.append(prefix, CatalogKeys.longBytes(id));
+  }
+
+  private static Key name(long databaseId, String name) {
+    return Keys.append(key(NAMES, databaseId), (name + '\0').getBytes(UTF_8));
+  }
+}

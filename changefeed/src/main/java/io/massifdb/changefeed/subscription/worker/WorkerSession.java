@@ -1,0 +1,150 @@
+package io.massifdb.changefeed.subscription.worker;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.changefeed.subscription.store.Subscription;
+import io.massifdb.changefeed.subscription.store.SubscriptionStore;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.pgwire.MessageWriter;
+import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.state.activity.Backend;
+import io.massifdb.sqlengine.state.activity.LocalBackends;
+import io.massifdb.sqlengine.state.activity.SessionReport;
+import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
+import io.massifdb.systemcatalog.state.Activity;
+import io.massifdb.systemcatalog.state.SystemState;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/// The local session of a worker. It shows in `pg_stat_activity`, and can be cancelled and
+/// terminated like a client's. Confined to one thread, except the methods of [Backend].
+final class WorkerSession implements Backend, AutoCloseable {
+  /// These win over the defaults of the role and of the database, whose owner need not be a
+  /// superuser. A standby's database is read-only by default, but not for its subscription.
+  private static final Map<String, String> SETTINGS =
+      Map.ofEntries(
+          Map.entry("session_replication_role", "replica"),
+          Map.entry("role", "none"),
+          Map.entry("search_path", "pg_catalog"),
+          Map.entry("client_encoding", "UTF8"),
+          Map.entry("client_min_messages", "error"),
+          Map.entry("DateStyle", "ISO, MDY"),
+          Map.entry("IntervalStyle", "postgres"),
+          Map.entry("TimeZone", "UTC"),
+          Map.entry("extra_float_digits", "3"),
+          Map.entry("xmloption", "content"),
+          Map.entry("standard_conforming_strings", "on"),
+          Map.entry("default_transaction_isolation", "read committed"),
+          Map.entry("default_transaction_read_only", "off"),
+          Map.entry("statement_timeout", "0"),
+          Map.entry("transaction_timeout", "0"),
+          Map.entry("lock_timeout", "0"));
+
+  private final LocalBackends backends;
+  private final Session session;
+
+  WorkerSession(SubscriptionServices services, Subscription subscription) {
+    CatalogSnapshot catalog = services.catalog().latest();
+    Owner owner = subscription.owner();
+    // Only a trusted user has no role, and may then do everything.
+    if (!owner.role(catalog).map(RoleDescriptor::superuser).orElse(owner.roleId() == 0)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "the owner of subscription \"" + subscription.name() + "\" is not a superuser");
+    }
+    Map<String, String> parameters = new TreeMap<>(SETTINGS);
+    parameters.put("user", owner.name(catalog));
+    parameters.put(
+        "database",
+        catalog
+            .database(subscription.databaseId())
+            .orElseThrow(() ->
+                new SqlException(SqlState.INVALID_CATALOG_NAME, "the database does not exist"))
+            .name());
+    parameters.put("application_name", "subscription " + subscription.name());
+    this.backends = services.backends();
+    this.session =
+        services
+            .sessions()
+            .open(new MessageWriter((_, _) -> {}), backends.newProcessId(), parameters);
+    backends.add(this);
+  }
+
+  ReplicaWrites writes() {
+    return session.replicaWrites();
+  }
+
+  /// Runs work on the session under admission control.
+  void serve(Runnable work) {
+    try (var _ = session.serve(false)) {
+      work.run();
+    }
+  }
+
+  void run(String sql) {
+    session.simpleQuery(sql);
+  }
+
+  /// Writes the worker's own state as the last step of the open transaction, and commits.
+  void commit(Consumer<SubscriptionStore> state) {
+    writes()
+        .statement(
+            "STORE POSITION",
+            () -> {
+              writes().transaction().beginStatement();
+              state.accept(new SubscriptionStore(writes().transaction()));
+            });
+    run("COMMIT");
+  }
+
+  /// Throws if an administrator has terminated the session.
+  void check() {
+    if (session.mustEnd()) {
+      throw new SqlException(
+          SqlState.ADMIN_SHUTDOWN,
+          "terminating logical replication worker due to administrator command");
+    }
+  }
+
+  @Override
+  public int processId() {
+    return session.processId();
+  }
+
+  @Override
+  public int secretKey() {
+    return session.secretKey();
+  }
+
+  @Override
+  public SystemState.SessionActivity activity() {
+    return session.activity(null, -1);
+  }
+
+  @Override
+  public SessionReport report() {
+    return session.report(activity(), Activity.Encryption.NONE);
+  }
+
+  @Override
+  public void cancel() {
+    session.cancel();
+  }
+
+  @Override
+  public void terminate() {
+    session.terminate();
+  }
+
+  @Override
+  public void close() {
+    try {
+      session.close();
+    } finally {
+      backends.remove(processId());
+    }
+  }
+}

@@ -1,0 +1,59 @@
+package io.massifdb.sqlengine.statement.subscription;
+
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.pgwire.ResultSink;
+import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.Ddl;
+import io.massifdb.sqlfrontend.tree.SubscriptionChange;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Runs the statements on subscriptions. The module `changefeed` implements it once for each node.
+public interface SubscriptionStatements {
+  /// Opens the part of a new session that deals with subscriptions.
+  ///
+  /// @param noRetry keeps the server from retrying the running statement
+  OfSession open(
+      SessionContext session, ResultSink results, SessionTransaction transaction, Runnable noRetry);
+
+  /// One session's view of the subscriptions. Its changes are part of the session's transaction.
+  interface OfSession {
+    /// Runs a statement that a superuser has sent.
+    ///
+    /// @param newOwner the role of OWNER TO, which the statement may give as CURRENT_USER
+    void run(SubscriptionChange change, @Nullable String newOwner, DdlContext context);
+
+    default void run(SubscriptionChange change, DdlContext context) {
+      run(
+          change,
+          change instanceof SubscriptionChange.SetOwner it ? context.roleName(it.owner()) : null,
+          context);
+    }
+
+    /// Throws if the DDL has dropped a database or a role that a subscription needs.
+    void requireKept(CatalogSnapshot before, CatalogSnapshot after);
+
+    /// Implements REASSIGN OWNED for the subscriptions of the session's database.
+    void reassign(List<String> roles, String newOwner, DdlContext context);
+
+    /// Returns the subscriptions of all databases, as the system tables show them.
+    List<SubscriptionStatus> shown();
+
+    /// Carries DDL over to the subscriptions, which lie outside the catalog.
+    ///
+    /// @param context the state before the statement
+    default void follow(Ddl statement, DdlContext context, CatalogSnapshot after) {
+      if (statement instanceof Ddl.Owned owned && owned.newOwner() != null) {
+        reassign(
+            Each.map(owned.roles(), context::roleName),
+            context.roleName(owned.newOwner()),
+            context);
+      }
+      requireKept(context.catalog(), after);
+    }
+  }
+}
