@@ -5,6 +5,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /// Implements [MassifTest].
 final class MassifExtension
@@ -41,12 +43,39 @@ final class MassifExtension
   }
 
   @Override
-  public void beforeEach(ExtensionContext context) throws SQLException {
+  public void beforeEach(ExtensionContext context) throws Exception {
     EmbeddedDatabase database = database(context);
-    database.reset();
-    for (String script : settings(context).init()) {
+    MassifTest settings = settings(context);
+    if (settings.migrations().length + settings.migrators().length == 0) {
+      database.reset();
+    } else {
+      resetToMigrated(database, settings, context.getRoot().getStore(NAMESPACE));
+    }
+    for (String script : settings.init()) {
       database.runScript(script);
     }
+  }
+
+  /// A cluster keeps one template, so the migrations run again after a class with other ones.
+  ///
+  /// @param store says for each cluster which migrations have made its template
+  private static void resetToMigrated(EmbeddedDatabase database, MassifTest settings, ExtensionContext.Store store) throws Exception {
+    List<?> wanted = List.of(List.of(settings.migrations()), List.of(settings.migrators()));
+    if (wanted.equals(store.get(database)) && database.resetToTemplate()) {
+      return;
+    }
+    store.remove(database);
+    database.reset();
+    for (String script : settings.migrations()) {
+      database.runScript(script);
+    }
+    for (Class<? extends Migrator> migrator : settings.migrators()) {
+      ReflectionSupport.newInstance(migrator).migrate(database.dataSource());
+    }
+    database.saveTemplate();
+    store.put(database, wanted);
+    // The first test gets a clone too, so that no test depends on being the first.
+    database.resetToTemplate();
   }
 
   @Override

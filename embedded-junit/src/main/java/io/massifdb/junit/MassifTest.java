@@ -26,7 +26,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// [javax.sql.DataSource] or a [java.sql.Connection], which the extension closes.
 ///
 /// A cluster starts once, and serves all classes that ask for the same [#name] and [#nodes]. Before
-/// each test it is [reset][io.massifdb.embedded.EmbeddedDatabase#reset], and after each its faults
+/// each test it is [reset][io.massifdb.embedded.EmbeddedDatabase#reset], to a clone if there are [#migrations], and after each its faults
 /// are healed. With JUnit's parallel execution, classes with this annotation still run one after
 /// the other.
 @Documented
@@ -38,6 +38,13 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 public @interface MassifTest {
   /// The size of the cluster, 1 to 9. Three nodes survive the loss of one.
   int nodes() default 3;
+
+  /// SQL scripts that run once: files, or `classpath:NAME`. Each test gets a clone of the database
+  /// that they leave, and the roles that they create.
+  String[] migrations() default {};
+
+  /// Code that runs once, after the [#migrations] and like them.
+  Class<? extends Migrator>[] migrators() default {};
 
   /// SQL scripts that run before each test: files, or `classpath:NAME`.
   String[] init() default {};

@@ -153,6 +153,20 @@ public final class EmbeddedDatabase implements AutoCloseable {
     handle.reset();
   }
 
+  /// Saves the database `massif` and the roles, such as after migrations, in place of an earlier
+  /// template. [#reset] drops the template.
+  public void saveTemplate() throws SQLException {
+    handle.saveTemplate();
+  }
+
+  /// Like [#reset], but `massif` is then a clone of the [template][#saveTemplate], and the roles
+  /// are as they were saved. It runs no script.
+  ///
+  /// @return false if there is no template, in which case the data stays as it is
+  public boolean resetToTemplate() throws SQLException {
+    return handle.resetToTemplate();
+  }
+
   /// Runs an SQL script as the superuser `massif`.
   ///
   /// @param location a file, or `classpath:NAME`

@@ -11,6 +11,8 @@ import java.util.Properties;
 /// Keeps an embedded database open, as a connection does, and gives access to its nodes.
 /// Applications use `io.massifdb.embedded.EmbeddedDatabase`, which is built on it. Thread safe.
 public final class EmbeddedHandle implements AutoCloseable {
+  private static final String TEMPLATE = "massif_template";
+
   private final EmbeddedServers.Lease lease;
 
   private EmbeddedHandle(EmbeddedServers.Lease lease) {
@@ -40,6 +42,24 @@ public final class EmbeddedHandle implements AutoCloseable {
     lease.instance().abortSessions();
     control().reset();
     lease.instance().run(scripts);
+  }
+
+  /// Saves the database `massif` and the roles for [#resetToTemplate].
+  public void saveTemplate() throws SQLException {
+    lease.instance().administer("DROP DATABASE IF EXISTS " + TEMPLATE);
+    lease.instance().administer("CREATE DATABASE " + TEMPLATE + " TEMPLATE massif ALLOW_CONNECTIONS false");
+    control().keep(TEMPLATE);
+  }
+
+  /// Ends all faults and sessions, and leaves only a clone of the template and the saved roles.
+  /// Returns false if there is no template.
+  public boolean resetToTemplate() throws SQLException {
+    lease.instance().abortSessions();
+    if (!control().resetToKept()) {
+      return false;
+    }
+    lease.instance().administer("CREATE DATABASE massif TEMPLATE " + TEMPLATE);
+    return true;
   }
 
   /// Runs a file, or `classpath:NAME`, as the superuser `massif`.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -97,19 +98,26 @@ final class EmbeddedInstance {
   /// Each script has a session of its own, so that its settings do not reach the next.
   void run(List<EmbeddedScript> scripts) throws SQLException {
     for (EmbeddedScript script : scripts) {
-      try (Connection session = connectAsOwner()) {
+      try (Connection session = connectAsOwner("massif")) {
         script.run(session);
       }
     }
   }
 
-  private Connection connectAsOwner() throws SQLException {
+  /// Runs a statement that creates or drops a database.
+  void administer(String sql) throws SQLException {
+    try (Connection session = connectAsOwner("postgres"); Statement statement = session.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  private Connection connectAsOwner(String database) throws SQLException {
     Properties properties = new Properties();
     PGProperty.USER.set(properties, "massif");
     PGProperty.PREFER_QUERY_MODE.set(properties, "simple");
     PGProperty.SOCKET_FACTORY.set(properties, InProcessSocketFactory.class.getName());
     PGProperty.SOCKET_FACTORY_ARG.set(properties, InProcessSocketFactory.route(id, 0));
     return Objects.requireNonNull(
-        new Driver().connect("jdbc:postgresql://embedded/massif", properties));
+        new Driver().connect("jdbc:postgresql://embedded/" + database, properties));
   }
 }

@@ -15,6 +15,8 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.txnlayer.ingest.Ingester;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Ingests the rows of one task under their new keys. The leaseholders allocate the timestamps, so
@@ -28,19 +30,20 @@ final class PieceLoad {
   private long bytes;
 
   /// @param snapshot the snapshot of a transaction that stays open during the load
-  PieceLoad(RestoreTask.Load load, BulkServices bulk, Timestamp snapshot) {
+  PieceLoad(List<EntryRewriter> indexes, BulkServices bulk, Timestamp snapshot) {
     this.bulk = bulk;
     this.snapshot = snapshot;
-    this.indexes = new ArrayDeque<>(EntryRewriter.of(load.owners(), load.ids()));
+    this.indexes = new ArrayDeque<>(indexes);
   }
 
-  Loaded run(RowsAtMoment source) {
+  /// @param source passes the entries to its argument in key order
+  Loaded run(Consumer<SortedEntries.Visitor> source) {
     try (EntrySorter reordered = bulk.sorter(2);
         Ingester ascending = ingester();
         Ingester rest = ingester()) {
       SortedEntries.Visitor direct = ascending::add;
       SortedEntries.Visitor sorted = reordered::add;
-      source.forEach((key, value) -> {
+      source.accept((key, value) -> {
         EntryRewriter index = indexOf(key);
         if (index != null) {
           index.rewrite(key, value, index.keepsOrder() ? direct : sorted);

@@ -55,13 +55,22 @@ final class Publishing {
   Restoration check() {
     Transaction reader = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
     try {
-      Restoration restoration =
-          publications().applyTo(Restoration.of(selection, ids, services.catalog().read(reader)));
+      Restoration restoration = addedTo(services.catalog().read(reader));
       keptDatabases().forEach(database -> requireNoLargeObjects(reader, database));
       return restoration;
     } finally {
       reader.rollback();
     }
+  }
+
+  Restoration addedTo(CatalogSnapshot target) {
+    return publications().applyTo(Restoration.of(selection, ids, target));
+  }
+
+  /// Completes the transaction that commits the restored catalog.
+  void complete(CatalogSnapshot restored, Transaction writer, JobRun run) {
+    publications().record(restored, writer);
+    run.markCommitted(writer);
   }
 
   /// Commits the restored objects, and returns once every node sees them.
@@ -95,12 +104,9 @@ final class Publishing {
     keptDatabases().forEach(database -> moveLargeObjects(writer, database, run));
     catalog.catchUp(writer);
     CatalogDraft draft = catalog.draft(catalog.latest());
-    RestoredPublications publications = publications();
-    CatalogSnapshot restored =
-        publications.applyTo(Restoration.of(selection, ids, draft.recording())).catalog();
+    CatalogSnapshot restored = addedTo(draft.recording()).catalog();
     catalog.change(writer, draft, restored);
-    publications.record(restored, writer);
-    run.markCommitted(writer);
+    complete(restored, writer, run);
     return catalog.write(writer, draft);
   }
 

@@ -13,7 +13,9 @@ import io.massifdb.backup.manifest.Coverage;
 import io.massifdb.backup.restore.catalog.EntryRewriter;
 import io.massifdb.backup.restore.catalog.IdAssignment;
 import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.LiveObjects;
 import io.massifdb.backup.restore.catalog.LostForeignKeys;
+import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.restore.catalog.RestoreDetails;
 import io.massifdb.backup.restore.catalog.RestoreRequest;
@@ -24,16 +26,22 @@ import io.massifdb.backup.restore.catalog.RestoreTasks;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.cluster.job.Job;
 import io.massifdb.cluster.job.JobDefinition;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.ddl.store.IdCounter;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.pgwire.ResultSink.Column;
+import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -45,7 +53,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -63,45 +73,69 @@ public final class RestoreCommand {
           JobRows.column("bytes", SqlType.INT8));
 
   private static final String NEW_NAME = "new_db_name";
+  private static final String NEW_TABLE_NAME = "new_table_name";
   private static final String INTO = "into_db";
   private static final String PASSPHRASE = "encryption_passphrase";
   private static final String DETACHED = "detached";
   private static final int NAME_BYTES_MAX = 63;
 
+  private final AttendedJob attended;
   private final SessionContext session;
   private final BackupServices services;
   private final JobStatement.Restore statement;
   private final JobArguments arguments;
 
-  /// @param remarks warnings about what will differ from the backup
-  private record Planned(JobDefinition definition, List<String> remarks) {}
-
-  public RestoreCommand(
-      SessionContext session,
-      BackupServices services,
+  public RestoreCommand(AttendedJob attended,
       JobStatement.Restore statement,
       JobArguments arguments) {
-    this.session = session;
-    this.services = services;
+    this.attended = attended;
+ this.session = attended.session();
+ this.services = attended.services();
     this.statement = statement;
     this.arguments = arguments;
   }
 
   /// @param await waits for a job to succeed, and returns it
   public void run(JobRows rows, UnaryOperator<Job> await) {
-    boolean detached = arguments.flag(statement.options(), DETACHED, false);
-    Planned planned = plan();
-    planned.remarks().forEach(rows::warn);
-    Job started = services.jobs().start(planned.definition());
-    Job job = detached ? started : await.apply(started);
+    TextArgument uri = statement.uri();
+    Job job = uri == null ? fromHistory(rows) : fromBackup(uri, rows, await);
     JobProgress progress = job.progress();
     rows.row(job.id(), job.status().text(), progress.fraction(), progress.rows(), progress.bytes());
   }
 
-  private Planned plan() {
+  private Job fromHistory(JobRows rows) {
+    Set<Skipped> skipped = skipped();
+    for (String option : List.of(PASSPHRASE, DETACHED)) {
+      if (statement.options().containsKey(option)) {
+        throw invalidParameter(option + " is for RESTORE from a backup");
+      }
+    }
+    HistorySource source = new HistorySource(attended.runner(), statement.asOf(), arguments);
+    CatalogSnapshot then = source.then();
+    String current = then.database(session.databaseId()).or(() -> source.today().database(session.databaseId())).map(Descriptor::name).orElse("");
+    BackupScope targets = new RestoreTargets(then, BackupScope.CLUSTER, current, session.searchPath().named(), /* fromHistory= */ true).resolve(statement.targets());
+    RestoreRequest request = new RestoreRequest(targets, database(), skipped, session.user().current(), table(targets), Map.of(), /* fromHistory= */ true);
+    Set<Long> databases = new TreeSet<>(Each.map(targets.ids(), id -> then.relation(id).map(Relation::databaseId).orElse(id)));
+    if (!session.user().rights().isUnrestricted() && (request.database() != null || !databases.equals(Set.of(session.databaseId())))) {
+      throw Authorizer.refusal("must be superuser to restore tables from or into another database");
+    }
+    PastCatalog past = source.catalogOf(databases);
+    String description = "RESTORE " + targetsText() + source.clause();
+    if (request.isOfTables()) {
+      return finished(new TableRestore(attended, statement, source, past).run(request, description, rows::warn));
+    }
+    return finished(source.restoreDatabases(attended, JobKind.RESTORE, description, past, Selection.of(past.catalog(), request), rows::warn));
+  }
+
+  private Job finished(long id) {
+    return services.jobs().await(id, session.interruption()::check);
+  }
+
+  private Job fromBackup(TextArgument location, JobRows rows, UnaryOperator<Job> await) {
+    boolean detached = arguments.flag(statement.options(), DETACHED, false);
     Set<Skipped> skipped = skipped();
     String database = database();
-    String uri = arguments.text(statement.uri());
+    String uri = arguments.text(location);
     Destination destination = services.backups().open(uri);
     BackupCollection collection = new BackupCollection(destination);
     TextArgument named = statement.chain();
@@ -116,13 +150,17 @@ public final class RestoreCommand {
     CatalogSnapshot target = services.catalog().latest();
     String current = target.database(session.databaseId()).map(Descriptor::name).orElse("");
     RestoreTargets names =
-        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named());
-    BackupScope targets = names.resolve(statement.targets());
+        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named(), /* fromHistory= */ false);
+ BackupScope targets = names.resolve(statement.targets());
     RestoreRequest request =
-        new RestoreRequest(targets, database, skipped, session.user().current());
-    Selection selection = Selection.of(source, request);
-    new Coverage(chain).require(selection.owners(), source);
+        new RestoreRequest(targets, database, skipped, session.user().current(), table(targets), Map.of(), /* fromHistory= */ false);
     boolean sameCluster = chain.last().clusterId().equals(services.backups().clusterId());
+    Selection selection = Selection.of(source, mayRenameAndBind() ? LiveObjects.offeredTo(request, source, target, sameCluster) : request);
+    new Coverage(chain).require(selection.owners(), source);
+    if (detached && selection.refersToLiveTables()) {
+      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "a detached restore cannot validate foreign keys to existing tables")
+          .withHint("Leave out detached, or use WITH skip_missing_foreign_keys.");
+    }
     IdMap ids =
         IdAssignment.of(
             selection, target, IdCounter.highest(chain.last().systemEntries()), sameCluster);
@@ -150,18 +188,51 @@ public final class RestoreCommand {
 
     long first =
         IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1);
-    JobDefinition definition =
-        new JobDefinition(
-            services.catalog().newId(),
-            JobKind.RESTORE,
-            description(name, destination, moment),
-            request.user(),
-            RestoreCodec.encode(details.apply(ids.startingAt(first))));
-    return new Planned(definition, remarks);
+    RestoreDetails planned = details.apply(ids.startingAt(first));
+    String description = description(name, destination, moment);
+    remarks.forEach(rows::warn);
+    if (selection.refersToLiveTables()) {
+      return finished(runAttended(description, selection, planned));
+    }
+    Job started = services.jobs().start(new JobDefinition(services.catalog().newId(), JobKind.RESTORE, description, request.user(), RestoreCodec.encode(planned)));
+    return detached ? started : await.apply(started);
+  }
+
+  private long runAttended(String description, Selection selection, RestoreDetails details) {
+    SessionPublishing ending = new SessionPublishing(attended.transaction(), statement, selection, details.ids());
+    return attended.run(JobKind.RESTORE, description, selection, details.ids(), (run, cancelled) ->
+        attended.runner().restore(run, details, cancelled, publishing -> ending.run(run, publishing, List.of(), () -> {})));
+  }
+
+  /// An older node that took the job over would do neither.
+  private boolean mayRenameAndBind() {
+    return attended.transaction().context().values().isActive(FormatFeature.HISTORY_RESTORES);
+  }
+
+  private @Nullable String table(BackupScope targets) {
+    String renamed = newName(NEW_TABLE_NAME);
+    if (renamed == null) {
+      return null;
+    }
+    if (targets.kind() != BackupScope.Kind.TABLES || targets.ids().size() > 1) {
+      throw invalidParameter(NEW_TABLE_NAME + " is for RESTORE TABLE with one table");
+    }
+    if (!mayRenameAndBind()) {
+      throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, NEW_TABLE_NAME + " needs format version 13, which is not active in the cluster yet");
+    }
+    return renamed;
+  }
+
+  private @Nullable String newName(String option) {
+    String name = arguments.secret(statement.options(), option);
+    if (name != null && (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
+      throw invalidParameter(option + " must have 1 to " + NAME_BYTES_MAX + " bytes");
+    }
+    return name;
   }
 
   private Set<Skipped> skipped() {
-    List<String> known = new ArrayList<>(List.of(NEW_NAME, INTO, PASSPHRASE, DETACHED));
+    List<String> known = new ArrayList<>(List.of(NEW_NAME, NEW_TABLE_NAME, INTO, PASSPHRASE, DETACHED));
     Set<Skipped> skipped = EnumSet.noneOf(Skipped.class);
     for (Skipped kind : Skipped.values()) {
       known.add(kind.option());
@@ -175,16 +246,11 @@ public final class RestoreCommand {
 
   private @Nullable String database() {
     BackupTargets targets = statement.targets();
-    String renamed = arguments.secret(statement.options(), NEW_NAME);
+    String renamed = newName(NEW_NAME);
     String into = arguments.secret(statement.options(), INTO);
     if (renamed != null
         && (targets.kind() != BackupTargets.Kind.DATABASES || targets.names().size() > 1)) {
       throw invalidParameter(NEW_NAME + " is for RESTORE DATABASE with one database");
-    }
-    if (renamed != null
-        && (renamed.isEmpty()
-            || renamed.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
-      throw invalidParameter(NEW_NAME + " must have 1 to " + NAME_BYTES_MAX + " bytes");
     }
     if (into != null && targets.kind() != BackupTargets.Kind.TABLES) {
       throw invalidParameter(INTO + " is for RESTORE TABLE");
@@ -217,7 +283,7 @@ public final class RestoreCommand {
         .orElseGet(() -> collection.load(chain, seal));
   }
 
-  private String description(String chain, Destination destination, Timestamp moment) {
+  private String targetsText() {
     BackupTargets targets = statement.targets();
     String names =
         targets.names().stream()
@@ -226,16 +292,17 @@ public final class RestoreCommand {
                     .map(part -> part.isEmpty() ? "*" : Quoting.identifier(part))
                     .collect(Collectors.joining(".")))
             .collect(Collectors.joining(", "));
-    String what =
-        switch (targets.kind()) {
+    return switch (targets.kind()) {
           case CLUSTER -> "";
           case DATABASES -> "DATABASE " + names + " ";
           case TABLES -> "TABLE " + names + " ";
         };
+  }
+
+  private String description(String chain, Destination destination, Timestamp moment) {
     return "RESTORE %sFROM '%s' IN %s AS OF SYSTEM TIME '%s'"
         .formatted(
-            what,
-            chain,
+            targetsText(), chain,
             Quoting.literal(destination.location()),
             Instant.ofEpochMilli(moment.millis()));
   }

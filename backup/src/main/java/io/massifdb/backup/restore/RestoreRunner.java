@@ -6,6 +6,7 @@ import io.massifdb.backup.manifest.BackupChain;
 import io.massifdb.backup.manifest.BackupCollection;
 import io.massifdb.backup.manifest.Coverage;
 import io.massifdb.backup.restore.catalog.IdMap;
+import io.massifdb.backup.restore.catalog.Leftovers;
 import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.restore.catalog.RestoreDetails;
 import io.massifdb.backup.restore.catalog.RestoreTask;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Runs a RESTORE job. It checks every file, splits ranges, ingests the pieces, sets sequences and
 /// statistics, publishes in one transaction, and finally applies cluster settings.
@@ -64,16 +66,43 @@ public final class RestoreRunner implements JobRunner {
 
   @Override
   public byte[] run(JobRun run) {
-    RestoreDetails details = RestoreCodec.details(run.details());
+    byte[] stored = run.details();
+    if (RestoreCodec.leftovers(stored).attended()) {
+      return takeOverAttended(run);
+    }
+    RestoreDetails details = RestoreCodec.details(stored);
     if (run.isCommitted()) {
       services.catalog().settle(Set.of(), run::check);
     } else {
-      restore(run, details);
+      restore(run, details, run::check, publishing -> publishing.run(run));
     }
     if (details.request().isOfCluster()) {
       settings(chain(details)).forEach(services.storedSettings()::set);
     }
     return new byte[0];
+  }
+
+  /// The client has seen its statement fail, and may run it again. So the job must not publish
+  /// anything later.
+  private byte[] takeOverAttended(JobRun run) {
+    if (!run.isCommitted()) {
+      throw new SqlException(SqlState.QUERY_CANCELED, "the job's statement has ended");
+    }
+    services.catalog().settle(Set.of(), run::check);
+    HistorySource.release(services, run);
+    return new byte[0];
+  }
+
+  BackupServices services() {
+    return services;
+  }
+
+  RestoreServices restoreServices() {
+    return restore;
+  }
+
+  RestoreWorker worker() {
+    return worker;
   }
 
   private BackupChain chain(RestoreDetails details) {
@@ -90,7 +119,8 @@ public final class RestoreRunner implements JobRunner {
         Each.filter(chain.last().systemEntries(), it -> it.key().startsWith(Keys.SETTINGS)));
   }
 
-  private void restore(JobRun run, RestoreDetails details) {
+  /// Restores from a backup.
+  void restore(JobRun run, RestoreDetails details, Runnable cancelled, Consumer<Publishing> publish) {
     BackupChain chain = chain(details);
     Selection selection =
         Selection.of(chain.catalogAt(details.source().moment()), details.request());
@@ -99,27 +129,28 @@ public final class RestoreRunner implements JobRunner {
     IdMap ids = details.ids();
     RestoreTasks tasks = RestoreTasks.of(run.id(), details, selection, files(chain));
     RestoreProgress progress = new RestoreProgress(run, tasks);
-    dispatch(run, progress.checks());
+    dispatch(progress.checks(), cancelled);
     for (RestoreTask task : progress.loads().open().values()) {
-      run.check();
-      splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
+      cancelled.run();
+ splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
     }
-    dispatch(run, progress.loads());
+    dispatch(progress.loads(), cancelled);
     if (Each.any(tasks.loads(), it -> splitPoint(it).isPresent())) {
       removeSplitPoints(ids);
     }
 
     Publishing publishing = new Publishing(services, selection, ids);
     CatalogSnapshot restored = publishing.check().catalog();
-    new RestoredSequences(services.transactions(), restore.sequences(), restored, run::check)
-        .set(selection, ids, chain.manifests(), details.source().moment());
-    List<Long> analyzed = analyze(run, selection, ids, restored);
-    publishing.run(run);
+    RestoredSequences sequences = new RestoredSequences(services, restore.sequences(), restored, cancelled);
+    sequences.set(selection, ids, chain.manifests(), details.source().moment());
+    sequences.advanceLive(selection, ids, _ -> true);
+    List<Long> analyzed = analyze(selection, ids, restored, cancelled);
+ publish.accept(publishing);
     restore.usage().analyzed(analyzed, /* automatically= */ true);
   }
 
-  private void dispatch(JobRun run, RestoreProgress.Phase phase) {
-    new TaskDispatch(services, scheduler, worker, self, run).run(phase.open(), phase::done);
+  private void dispatch(RestoreProgress.Phase phase, Runnable cancelled) {
+    new TaskDispatch(services, scheduler, worker, self, cancelled).run(phase.open(), phase::done);
   }
 
   private static Optional<Key> splitPoint(RestoreTask task) {
@@ -144,13 +175,13 @@ public final class RestoreRunner implements JobRunner {
   }
 
   /// Stores the statistics late, since those of a table that no catalog has are soon removed.
-  private List<Long> analyze(JobRun run, Selection selection, IdMap ids, CatalogSnapshot restored) {
+  private List<Long> analyze(Selection selection, IdMap ids, CatalogSnapshot restored, Runnable cancelled) {
     SortedMap<Long, TableStatistics> sampled = new TreeMap<>();
     for (TableDescriptor old : selection.storedTables()) {
-      run.check();
-      TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
+      cancelled.run();
+ TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
       TableStatistics statistics =
-          restore.sampler().sample(restore.planner().indexedLayout(table, restored), run::check);
+          restore.sampler().sample(restore.planner().indexedLayout(table, restored), cancelled);
       if (statistics.rows() > 0) {
         sampled.put(table.id(), statistics);
       }
@@ -162,20 +193,28 @@ public final class RestoreRunner implements JobRunner {
   /// Does not read the backup, whose loss may be why the job failed.
   @Override
   public void cleanUp(JobRun run) {
-    RestoreDetails details = RestoreCodec.details(run.details());
-    IdMap ids = details.ids();
+    Leftovers leftovers = RestoreCodec.leftovers(run.details());
+    if (leftovers.attended()) {
+      HistorySource.release(services, run);
+    }
+    if (run.isCommitted()) {
+      return; // the statement failed after its objects had become visible
+    }
+    IdMap ids = leftovers.ids();
     Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
     try {
       writer.beginStatement();
       run.fence(writer);
-      details.storageIds().forEach(id -> Publishing.drop(services, writer, id));
+      leftovers.storageIds().forEach(id -> Publishing.drop(services, writer, id));
       writer.commit();
     } finally {
       writer.rollback();
     }
-    removeSplitPoints(ids);
-    MetaEntries entries = services.catalog().entries();
-    for (long id : details.sequenceIds()) {
+    if (!ids.renumbered().isEmpty()) {
+ removeSplitPoints(ids);
+ }
+ MetaEntries entries = services.catalog().entries();
+    for (long id : leftovers.sequenceIds()) {
       Key key = CatalogKeys.sequence(id);
       byte[] position = entries.get(key);
       if (position != null) {

@@ -3,6 +3,7 @@ package io.massifdb.backup.restore;
 import io.massifdb.backup.archive.DataFile;
 import io.massifdb.backup.archive.DataFiles;
 import io.massifdb.backup.export.BackupServices;
+import io.massifdb.backup.restore.catalog.EntryRewriter;
 import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.restore.catalog.RestoreTask;
 import io.massifdb.cluster.job.JobErrors;
@@ -12,6 +13,7 @@ import io.massifdb.execution.memory.MemoryBudget;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.kvapi.SortedEntries;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Priority;
@@ -26,7 +28,9 @@ import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,11 +91,19 @@ final class RestoreWorker {
       }
       return Loaded.NOTHING;
     }
+    return load(task.jobId(), EntryRewriter.of(load.owners(), load.ids(), /* shiftsRowIds= */ true), cancelled,
+        (bulk, visitor) -> {
+          Optional.ofNullable(load.splitPoint()).ifPresent(restore.scatter()::pull);
+          new RowsAtMoment(task, load.span(), destination, bulk).forEach(visitor);
+        });
+  }
+
+  /// Ingests the entries that the source passes to its visitor.
+  Loaded load(long jobId, List<EntryRewriter> indexes, Runnable cancelled, BiConsumer<BulkServices, SortedEntries.Visitor> source) {
     Transaction holder = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
     try {
       Timestamp snapshot = holder.readTimestamp();
-      requireRunning(task.jobId());
-      Optional.ofNullable(load.splitPoint()).ifPresent(restore.scatter()::pull);
+      requireRunning(jobId);
       BulkServices bulk =
           new BulkServices(
               services.transactions(),
@@ -99,8 +111,7 @@ final class RestoreWorker {
               restore.spill(),
               EvaluationContext.NONE,
               cancelled);
-      return new PieceLoad(load, bulk, snapshot)
-          .run(new RowsAtMoment(task, load.span(), destination, bulk));
+      return new PieceLoad(indexes, bulk, snapshot).run(visitor -> source.accept(bulk, visitor));
     } finally {
       holder.rollback();
     }

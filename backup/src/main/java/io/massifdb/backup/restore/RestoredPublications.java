@@ -61,7 +61,8 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
     // Another publication of the same name may have other readers.
     if (!journals
         || present.id() != membership.publicationId()
-        || catalog.table(old.id()).isPresent()) {
+        || selection.request().table() != null
+|| catalog.table(old.id()).isPresent()) {
       remarks.add(
           "publication \"%s\" does not list the restored table \"%s\""
               .formatted(present.name(), table.name()));

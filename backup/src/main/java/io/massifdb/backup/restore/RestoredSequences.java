@@ -2,6 +2,7 @@ package io.massifdb.backup.restore;
 
 import static java.util.Objects.requireNonNull;
 
+import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.manifest.Coverage;
 import io.massifdb.backup.manifest.Manifest;
 import io.massifdb.backup.restore.catalog.IdMap;
@@ -32,6 +33,11 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Sets each restored sequence to the position saved by the backup that covers the restored moment,
@@ -39,18 +45,17 @@ import org.jspecify.annotations.Nullable;
 /// positions some time after its end, so a sequence that was ever set manually may have been set
 /// back after that moment.
 final class RestoredSequences {
-  private final TransactionCoordinator transactions;
+  private final BackupServices services;
   private final SequenceStore sequences;
   private final CatalogSnapshot restored;
   private final Runnable cancelled;
 
   /// @param restored the catalog that will be published; the rows are in place
   RestoredSequences(
-      TransactionCoordinator transactions,
-      SequenceStore sequences,
+      BackupServices services, SequenceStore sequences,
       CatalogSnapshot restored,
       Runnable cancelled) {
-    this.transactions = transactions;
+    this.services = services;
     this.sequences = sequences;
     this.restored = restored;
     this.cancelled = cancelled;
@@ -82,10 +87,56 @@ final class RestoredSequences {
     boolean between = layers.size() > 1 && moment.isBefore(layers.getLast().end());
     SavedPositions before =
         between ? new SavedPositions(layers.get(layers.size() - 2).systemEntries()) : saved;
-    Map<Long, List<SequenceColumn>> users =
-        SequenceColumn.bySequence(
-            Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()),
-            restored);
+    set(selection, ids, saved, before, (old, user) -> saved.wasEverSet(old) || (user.owned() && !old.cycle()));
+  }
+
+  /// Copies the positions that the sequences have now. They have no history, but outlast a DROP.
+  ///
+  /// @param exactly whether the rows are the present ones too, so that no position needs to move
+  void copy(Selection selection, IdMap ids, SavedPositions saved, boolean exactly) {
+    set(selection, ids, saved, saved, (old, _) -> !exactly && saved.wasEverSet(old));
+  }
+
+  private Map<Long, List<SequenceColumn>> users(Selection selection, IdMap ids) {
+    return SequenceColumn.bySequence(Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()), restored);
+  }
+
+  /// Moves the existing sequences from which restored columns draw beyond the restored rows.
+  ///
+  /// @param mayMove whether the user may take values from a sequence
+  void advanceLive(Selection selection, IdMap ids, Predicate<SequenceDescriptor> mayMove) {
+    if (selection.request().live().isEmpty()) {
+      return;
+    }
+    Map<Long, List<SequenceColumn>> users = users(selection, ids);
+    selection.request().live().forEach((old, present) -> {
+      if (restored.relation(present).orElse(null) instanceof SequenceDescriptor sequence && mayMove.test(sequence)) {
+        for (SequenceColumn user : users.getOrDefault(present, List.of())) {
+          advance(sequence, selection.request().fromHistory() && old.equals(present), user, null);
+        }
+      }
+    });
+  }
+
+  /// Moves an existing sequence beyond a column's values, and never back.
+  ///
+  /// @param isOriginal whether the column drew its values from this very sequence
+  /// @param moment when the column had the values; null for the present
+  void advance(SequenceDescriptor sequence, boolean isOriginal, SequenceColumn user, @Nullable Timestamp moment) {
+    SavedPositions now = SavedPositions.read(services.catalog().entries(), new TreeSet<>(Set.of(sequence.id())));
+    if (user.holdsNumbers() && !sequence.cycle() && (!isOriginal || now.wasEverSet(sequence))) {
+      SequencePosition wanted = beyond(user, sequence, now.of(sequence), moment);
+      if (!wanted.equals(now.of(sequence))) {
+        sequences.advance(sequence, wanted.value());
+      }
+    }
+  }
+
+  /// @param mayLag whether the saved position may be behind a column's values. A sequence that has
+  ///   cycled is meant to be
+  private void set(Selection selection, IdMap ids, SavedPositions saved, SavedPositions before, BiPredicate<SequenceDescriptor, SequenceColumn> mayLag) {
+    Map<Long, List<SequenceColumn>> users = users(selection, ids);
+    List<Supplier<SequencePosition>> writes = new ArrayList<>();
     for (Relation relation : selection.chosen().relations()) {
       if (relation instanceof SequenceDescriptor old
           && restored.relation(ids.id(old.id())).orElse(null) instanceof SequenceDescriptor copy) {
@@ -95,16 +146,21 @@ final class RestoredSequences {
           position = further(copy, position, before.of(old));
         }
         for (SequenceColumn user : users.getOrDefault(copy.id(), List.of())) {
-          // A sequence that has cycled is meant to be lower than its rows.
-          if (user.holdsNumbers() && (saved.wasEverSet(old) || (user.owned() && !copy.cycle()))) {
-            position = beyond(user, copy, position);
+          if (user.holdsNumbers() && mayLag.test(old, user)) {
+            position = beyond(user, copy, position, null);
           }
         }
         if (!position.equals(new SequencePosition(copy.start(), false))) {
-          sequences.set(copy, position);
+          SequencePosition wanted = position;
+          writes.add(() -> {
+            sequences.set(copy, wanted);
+            return wanted;
+          });
         }
       }
     }
+    // Concurrent writes share their rounds of consensus.
+    var _ = services.history().changes().fanout().run("restore-sequence", writes);
   }
 
   private static SequencePosition further(
@@ -118,8 +174,8 @@ final class RestoredSequences {
   /// Advances the position past the column's values. If the column leads the primary key, the scan
   /// stops at the first usable value.
   private SequencePosition beyond(
-      SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved) {
-    TableDescriptor table = user.table();
+      SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved, @Nullable Timestamp moment) {
+ TableDescriptor table = user.table();
     IndexLayout primary = TableLayout.of(table, "").primary();
     IndexColumn leading = table.primary().columns().getFirst();
     boolean ordered = leading.columnId() == user.column().id();
@@ -128,7 +184,7 @@ final class RestoredSequences {
     @Nullable Object[] row = new @Nullable Object[table.columns().size()];
     int ordinal = table.ordinal(user.column().id());
     SequencePosition position = saved;
-    Transaction reader = transactions.begin(IsolationLevel.REPEATABLE_READ, true);
+    Transaction reader = moment == null ? services.transactions().begin(IsolationLevel.REPEATABLE_READ, true) : services.history().readAt(moment);
     try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         cancelled.run();
@@ -146,7 +202,9 @@ final class RestoredSequences {
       }
       return position;
     } finally {
-      reader.rollback();
+      if (moment == null) {
+ reader.rollback();
+ }
     }
   }
 

@@ -38,7 +38,7 @@ final class TaskDispatch {
   private final Scheduler scheduler;
   private final RestoreWorker worker;
   private final NodeId self;
-  private final JobRun run;
+  private final Runnable cancelled;
   private final List<Running> running = new ArrayList<>();
   private final List<NodeId> nodes = new ArrayList<>();
   private long askedNanos;
@@ -48,12 +48,12 @@ final class TaskDispatch {
   private record Running(int number, NodeId node, CompletableFuture<Optional<Loaded>> result) {}
 
   TaskDispatch(
-      BackupServices services, Scheduler scheduler, RestoreWorker worker, NodeId self, JobRun run) {
+      BackupServices services, Scheduler scheduler, RestoreWorker worker, NodeId self, Runnable cancelled) {
     this.services = services;
     this.scheduler = scheduler;
     this.worker = worker;
     this.self = self;
-    this.run = run;
+    this.cancelled = cancelled;
   }
 
   /// Runs all tasks and returns when they are done. Call it only once.
@@ -68,7 +68,7 @@ final class TaskDispatch {
     }
     try {
       while (!open.isEmpty() || !running.isEmpty()) {
-        run.check();
+        cancelled.run();
         if (services.clock().monotonicNanos() - askedNanos > ASK_NODES_AFTER.toNanos()) {
           askNodes();
         }

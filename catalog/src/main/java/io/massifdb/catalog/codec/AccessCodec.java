@@ -53,6 +53,7 @@ final class AccessCodec {
         .addAllCasts(map(database.casts().casts(), AccessCodec::encodeCast))
         .setAllowConnections(database.limits().allowConnections())
         .setConnectionLimit(database.limits().connections())
+        .setIsTemplate(database.limits().template())
         .addAllPublications(map(database.publications(), ReplicationCodec::encode))
         .build();
   }
@@ -72,7 +73,7 @@ final class AccessCodec {
         decodeSettings(database.getSettingsList()),
         map(database.getDefaultPrivilegesList(), AccessCodec::decodeDefaults),
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
-        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit()),
+        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit(), database.getIsTemplate()),
         map(database.getPublicationsList(), ReplicationCodec::decode),
         InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()),

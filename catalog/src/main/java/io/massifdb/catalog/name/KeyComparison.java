@@ -88,6 +88,13 @@ public record KeyComparison(SqlType child, SqlType parent) {
   public static String violation(
       ForeignKey key, TableDescriptor child, String row, CatalogSnapshot catalog) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
+    String schema = catalog.schema(parent.schemaId()).orElseThrow().name();
+    return violation(key, child, row, Quoting.identifier(schema) + "." + Quoting.identifier(parent.name()), catalog);
+  }
+
+  /// @param parentSql how the query names the referenced table
+  public static String violation(ForeignKey key, TableDescriptor child, String row, String parentSql, CatalogSnapshot catalog) {
+    TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     CatalogExtensions extensions = new CatalogExtensions(catalog, child.databaseId());
     List<KeyComparison> comparisons = of(key, child, parent);
     List<String> values =
@@ -103,12 +110,10 @@ public record KeyComparison(SqlType child, SqlType parent) {
               + comparisons.get(i).operand(values.get(i), extensions));
     }
     // IS NOT NULL would look into the fields of a composite value.
-    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND NOT EXISTS (SELECT 1 FROM %s.%s AS parent_row WHERE %s)"
+    return "pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.<) %s AND NOT EXISTS (SELECT 1 FROM %s AS parent_row WHERE %s)"
         .formatted(
             String.join(", ", values),
             key.matchFull() ? values.size() : 1,
-            Quoting.identifier(catalog.schema(parent.schemaId()).orElseThrow().name()),
-            Quoting.identifier(parent.name()),
-            String.join(" AND ", equal));
+            parentSql, String.join(" AND ", equal));
   }
 }

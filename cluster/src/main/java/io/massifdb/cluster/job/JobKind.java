@@ -4,6 +4,8 @@ package io.massifdb.cluster.job;
 public enum JobKind {
   BACKUP,
   RESTORE,
+  /// A restore from the history that CREATE DATABASE with a TEMPLATE runs.
+  CLONE,
   CREATE_INDEX,
   DROP_INDEX,
   SUBSCRIPTION;
@@ -11,6 +13,11 @@ public enum JobKind {
   /// Whether the job works on one index, which its [Job.Target] names.
   public boolean isOnIndex() {
     return this == CREATE_INDEX || this == DROP_INDEX;
+  }
+
+  /// Whether migrations and test runners start such jobs in great numbers.
+  public boolean isPartOfDdl() {
+    return isOnIndex() || this == CLONE;
   }
 
   /// Whether the job begins past its point of no return: it only completes a committed statement.

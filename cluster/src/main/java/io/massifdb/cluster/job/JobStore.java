@@ -38,7 +38,7 @@ final class JobStore {
   private static final Key FINISHED = Key.of(0x03, 0x43);
   private static final Duration FINISHED_KEPT = Duration.ofDays(14);
   private static final int FINISHED_MAX = 1000;
-  private static final int FINISHED_INDEX_JOBS_MAX = 100;
+  private static final int FINISHED_DDL_JOBS_MAX = 100;
 
   private final TransactionCoordinator transactions;
   private final JobTransactions records;
@@ -168,12 +168,12 @@ final class JobStore {
     finished.addAll(inLegacy);
     finished.sort(Comparator.comparingLong(Job::finishedMillis).reversed());
     List<Job> old = new ArrayList<>();
-    // Index jobs are counted apart, so that a migration does not push out the records of backups.
-    int indexJobs = 0;
+    // Jobs of DDL are counted apart, so that a migration does not push out the records of backups.
+    int ddlJobs = 0;
     int others = 0;
     for (Job job : finished) {
       boolean surplus =
-          job.kind().isOnIndex() ? ++indexJobs > FINISHED_INDEX_JOBS_MAX : ++others > FINISHED_MAX;
+          job.kind().isPartOfDdl() ? ++ddlJobs > FINISHED_DDL_JOBS_MAX : ++others > FINISHED_MAX;
       if (surplus || job.finishedMillis() < nowMillis - FINISHED_KEPT.toMillis()) {
         if (inLegacy.contains(job)) {
           legacy.forget(job.id());

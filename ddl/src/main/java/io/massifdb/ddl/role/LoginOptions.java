@@ -19,18 +19,21 @@ public final class LoginOptions {
   public static DatabaseLimits limits(Map<String, String> options, DatabaseLimits before) {
     String allow = options.get("allow_connections");
     String connections = options.get("connection");
+    String template = options.get("is_template");
     return new DatabaseLimits(
-        allow == null ? before.allowConnections() : allowConnections(allow),
-        connections == null ? before.connections() : connectionLimit(connections));
+        allow == null ? before.allowConnections() : flag("allow_connections", allow, true),
+        connections == null ? before.connections() : connectionLimit(connections),
+ template == null ? before.template() : flag("is_template", template, false));
   }
 
-  private static boolean allowConnections(String text) {
+  private static boolean flag(String option, String text, boolean byDefault) {
     return switch (text.toLowerCase(Locale.ROOT)) {
-      case "true", "on", "1", "default" -> true;
+      case "default" -> byDefault;
+      case "true", "on", "1" -> true;
       case "false", "off", "0" -> false;
       default ->
           throw new SqlException(
-              SqlState.SYNTAX_ERROR, "allow_connections requires a Boolean value");
+              SqlState.SYNTAX_ERROR, option + " requires a Boolean value");
     };
   }
 

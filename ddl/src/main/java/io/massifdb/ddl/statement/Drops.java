@@ -235,6 +235,9 @@ public final class Drops {
       return missing(statement, context, SqlState.INVALID_CATALOG_NAME, "database", last(name));
     }
     context.requireOwner("database", last(name), database.get().owner());
+    if (database.get().limits().template()) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "cannot drop a template database");
+    }
     if (database.get().id() == context.databaseId()) {
       throw new SqlException(SqlState.OBJECT_IN_USE, "cannot drop the currently open database");
     }

@@ -3,9 +3,11 @@ package io.massifdb.ddl.store;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
@@ -78,11 +80,32 @@ public final class InitialCatalog {
   /// Drops everything and recreates the initial objects, without a password, in one commit. No
   /// session may be open. The databases get new ids, since large objects are stored under those.
   public static void restore(CatalogStore store, TransactionCoordinator transactions) {
-    CatalogSnapshot first = first(store.newId(), store.newId(), null);
+    replace(store, transactions, first(store.newId(), store.newId(), null));
+  }
+
+  /// Leaves the database `postgres`, and of an earlier catalog the roles and one other database.
+  ///
+  /// @param template must not have changed since that catalog
+  public static void restore(CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot earlier, long template) {
+    long omitted = store.newId();
+    CatalogSnapshot catalog = first(omitted, store.newId(), null).withoutDatabase(omitted).with(earlier.database(template).orElseThrow());
+    for (SchemaDescriptor schema : earlier.schemas(template)) {
+      catalog = catalog.with(schema);
+    }
+    for (Relation relation : earlier.relations()) {
+      catalog = relation.databaseId() == template ? catalog.with(relation) : catalog;
+    }
+    for (RoleDescriptor role : earlier.roles()) {
+      catalog = catalog.with(role.withSettings(Each.filter(role.settings(), it -> it.databaseId() <= 0)));
+    }
+    replace(store, transactions, catalog);
+  }
+
+  private static void replace(CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot catalog) {
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     CatalogCommit commit;
     try {
-      commit = store.write(transaction, _ -> first).orElseThrow();
+      commit = store.write(transaction, _ -> catalog).orElseThrow();
       transaction.commit();
     } finally {
       transaction.rollback();

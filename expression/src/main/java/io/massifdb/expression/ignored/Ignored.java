@@ -14,7 +14,7 @@ public enum Ignored {
 
   RULE(false, "MassifDB has no rules."),
   EXPLAIN_OPTION(false, "The plan is printed with the same details either way."),
-  DATABASE_OPTION(false, "Every database is created empty, in the same way."),
+  DATABASE_OPTION(false, "Every database is created in the same way, and gets the next oid."),
   PLANNER_SETTING(false, "The planner has no such switch."),
   TUNING_SETTING(false, "MassifDB has no such mechanism to tune."),
   DIAGNOSTIC_SETTING(false, "MassifDB has no such switch for logs, traces or statistics."),

@@ -70,7 +70,6 @@ public final class IgnoredOptions {
           case "locale_provider" -> unless(isOneOf(value, "libc"), Ignored.LOCALE);
           case "icu_locale", "collation_version" -> Ignored.LOCALE;
           case "tablespace" -> unless(tablespace(value).isEmpty(), Ignored.TABLESPACE);
-          case "is_template" -> unless(isOff(value), Ignored.DATABASE_OPTION);
           case "strategy", "oid" -> Ignored.DATABASE_OPTION;
           default -> null;
         };

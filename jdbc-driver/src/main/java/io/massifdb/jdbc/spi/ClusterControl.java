@@ -29,6 +29,13 @@ public interface ClusterControl {
   /// Heals, ends all sessions, and leaves the databases and roles of a new cluster.
   void reset();
 
+  /// Remembers the present roles, and a database to which nobody can connect.
+  void keep(String template);
+
+  /// Like [#reset], but leaves what [#keep] has remembered, and no database `massif`. Returns false
+  /// if the template is gone, and then changes no data.
+  boolean resetToKept();
+
   /// Stops a node without notice to its clients or peers.
   void kill(int node);
 

@@ -1,5 +1,7 @@
 package io.massifdb.server.embedded;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.cluster.membership.InitialRanges;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.ddl.store.InitialCatalog;
@@ -20,6 +22,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,9 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   private boolean disturbed;
 
   private volatile boolean closed;
+  private @Nullable Kept kept;
+
+  private record Kept(CatalogSnapshot catalog, DatabaseDescriptor template) {}
 
   private InProcessCluster(List<NodeSlot> slots) {
     this.slots = List.copyOf(slots);
@@ -299,6 +305,28 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
 
   @Override
   public synchronized void reset() {
+    reset(node -> InitialCatalog.restore(node.catalog(), node.transactions()));
+  }
+
+  @Override
+  public synchronized void keep(String template) {
+    heal();
+    CatalogSnapshot catalog = run(1).node().catalog().latest();
+    kept = new Kept(catalog, catalog.database(template).orElseThrow());
+  }
+
+  @Override
+  public synchronized boolean resetToKept() {
+    heal();
+    Kept saved = kept;
+    if (saved == null || run(1).node().catalog().latest().database(saved.template().id()).filter(it -> it.version() == saved.template().version()).isEmpty()) {
+      return false;
+    }
+    reset(node -> InitialCatalog.restore(node.catalog(), node.transactions(), saved.catalog(), saved.template().id()));
+    return true;
+  }
+
+  private void reset(Consumer<Node> replaceCatalog) {
     resetting.writeLock().lock();
     try {
       runs.forEach(EmbeddedNode::dropClients);
@@ -307,8 +335,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
       EmbeddedNode first = run(1);
       Node node = first.node();
       first.repeat(
-          new OperationDeadline("reset the database"),
-          () -> InitialCatalog.restore(node.catalog(), node.transactions()));
+          new OperationDeadline("reset the database"), () -> replaceCatalog.accept(node));
     } finally {
       resetting.writeLock().unlock();
     }

@@ -43,7 +43,7 @@ public record JobMetrics(JobCounts counts) implements MetricSource {
   private Map<String, Long> ended(JobStatus status) {
     Map<String, Long> byKind = new TreeMap<>();
     for (JobKind kind : JobKind.values()) {
-      if (!kind.isOnIndex()) {
+      if (!kind.isPartOfDdl()) {
         byKind.put(kind.name().toLowerCase(Locale.ROOT), counts.ended(kind, status));
       }
     }

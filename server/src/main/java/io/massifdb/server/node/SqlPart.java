@@ -65,6 +65,7 @@ final class SqlPart {
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
   private final Schedules schedules;
+  private final RestoreRunner restores;
 
   /// @param node is still under construction; system tables ask it later
   SqlPart(
@@ -147,7 +148,7 @@ final class SqlPart {
             new NodeStreams(streams),
             new NodeSubscriptions(subscriptions),
             backups.jobs(),
-            new BackupCommands(backups),
+            new BackupCommands(backups, this::restores),
             streams.planner(),
             plans,
             tableStatistics,
@@ -209,11 +210,7 @@ final class SqlPart {
             storage.condition,
             storage.status::gather,
             seams.random().split("restore"));
-    services
-        .jobs()
-        .register(
-            JobKind.RESTORE,
-            new RestoreRunner(
+    this.restores = new RestoreRunner(
                 backups,
                 new RestoreServices(
                     services.ranges(),
@@ -225,9 +222,9 @@ final class SqlPart {
                     services.planner(),
                     services.sampler(),
                     tableStatistics,
-                    services.usage()),
-                scheduler,
-                self));
+                    services.usage()), scheduler, self);
+    services.jobs().register(JobKind.RESTORE, restores);
+    services.jobs().register(JobKind.CLONE, restores);
     this.schedules = new Schedules(backups, storage.localRanges, scheduler);
     backups.backups().serve(backups, self, storage.localRanges, scheduler);
   }
@@ -237,6 +234,10 @@ final class SqlPart {
     // A client that guessed the key could cancel the worker's statement.
     int key = (int) services.random().nextLong();
     return new Session(services, writer, processId, key, parameters, new Authentication.Trust());
+  }
+
+  private RestoreRunner restores() {
+    return restores;
   }
 
   /// Best effort: the other nodes also poll for notifications.

@@ -52,6 +52,7 @@ import io.massifdb.sqlengine.statement.ddl.DdlDispatcher;
 import io.massifdb.sqlengine.statement.ddl.DdlRows;
 import io.massifdb.sqlengine.statement.ddl.DdlRunner;
 import io.massifdb.sqlengine.statement.ddl.LargeObjectOwners;
+import io.massifdb.sqlengine.statement.ddl.SessionJobTransaction;
 import io.massifdb.sqlengine.statement.ddl.TemporaryTables;
 import io.massifdb.sqlengine.statement.ddl.rows.DdlJournal;
 import io.massifdb.sqlengine.statement.job.JobCommands;
@@ -256,10 +257,8 @@ final class SessionWiring {
                 session,
                 services.jobs(),
                 services.backups(),
-                services.version(),
-                writer,
-                transaction,
-                executor),
+                services.version(), writer, transaction, executor,
+   new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
             new CallCommand(writer, transaction, executor, resources::nested),
             copyRunner);
 

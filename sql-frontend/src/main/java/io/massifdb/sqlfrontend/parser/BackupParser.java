@@ -44,6 +44,9 @@ final class BackupParser {
   Statement restore() throws ParseException {
     in.expect("restore");
     BackupTargets targets = targets();
+    if (targets.kind() != BackupTargets.Kind.CLUSTER && in.word(1, "as") && in.word(2, "of")) {
+      return new JobStatement.Restore(targets, null, null, asOf(), options());
+    }
     in.expect("from");
     return new JobStatement.Restore(targets, chain(), argument(), asOf(), options());
   }
@@ -103,7 +106,7 @@ final class BackupParser {
   }
 
   /// The clause belongs to the job and not to a transaction, so it is still among the tokens.
-  private @Nullable TextArgument asOf() {
+  @Nullable TextArgument asOf() {
     if (!in.accept("as", "of")) {
       return null;
     }

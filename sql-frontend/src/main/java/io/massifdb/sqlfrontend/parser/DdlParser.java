@@ -19,6 +19,7 @@ import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
+import io.massifdb.sqlfrontend.tree.TextArgument;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -296,7 +297,15 @@ final class DdlParser {
     SqlIdentifier name = in.SimpleIdentifier();
     in.accept(WITH);
     Map<String, String> options = new LinkedHashMap<>();
+    TextArgument asOf = null;
     while (!in.at(EOF)) {
+      if (in.word(1, "as")) {
+        if (asOf != null || !options.containsKey("template") || !in.word(2, "of")) {
+          throw in.syntaxError(in.peek(1));
+        }
+        asOf = new BackupParser(statements).asOf();
+        continue;
+      }
       SqlToken option = in.next();
       String key = option.value;
       if (key.equals("connection")) {
@@ -308,12 +317,7 @@ final class DdlParser {
           in.accept(DEFAULT_) ? "default" : statements.optionValue(),
           StatementParser::requireNoConflict);
     }
-    // Ignoring TEMPLATE would give the user an empty database instead of a copy.
-    if (!Set.of("default", "template0", "template1")
-        .contains(options.getOrDefault("template", "default"))) {
-      throw in.unsupported("copying a database with TEMPLATE", in.peek(0));
-    }
-    return new Ddl.CreateDatabase(name, options);
+    return new Ddl.CreateDatabase(name, options, asOf);
   }
 
   Statement drop() throws ParseException {

@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import java.util.List;
 import java.util.Map;
@@ -252,7 +253,14 @@ public sealed interface Ddl extends Statement {
       @Nullable SqlIdentifier name, boolean ifNotExists, @Nullable SqlIdentifier owner)
       implements Ddl {}
 
-  record CreateDatabase(SqlIdentifier name, Map<String, String> options) implements Ddl {}
+  /// @param asOf the time at which the template is read; null for the present
+  record CreateDatabase(SqlIdentifier name, Map<String, String> options, @Nullable TextArgument asOf) implements Ddl {
+    /// The database that TEMPLATE names; null for the default.
+    public @Nullable String template() {
+      String template = options.getOrDefault("template", "default");
+      return template.equals("default") ? null : template;
+    }
+  }
 
   record CreateSequence(
       SqlIdentifier name,

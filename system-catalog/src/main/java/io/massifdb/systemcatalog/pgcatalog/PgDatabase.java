@@ -26,6 +26,7 @@ public final class PgDatabase extends ListedTable {
           .set("datdba", database.roleOid(found.owner()))
           .set("encoding", UTF8)
           .set("datlocprovider", "c")
+          .set("datistemplate", found.limits().template())
           .set("datallowconn", found.limits().allowConnections())
           .set("datconnlimit", found.limits().connections())
           .set("dattablespace", DEFAULT_TABLESPACE)

@@ -77,11 +77,12 @@ public final class EntryRewriter {
   /// each database.
   ///
   /// @param owners the tables and databases, with the backup's ids
-  public static List<EntryRewriter> of(List<Descriptor> owners, IdMap ids) {
+  /// @param shiftsRowIds false if this cluster has allocated the hidden keys, and so never repeats them
+  public static List<EntryRewriter> of(List<Descriptor> owners, IdMap ids, boolean shiftsRowIds) {
     List<EntryRewriter> all = new ArrayList<>();
     for (Descriptor owner : owners) {
       if (owner instanceof TableDescriptor table) {
-        all.addAll(ofTable(table, ids));
+        all.addAll(ofTable(table, ids, shiftsRowIds));
       } else {
         all.add(ofLargeObjects(owner.id(), ids));
       }
@@ -110,12 +111,12 @@ public final class EntryRewriter {
     return entry.withOwner(ids.exists(old) || ids.isRenumbered(old) ? ids.id(old) : 0).encode();
   }
 
-  private static List<EntryRewriter> ofTable(TableDescriptor table, IdMap ids) {
+  private static List<EntryRewriter> ofTable(TableDescriptor table, IdMap ids, boolean shiftsRowIds) {
     Renumbering renumbering = new Renumbering(ids::id, _ -> null);
     List<@Nullable UnaryOperator<Object>> changed = new ArrayList<>();
     Set<Integer> reordering = new TreeSet<>();
     for (ColumnDescriptor column : table.columns()) {
-      if (table.hasImplicitKey() && table.primary().uses(column.id())) {
+      if (shiftsRowIds && table.hasImplicitKey() && table.primary().uses(column.id())) {
         changed.add(rowId -> Math.subtractExact((Long) rowId, ROW_ID_SHIFT));
       } else if (TypeParts.holdsIds(column.type()) && !isComputedFrom(column, table)) {
         reordering.add(changed.size());

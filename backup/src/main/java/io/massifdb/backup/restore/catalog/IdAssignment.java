@@ -54,6 +54,8 @@ public final class IdAssignment {
     }
     assignment.collect();
     assignment.bindByName();
+    assignment.bindById();
+    assignment.existing.putAll(selection.request().live());
     SortedSet<Long> renumbered = assignment.renumbered;
     long highest = Math.max(highestId, SystemSchemas.FIRST_USER_OID);
     highest = Math.max(highest, renumbered.isEmpty() ? 0 : renumbered.getLast());
@@ -104,7 +106,8 @@ public final class IdAssignment {
           .or(() ->
               target
                   .role(role.name())
-                  .filter(it -> role.superuser() || !it.superuser())
+                  .filter(_ -> !selection.request().fromHistory())
+.filter(it -> role.superuser() || !it.superuser())
                   .filter(it -> !sameCluster || source.role(it.id()).isEmpty()))
           .ifPresent(it -> existing.put(role.id(), it.id()));
     }
@@ -116,11 +119,38 @@ public final class IdAssignment {
     for (DatabaseDescriptor database : selection.chosen().databases()) {
       if (request.isOfTables()) {
         String name = Objects.requireNonNullElse(request.database(), database.name());
-        bind(database, target.database(name).orElseThrow(() -> noDatabase(name)));
+        bind(database, LiveObjects.database(database, request, target).orElseThrow(() -> noDatabase(name)));
       } else if (request.isOfCluster()) {
         target.database(database.name()).ifPresent(it -> bind(database, it));
       }
     }
+  }
+
+  /// Tables that come back from the history use the very objects that they used, whatever those are
+  /// called now.
+  private void bindById() {
+    if (!selection.request().fromHistory() || !selection.request().isOfTables()) {
+      return;
+    }
+    for (SchemaDescriptor schema : source.schemas()) {
+      if (isStillThere(schema.databaseId()) && target.schema(schema.id()).isPresent()) {
+        existing.put(schema.id(), schema.id());
+      }
+    }
+    for (Relation relation : source.relations()) {
+      Relation present = target.relation(relation.id()).orElse(null);
+      if (present != null && isStillThere(relation.databaseId())) {
+        if (relation instanceof RoutineDescriptor) {
+          existing.put(relation.id(), relation.id());
+        } else {
+          bind(relation, present);
+        }
+      }
+    }
+  }
+
+  private boolean isStillThere(long databaseId) {
+    return Objects.equals(existing.get(databaseId), databaseId);
   }
 
   private void bind(DatabaseDescriptor database, DatabaseDescriptor present) {

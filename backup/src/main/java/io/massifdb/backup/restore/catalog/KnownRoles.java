@@ -170,6 +170,14 @@ final class KnownRoles {
   private Owner owner(Owner old) {
     String name = old.name(selection.source());
     Optional<String> matched = matched(old);
+    if (matched.isEmpty() && selection.request().fromHistory()) {
+      if (old.role(selection.source()).isEmpty()) {
+        return old; // a trusted user without a role
+      }
+      if (target.role(selection.request().user()).filter(it -> !it.superuser()).isPresent()) {
+        throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to restore objects of the dropped role \"" + name + "\"");
+      }
+    }
     if (matched.isEmpty()) {
       missing.add(name);
     }

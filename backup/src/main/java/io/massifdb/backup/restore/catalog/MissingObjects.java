@@ -14,16 +14,18 @@ import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Handles references from restored relations to relations that are not restored. It refuses them,
-/// or removes them if an option says so. Anything that needs a temporary object is always removed,
-/// as it would be when that object's session ends.
+/// Handles references from restored relations to relations that are not restored. It removes them
+/// if an option says so, else binds them to existing relations, and else refuses them. Anything that needs a temporary object is always removed, as it would be when that object's session ends.
 final class MissingObjects {
   private final CatalogSnapshot source;
   private final RestoreRequest request;
@@ -32,6 +34,8 @@ final class MissingObjects {
 
   /// Views that were left out because of a temporary object.
   private final Set<Long> gone = new TreeSet<>();
+
+  private final Map<Long, Long> bound = new TreeMap<>();
 
   MissingObjects(
       CatalogSnapshot source,
@@ -44,7 +48,8 @@ final class MissingObjects {
     this.remarks = remarks;
   }
 
-  void settle() {
+  /// Returns the entries of [RestoreRequest#live] that the restored relations need.
+  Map<Long, Long> settle() {
     // Leaving a view out may leave another without its source.
     for (int before = -1; before != chosen.size(); ) {
       before = chosen.size();
@@ -55,11 +60,27 @@ final class MissingObjects {
           relation.id(),
           switch (relation) {
             case TableDescriptor table ->
-                settleDefinitions(settleForeignKeys(settleParent(settleRowTypes(table))));
+                settleDefinitions(settleForeignKeys(settleParent(settleRowTypes(settleOwnedSequences(table)))));
             case SequenceDescriptor sequence -> settleOwner(sequence);
             case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
           });
     }
+    return bound;
+  }
+
+  /// Whether the relation is restored, or an existing one stands for it.
+  ///
+  /// @param option the option that asks to leave the reference out instead
+  private boolean isAvailable(long id, @Nullable Skipped option) {
+    if (chosen.containsKey(id)) {
+      return true;
+    }
+    Long present = request.live().get(id);
+    if (present == null || (option != null && request.skipped().contains(option))) {
+      return false;
+    }
+    bound.put(id, present);
+    return true;
   }
 
   private void settleView(Relation relation) {
@@ -75,9 +96,19 @@ final class MissingObjects {
     }
   }
 
+  /// A sequence that has outlived its table no longer belongs to a column.
+  private TableDescriptor settleOwnedSequences(TableDescriptor table) {
+    return table.withColumns(Each.map(table.columns(), it ->
+        request.live().containsKey(it.ownedSequenceId()) && !chosen.containsKey(it.ownedSequenceId()) ? it.withOwnedSequence(0) : it));
+  }
+
+  private boolean hasRowType(long tableId) {
+    return request.fromHistory() ? isAvailable(tableId, null) : chosen.containsKey(tableId);
+  }
+
   private TableDescriptor settleRowTypes(TableDescriptor table) {
     for (long id : table.rowTypeTables()) {
-      if (!chosen.containsKey(id)) {
+      if (!hasRowType(id)) {
         remarks.add(
             "columns of "
                 + describe(table)
@@ -86,7 +117,7 @@ final class MissingObjects {
                 + ", whose row type they had, is not restored");
       }
     }
-    return table.withoutRowTypesOf(id -> !chosen.containsKey(id));
+    return table.withoutRowTypesOf(id -> !hasRowType(id));
   }
 
   /// A pending detach is completed, since the restored tables have no users to wait for.
@@ -108,7 +139,7 @@ final class MissingObjects {
   private TableDescriptor settleForeignKeys(TableDescriptor table) {
     List<ForeignKey> kept = new ArrayList<>();
     for (ForeignKey key : table.foreignKeys()) {
-      if (chosen.containsKey(key.referencedTableId())) {
+      if (isAvailable(key.referencedTableId(), Skipped.FOREIGN_KEYS)) {
         kept.add(key);
       } else {
         String what = "foreign key \"" + key.name() + "\" of " + describe(table);
@@ -133,11 +164,10 @@ final class MissingObjects {
   private Relation without(Definition definition, Relation owner, long missing) {
     int number = definition.number();
     if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.DEFAULT) {
-      boolean sequence = source.relation(missing).orElse(null) instanceof SequenceDescriptor;
       leaveOut(
           "the default of column \"" + table.column(number).name() + "\" of " + describe(table),
           missing,
-          sequence ? Skipped.SEQUENCES : null);
+          optionFor(definition, missing));
       return table.withColumn(number, it -> it.withDefault(null));
     }
     if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.CHECK) {
@@ -161,7 +191,7 @@ final class MissingObjects {
   }
 
   private SequenceDescriptor settleOwner(SequenceDescriptor sequence) {
-    if (sequence.ownerTableId() == 0 || chosen.containsKey(sequence.ownerTableId())) {
+    if (sequence.ownerTableId() == 0 || isAvailable(sequence.ownerTableId(), Skipped.SEQUENCE_OWNERS)) {
       return sequence;
     }
     String what = "OWNED BY of " + describe(sequence);
@@ -169,13 +199,21 @@ final class MissingObjects {
     return sequence.ownedBy(0, 0);
   }
 
-  /// Returns the id of the first referenced object that is not restored, or 0 if there is none.
+  /// Returns the id of the first referenced object that is not available, or 0 if there is none.
   private long firstMissing(Definition definition) {
     return definition.references().stream()
         .mapToLong(StoredText.Reference::objectId)
-        .filter(id -> !chosen.containsKey(id))
+        .filter(id -> !isAvailable(id, optionFor(definition, id)))
         .findFirst()
         .orElse(0);
+  }
+
+  private @Nullable Skipped optionFor(Definition definition, long missing) {
+    return switch (definition.kind()) {
+      case QUERY -> definition.isBody() ? null : Skipped.VIEWS;
+      case DEFAULT -> source.relation(missing).orElse(null) instanceof SequenceDescriptor ? Skipped.SEQUENCES : null;
+      default -> null;
+    };
   }
 
   private boolean isGone(long id) {

@@ -49,6 +49,9 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     }
     KnownRoles roles = new KnownRoles(selection, ids, target);
     CatalogSnapshot catalog = roles.addStandIns();
+    LiveObjects live = new LiveObjects(selection, ids, target);
+    live.requireUsable(roles);
+    NewNames names = new NewNames(selection, remarks);
     for (Descriptor old : selection.descriptors()) {
       if (ids.exists(old.id())) {
         Descriptor wanted = renumbering.of(roles.withinParts(old));
@@ -68,7 +71,8 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             null,
             "Run it again.");
       } else {
-        Descriptor added = adapted(renumbering.of(roles.within(old)), selection.request());
+        Descriptor added = adapted(renumbering.of(live.adapted(roles.within(old))), selection.request());
+ added = names.applyTo(added, old, catalog);
         if (added instanceof SchemaDescriptor schema) {
           added = schema.withCollations(RestoredCollations.lacking(schema, catalog));
         }
@@ -109,25 +113,23 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
           throw gone(SqlState.INVALID_SCHEMA_NAME, "schema", old.name());
         }
       }
-      case TypeDescriptor type -> requireSame(type, target);
+      case TypeDescriptor type -> requireSame(type, selection.request().fromHistory() && type.id() == old.id(), target);
       case RoutineDescriptor routine -> requireSame(routine, target);
       default -> throw new AssertionError("nothing stands for " + old.name());
     }
   }
 
   /// Rows store enum labels by position, so the existing type may add labels but must not change
-  /// any.
-  private static void requireSame(TypeDescriptor wanted, CatalogSnapshot target) {
-    String schema = target.schema(wanted.schemaId()).map(SchemaDescriptor::name).orElse("");
-    if (!(target.relation(wanted.databaseId(), schema, wanted.name()).orElse(null)
-            instanceof TypeDescriptor present)
-        || present.id() != wanted.id()) {
+  /// any. The original type qualifies whatever its labels are called now, since none ever moves.
+  private static void requireSame(TypeDescriptor wanted, boolean isOriginal, CatalogSnapshot target) {
+    if (!(LiveObjects.reliedOn(wanted.id(), target).orElse(null) instanceof TypeDescriptor present)) {
       throw gone(SqlState.UNDEFINED_OBJECT, "type", wanted.name());
     }
+    String schema = target.schema(present.schemaId()).map(SchemaDescriptor::name).orElse("");
     boolean same =
         (wanted.type().user() instanceof EnumType labels
                 && present.type().user() instanceof EnumType there)
-            ? there.labels().containsAll(labels.labels())
+            ? isOriginal || there.labels().containsAll(labels.labels())
             : Arrays.equals(
                 DescriptorCodec.encode(present),
                 DescriptorCodec.encode(
@@ -162,7 +164,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     }
   }
 
-  private static SqlException gone(SqlState state, String kind, String name) {
+  static SqlException gone(SqlState state, String kind, String name) {
     return new SqlException(state, kind + " \"" + name + "\" was dropped during the restore");
   }
 
@@ -207,7 +209,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
           SqlState.DUPLICATE_TABLE,
           "relation \"" + schema + "." + name + "\" already exists",
           null,
-          "Drop or rename it, or restore into another database WITH into_db.");
+          "Drop or rename it, or restore WITH new_table_name or into_db.");
     }
   }
 }

@@ -15,6 +15,7 @@ import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.codec.MalformedMessageException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,20 +28,27 @@ public final class RestoreCodec {
   public static byte[] encode(RestoreDetails details) {
     RestoreRequest request = details.request();
     RestoreJob.Builder message =
-        RestoreJob.newBuilder()
-            .setSource(encode(details.source()))
+        message(details.leftovers()).setSource(encode(details.source()))
             .setChain(details.chain())
             .setBackup(details.backup())
             .setTargetKind(request.targets().kind().name())
             .addAllTargetIds(request.targets().ids())
             .addAllSkipped(request.skipped().stream().map(Enum::name).sorted().toList())
             .setUser(request.user())
-            .setIds(encode(details.ids()))
-            .setPieceBytes(details.pieceBytes())
-            .addAllStorageIds(details.storageIds())
-            .addAllSequenceIds(details.sequenceIds());
+            .setPieceBytes(details.pieceBytes());
+    Optional.ofNullable(request.table()).ifPresent(message::setTable);
+    request.live().forEach((old, present) -> message.addLive(old).addLive(present));
     Optional.ofNullable(request.database()).ifPresent(message::setDatabase);
     return message.build().toByteArray();
+  }
+
+  public static byte[] encode(Leftovers leftovers) {
+    return message(leftovers).build().toByteArray();
+  }
+
+  private static RestoreJob.Builder message(Leftovers leftovers) {
+    return RestoreJob.newBuilder().setIds(encode(leftovers.ids())).addAllStorageIds(leftovers.storageIds())
+        .addAllSequenceIds(leftovers.sequenceIds()).setAttended(leftovers.attended());
   }
 
   public static byte[] encode(RestoreTask task) {
@@ -79,13 +87,25 @@ public final class RestoreCodec {
     return message.build();
   }
 
-  public static RestoreDetails details(byte[] bytes) {
-    RestoreJob message;
+  private static RestoreJob parse(byte[] bytes) {
     try {
-      message = RestoreJob.parseFrom(bytes);
+      return RestoreJob.parseFrom(bytes);
     } catch (InvalidProtocolBufferException e) {
       throw new AssertionError("the record of a restore is damaged", e);
     }
+  }
+
+  public static Leftovers leftovers(byte[] bytes) {
+    return leftovers(parse(bytes));
+  }
+
+  private static Leftovers leftovers(RestoreJob message) {
+    return new Leftovers(ids(message.getIds()), message.getStorageIdsList(), message.getSequenceIdsList(), message.getAttended());
+  }
+
+  /// The job must not be attended.
+  public static RestoreDetails details(byte[] bytes) {
+    RestoreJob message = parse(bytes);
     return new RestoreDetails(
         source(message.getSource()),
         message.getChain(),
@@ -95,11 +115,8 @@ public final class RestoreCodec {
                 BackupScope.Kind.valueOf(message.getTargetKind()), message.getTargetIdsList()),
             message.hasDatabase() ? message.getDatabase() : null,
             Set.copyOf(Each.map(message.getSkippedList(), RestoreRequest.Skipped::valueOf)),
-            message.getUser()),
-        ids(message.getIds()),
-        message.getPieceBytes(),
-        message.getStorageIdsList(),
-        message.getSequenceIdsList());
+            message.getUser(), message.hasTable() ? message.getTable() : null, pairs(message.getLiveList()), /* fromHistory= */ false),
+        message.getPieceBytes(), leftovers(message));
   }
 
   public static RestoreTask task(byte[] bytes) {
@@ -132,11 +149,15 @@ public final class RestoreCodec {
   }
 
   private static IdMap ids(RestoreIds message) {
-    SortedMap<Long, Long> existing = new TreeMap<>();
-    for (int i = 0; i + 1 < message.getExistingCount(); i += 2) {
-      existing.put(message.getExisting(i), message.getExisting(i + 1));
+    return new IdMap(message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()));
+  }
+
+  private static SortedMap<Long, Long> pairs(List<Long> ids) {
+    SortedMap<Long, Long> pairs = new TreeMap<>();
+    for (int i = 0; i + 1 < ids.size(); i += 2) {
+      pairs.put(ids.get(i), ids.get(i + 1));
     }
-    return new IdMap(message.getRenumberedList(), message.getFirst(), existing);
+    return pairs;
   }
 
   private static ByteString bytes(Key key) {

@@ -10,17 +10,16 @@ import java.util.List;
 ///
 /// @param backup the backup in the chain that covers the moment to restore
 /// @param pieceBytes fixed at the start, because checkpoints refer to pieces by number
-/// @param storageIds the new ids under which rows are ingested, for the cleanup
-/// @param sequenceIds the new ids of sequences, for the cleanup
 public record RestoreDetails(
     RestoreSource source,
     String chain,
     String backup,
     RestoreRequest request,
-    IdMap ids,
-    long pieceBytes,
-    List<Long> storageIds,
-    List<Long> sequenceIds) {
+    long pieceBytes, Leftovers leftovers) {
+  public IdMap ids() {
+    return leftovers.ids();
+  }
+
 
   /// @param chain the chain up to the backup that covers the moment to restore
   public static RestoreDetails of(
@@ -30,12 +29,6 @@ public record RestoreDetails(
         chain.name(),
         chain.last().name(),
         selection.request(),
-        ids,
-        pieceBytes,
-        Each.map(selection.owners(), it -> ids.storageId(it.id())),
-        selection.chosen().relations().stream()
-            .filter(SequenceDescriptor.class::isInstance)
-            .map(it -> ids.id(it.id()))
-            .toList());
+        pieceBytes, Leftovers.of(selection, ids, /* attended= */ false));
   }
 }

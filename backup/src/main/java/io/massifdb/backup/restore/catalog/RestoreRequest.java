@@ -1,8 +1,11 @@
 package io.massifdb.backup.restore.catalog;
 
 import io.massifdb.backup.manifest.BackupScope;
+import java.util.Collections;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The arguments of a RESTORE statement.
@@ -11,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /// @param database the database's new name, or the database that receives the tables; null for the
 ///   names in the backup
 /// @param user becomes the owner of objects whose owner this cluster lacks
-public record RestoreRequest(
-    BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user) {
+/// @param table the new name of the one table; null for its name in the backup
+/// @param live maps relations that are not restored to the existing ones that stand for them
+/// @param fromHistory whether the source is this cluster's own history, where all ids still hold
+public record RestoreRequest(BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user, @Nullable String table, Map<Long, Long> live, boolean fromHistory) {
 
   /// The kinds of objects that an option skips, instead of failing, if they need an object that is
   /// not restored.
@@ -30,6 +35,16 @@ public record RestoreRequest(
 
   public RestoreRequest {
     skipped = Set.copyOf(skipped);
+    live = Collections.unmodifiableSortedMap(new TreeMap<>(live));
+  }
+
+  /// A restore from a backup that neither renames a table nor binds to existing relations.
+  public RestoreRequest(BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user) {
+    this(targets, database, skipped, user, null, Map.of(), false);
+  }
+
+  public RestoreRequest withLive(Map<Long, Long> others) {
+    return new RestoreRequest(targets, database, skipped, user, table, others, fromHistory);
   }
 
   public boolean isOfCluster() {

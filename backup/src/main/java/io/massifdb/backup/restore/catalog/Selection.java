@@ -64,7 +64,7 @@ public record Selection(
     if (request.isOfTables()) {
       List.copyOf(relations.values()).forEach(it -> addNeeded(it, source, relations));
     }
-    new MissingObjects(source, request, relations, remarks).settle();
+    Map<Long, Long> bound = new MissingObjects(source, request, relations, remarks).settle();
 
     Set<Long> parents = new TreeSet<>();
     relations.values().forEach(it -> parents.addAll(List.of(it.databaseId(), it.schemaId())));
@@ -89,7 +89,7 @@ public record Selection(
                         && !CatalogNames.isTemporary(it.name())),
             relations.values(),
             request.isOfCluster() ? source.roles() : List.of());
-    return new Selection(request, source, chosen, List.copyOf(remarks));
+    return new Selection(request.withLive(bound), source, chosen, List.copyOf(remarks));
   }
 
   private static boolean isAskedFor(Relation relation, RestoreRequest request, Set<Long> ids) {
@@ -99,7 +99,8 @@ public record Selection(
       case TABLES ->
           ids.contains(relation.id())
               || (relation instanceof SequenceDescriptor sequence
-                  && ids.contains(sequence.ownerTableId()));
+                  && ids.contains(sequence.ownerTableId())
+ && !request.live().containsKey(sequence.id()));
     };
   }
 
@@ -166,6 +167,11 @@ public record Selection(
     return tables;
   }
 
+  /// Whether a restored table has a foreign key to an existing one.
+  public boolean refersToLiveTables() {
+    return storedTables().stream().flatMap(it -> it.foreignKeys().stream()).anyMatch(it -> request.live().containsKey(it.referencedTableId()));
+  }
+
   /// The databases whose large objects are restored.
   public List<DatabaseDescriptor> wholeDatabases() {
     return request.isOfTables() ? List.of() : List.copyOf(chosen.databases());
@@ -185,7 +191,7 @@ public record Selection(
   }
 
   /// Names a relation of the backup for a message.
-  static String describe(Relation relation, CatalogSnapshot source) {
+  public static String describe(Relation relation, CatalogSnapshot source) {
     String schema = source.schema(relation.schemaId()).map(it -> it.name() + ".").orElse("");
     return relation.kindName() + " \"" + schema + relation.name() + "\"";
   }

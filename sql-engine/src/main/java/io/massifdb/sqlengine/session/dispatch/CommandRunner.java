@@ -109,7 +109,8 @@ public final class CommandRunner {
 
   /// @param describeRows no Describe message came before, so the command describes its rows itself
   void run(ParsedStatement parsed, Arguments arguments, boolean describeRows) {
-    if (parsed.statement() instanceof Ddl statement) {
+    if (parsed.statement() instanceof Ddl statement
+        && !(statement instanceof Ddl.CreateDatabase create && jobs.clones(create))) {
       Kind audit = ddl.handler(statement).audit();
       transaction.audit().run(parsed, audit, () -> ddl.run(statement, parsed, arguments));
     } else {
@@ -248,14 +249,15 @@ public final class CommandRunner {
           new CommandHandler(PRIVILEGES_OF_PLAN, () -> copyRunner.out(it)).sendingOwnTag();
       case JobStatement it ->
           new CommandHandler(
-                  it instanceof JobStatement.ControlJob
-                      ? ITEM_BY_ITEM
+                  it instanceof JobStatement.ControlJob || (it instanceof JobStatement.Restore restore && restore.isForOwners()) ? ITEM_BY_ITEM
                       : role -> role.superuser("do " + it.command()),
                   () -> jobs.run(it, parsed, arguments, describeRows))
               .returning(() -> jobs.columns(it))
               .audited(it.isShow() ? null : Kind.ADMIN)
               .standalone(!it.isShow())
               .sendingOwnTag();
+      case Ddl.CreateDatabase it when jobs.clones(it) ->
+          new CommandHandler(ddl.handler(it).rule(), () -> jobs.cloneDatabase(it, parsed, arguments)).audited(Kind.DDL);
       // Only the EXECUTE of prepared DDL runs this handler.
       case Ddl it -> unsupported(ddl.handler(it).rule(), it.getClass().getSimpleName());
       case Statement.Planned it -> throw new AssertionError("not a command: " + it.tag());

@@ -2,11 +2,15 @@ package io.massifdb.sqlengine.state.sequence;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
+import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.kvapi.Key;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.KeyValue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// after its end. So they are at or past the positions of any moment that it covers, unless one was
 /// set back.
 public final class SavedPositions {
+  /// For more sequences than this, one scan is cheaper than a read of each.
+  private static final int SINGLE_READS_MAX = 8;
+
   private final Map<Key, byte[]> entries = new TreeMap<>();
 
   public SavedPositions(List<KeyValue> systemEntries) {
@@ -23,6 +30,22 @@ public final class SavedPositions {
         entries.put(entry.key(), value);
       }
     }
+  }
+
+  /// Reads the present positions of the sequences with these ids.
+  public static SavedPositions read(MetaEntries stored, SortedSet<Long> ids) {
+    List<KeyValue> found = new ArrayList<>();
+    if (ids.size() <= SINGLE_READS_MAX) {
+      ids.stream().map(CatalogKeys::sequence).forEach(key -> found.add(new KeyValue(key, stored.get(key))));
+    } else {
+      stored.forEach(new KeySpan(CatalogKeys.sequence(ids.getFirst()), CatalogKeys.sequence(ids.getLast() + 1)),
+          entry -> {
+            if (ids.contains(CatalogKeys.idOf(entry.key()))) {
+              found.add(entry);
+            }
+          });
+    }
+    return new SavedPositions(found);
   }
 
   public SequencePosition of(SequenceDescriptor sequence) {

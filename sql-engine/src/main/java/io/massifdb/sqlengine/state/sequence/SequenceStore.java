@@ -176,6 +176,19 @@ public final class SequenceStore {
     }
   }
 
+  /// Makes the sequence give only values beyond this one. It never moves the sequence back.
+  public void advance(SequenceDescriptor sequence, long value) {
+    Key key = CatalogKeys.sequence(sequence.id());
+    while (true) {
+      byte[] present = entries.get(key);
+      SequencePosition position = SequenceEntry.position(sequence, present);
+      boolean beyond = position.value() == value ? position.called() : (position.value() > value) == (sequence.increment() > 0);
+      if (beyond || entries.compareAndSet(key, present, called(sequence, value, SequenceEntry.epoch(present)))) {
+        return;
+      }
+    }
+  }
+
   public SequencePosition position(SequenceDescriptor sequence) {
     return SequenceEntry.position(sequence, entries.get(CatalogKeys.sequence(sequence.id())));
   }

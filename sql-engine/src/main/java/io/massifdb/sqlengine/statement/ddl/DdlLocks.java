@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 final class DdlLocks {
   private static final LockName ROLES = LockName.name(0, "");
 
-  private final Ddl statement;
+  private final Statement statement;
   private final DdlHandler handler;
   private final DdlContext context;
   private final TransactionSchema schema;
@@ -58,7 +58,7 @@ final class DdlLocks {
   private final CatalogReads writes = new CatalogReads();
 
   DdlLocks(
-      Ddl statement,
+      Statement statement,
       DdlHandler handler,
       boolean concurrent,
       DdlContext context,
@@ -245,6 +245,12 @@ final class DdlLocks {
       add(it.id(), LockMode.ACCESS_EXCLUSIVE);
       define(it.id());
     });
+    return this;
+  }
+
+  /// Keeps other writers out of these tables and their partitions.
+  DdlLocks freezing(List<Long> tableIds) {
+    tableIds.forEach(id -> addTree(id, LockMode.SHARE_ROW_EXCLUSIVE));
     return this;
   }
 

@@ -164,6 +164,12 @@ public final class DdlRunner {
     }
   }
 
+  /// Runs DDL as one step of another statement, which sends the command tag.
+  void runAsPart(String sql) {
+    Ddl statement = (Ddl) SqlParser.parseOne(sql).statement();
+    transaction.schema().runDdl(() -> changeCatalog(statement, false, sql, Arguments.NONE));
+  }
+
   private void changeCatalog(
       Ddl statement, boolean onlyStatement, String sql, Arguments arguments) {
     CatalogSnapshot before = withDefinitionsResolved();

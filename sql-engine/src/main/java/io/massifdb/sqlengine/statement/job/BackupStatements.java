@@ -6,6 +6,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.List;
@@ -25,7 +26,11 @@ public interface BackupStatements {
       SessionContext session,
       JobArguments arguments,
       JobRows rows,
-      UnaryOperator<Job> await);
+      UnaryOperator<Job> await,
+      JobTransaction transaction);
+
+  /// Runs CREATE DATABASE with a TEMPLATE, for a role that may create databases.
+  void cloneDatabase(Ddl.CreateDatabase statement, SessionContext session, JobArguments arguments, JobRows rows, JobTransaction transaction);
 
   /// Carries DDL on roles over to the schedules that they own, which lie outside the catalog.
   ///

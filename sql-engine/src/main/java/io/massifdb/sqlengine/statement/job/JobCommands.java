@@ -18,10 +18,12 @@ import io.massifdb.sqlengine.execution.portal.Arguments;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Runs the statements that start, inspect and control jobs, once they are authorized.
 public final class JobCommands {
@@ -34,6 +36,7 @@ public final class JobCommands {
   private final ResultSink results;
   private final SessionTransaction transaction;
   private final PlanExecutor executor;
+  private final JobTransaction ending;
 
   public JobCommands(
       SessionContext session,
@@ -42,7 +45,8 @@ public final class JobCommands {
       ClusterVersion version,
       ResultSink results,
       SessionTransaction transaction,
-      PlanExecutor executor) {
+      PlanExecutor executor,
+ JobTransaction ending) {
     this.session = session;
 
     this.nodeJobs = nodeJobs;
@@ -51,6 +55,7 @@ public final class JobCommands {
     this.results = results;
     this.transaction = transaction;
     this.executor = executor;
+    this.ending = ending;
   }
 
   public List<Column> columns(JobStatement statement) {
@@ -62,11 +67,12 @@ public final class JobCommands {
     bound.requireFor(parsed);
     version.require(FormatFeature.BACKUPS, statement.command());
     transaction.ensure();
-    // A job is not part of a transaction: it would neither see its writes nor end with it.
-    if (!statement.isShow() && (transaction.inBlock() || !transaction.isUntouched())) {
-      throw new SqlException(
-          SqlState.ACTIVE_SQL_TRANSACTION,
-          statement.command() + " cannot run inside a transaction block");
+    if (!statement.isShow()) {
+      requireNoTransaction(statement.command());
+    }
+    if (statement instanceof JobStatement.Restore restore && restore.uri() == null) {
+      requireWritable("RESTORE");
+      version.require(FormatFeature.HISTORY_RESTORES, "RESTORE without FROM");
     }
     EvaluationContext evaluation = executor.evaluation(List.of());
     JobArguments arguments = new JobArguments(bound, evaluation);
@@ -76,12 +82,46 @@ public final class JobCommands {
       if (statement instanceof JobStatement.ControlJob control) {
         control(control, arguments);
       } else {
-        backups.run(statement, session, arguments, rows, this::await);
+        backups.run(statement, session, arguments, rows, this::await, ending);
       }
     } catch (ArchiveException e) {
       throw ArchiveErrors.toSql(e);
     }
     rows.complete(statement.tag());
+  }
+
+  /// Whether the statement copies a database. `template0` and `template1` stand for an empty one,
+  /// unless a user has made a template of that name.
+  public boolean clones(Ddl.CreateDatabase create) {
+    String template = create.template();
+    return create.asOf() != null
+        || (template != null
+            && (!Set.of("template0", "template1").contains(template)
+                || transaction.schema().upcoming().database(template).filter(it -> it.limits().template()).isPresent()));
+  }
+
+  public void cloneDatabase(Ddl.CreateDatabase create, ParsedStatement parsed, Arguments bound) {
+    bound.requireFor(parsed);
+    transaction.ensure();
+    requireWritable(create.tag());
+    requireNoTransaction(create.tag());
+    version.require(FormatFeature.HISTORY_RESTORES, "CREATE DATABASE with a TEMPLATE");
+    EvaluationContext evaluation = executor.evaluation(List.of());
+    JobRows rows = new JobRows(results, List.of(), bound.formats(), evaluation, false);
+    backups.cloneDatabase(create, session, new JobArguments(bound, evaluation), rows, ending);
+  }
+
+  /// A job is not part of a transaction: it would neither see its writes nor end with it.
+  private void requireNoTransaction(String command) {
+    if (transaction.inBlock() || !transaction.isUntouched()) {
+      throw new SqlException(SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+    }
+  }
+
+  private void requireWritable(String command) {
+    if (transaction.isReadOnly()) {
+      throw new SqlException(SqlState.READ_ONLY_SQL_TRANSACTION, "cannot execute " + command + " in a read-only transaction");
+    }
   }
 
   /// Waits for the job and returns it, or throws its error. The session releases its catalog first,

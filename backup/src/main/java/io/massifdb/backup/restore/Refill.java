@@ -1,0 +1,140 @@
+package io.massifdb.backup.restore;
+
+import static java.util.Objects.requireNonNull;
+
+import io.massifdb.backup.restore.catalog.SequenceColumn;
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.IndexLayout;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.KeyComparison;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.vector.Batch;
+import io.massifdb.expression.vector.Vector;
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.kvapi.KeySpans;
+import io.massifdb.sqlengine.statement.job.JobTransaction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Puts the rows that a table had at a past moment back after a TRUNCATE. The table stays the one
+/// that it is today, with its new rows, indexes, rights and dependents.
+///
+/// The rows keep their hidden keys, so a second restore fails instead of repeating them.
+///
+/// @param old a table that stores rows, as it was at that moment
+record Refill(TableDescriptor old) {
+  /// A batch of wide rows ends early.
+  private static final int BATCH_BYTES_MAX = 4 << 20;
+
+  KeySpan span() {
+    return TableLayout.of(old, "").primary().span();
+  }
+
+  TableDescriptor present(CatalogSnapshot catalog) {
+    return catalog.table(old.id()).orElseThrow(() -> new SqlException(SqlState.UNDEFINED_TABLE, "table \"" + old.name() + "\" was dropped during the restore"));
+  }
+
+  /// The tables that must not change until the foreign keys are validated.
+  List<Long> lockedTables(CatalogSnapshot catalog) {
+    List<Long> ids = new ArrayList<>(List.of(old.id()));
+    PartitionTree.foreignKeys(catalog, present(catalog)).forEach(it -> ids.add(it.referencedTableId()));
+    return ids;
+  }
+
+  /// Returns today's columns that get their former values.
+  ///
+  /// @throws SqlException 55000 if a column has another type, or the table has lost its key
+  List<ColumnDescriptor> columns(TableDescriptor table) {
+    List<ColumnDescriptor> columns = new ArrayList<>();
+    for (ColumnDescriptor column : Each.filter(table.publicColumns(), it -> !it.isGenerated())) {
+      ColumnDescriptor former = old.findColumn(column.id()).filter(it -> it.state().isPublic()).orElse(null);
+      boolean isRowId = table.hasImplicitKey() && table.primary().uses(column.id());
+      if (former == null && isRowId) {
+        throw changed(table, "its primary key was dropped");
+      }
+      // ALTER TYPE may have computed the values by any expression, which nothing records.
+      if (former == null ? Each.any(droppedColumns(table), it -> it.name().equals(column.name())) : !keepsValues(former.type(), column.type())) {
+        throw changed(table, "column \"" + column.name() + "\" has changed its type");
+      }
+      if (former != null && (isRowId || !column.hidden())) {
+        columns.add(column);
+      }
+    }
+    return columns;
+  }
+
+  private static boolean keepsValues(SqlType before, SqlType now) {
+    return before.catalogOid() == now.catalogOid()
+        || (before.user() == null && now.user() == null && !before.isArray()
+            && ((before.kind().isInteger() && now.kind().isInteger()) || KeyComparison.areAlike(before, now)));
+  }
+
+  List<ColumnDescriptor> droppedColumns(TableDescriptor table) {
+    return Each.filter(old.visibleColumns(), it -> table.findColumn(it.id()).filter(now -> now.state().isPublic()).isEmpty());
+  }
+
+  private static SqlException changed(TableDescriptor table, String reason) {
+    return new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot put the rows of table \"%s\" back: %s since".formatted(table.name(), reason), null, TableRestore.BESIDE);
+  }
+
+  /// Moves the table's sequences beyond the old rows, as RESTART IDENTITY makes necessary.
+  void advanceSequences(HistorySource source, RestoredSequences sequences, Predicate<SequenceDescriptor> mayMove) {
+    CatalogSnapshot today = source.today();
+    new TreeMap<>(SequenceColumn.bySequence(List.of(present(today)), today)).forEach((id, users) -> {
+      SequenceDescriptor sequence = (SequenceDescriptor) today.relation(id).orElseThrow();
+      for (SequenceColumn user : mayMove.test(sequence) ? users : List.<SequenceColumn>of()) {
+        old.findColumn(user.column().id()).ifPresent(it ->
+            sequences.advance(sequence, source.then().relation(id).isPresent(), new SequenceColumn(old, it, user.owned()), source.moment()));
+      }
+    });
+  }
+
+  /// Inserts the rows, and returns their number.
+  long run(HistorySource source, JobTransaction transaction, Runnable cancelled) {
+    TableDescriptor table = present(transaction.context().catalog());
+    List<ColumnDescriptor> columns = columns(table);
+    TableDescriptor stored = old;
+    for (ColumnDescriptor column : columns) {
+      // Today's version of a user's type reads the old values, and knows later labels and fields.
+      if (column.type().user() != null || column.type().isArray()) {
+        stored = stored.withColumn(column.id(), it -> it.withType(column.type()));
+      }
+    }
+    IndexLayout primary = TableLayout.of(stored, "").primary();
+    return transaction.insert(table, columns, into -> source.forEachPage(KeySpans.of(span()), cancelled, page -> decode(page, primary, columns, into)));
+  }
+
+  private void decode(List<Change> page, IndexLayout primary, List<ColumnDescriptor> columns, Consumer<Batch> into) {
+    List<SqlType> types = Each.map(columns, it -> it.type().base().withoutModifiers());
+    List<Integer> ordinals = Each.map(columns, it -> old.ordinal(it.id()));
+    @Nullable Object[] row = new @Nullable Object[old.columns().size()];
+    for (int next = 0; next < page.size(); ) {
+      int capacity = Math.min(Batch.CAPACITY, page.size() - next);
+      Vector[] vectors = Batch.vectors(types, capacity);
+      int count = 0;
+      for (long bytes = 0; count < capacity && bytes < BATCH_BYTES_MAX; count++) {
+        Change entry = page.get(next++);
+        byte[] value = requireNonNull(entry.value());
+        primary.decode(entry.key().bytes(), value, row);
+        for (int i = 0; i < vectors.length; i++) {
+          vectors[i].set(count, row[ordinals.get(i)]);
+        }
+        bytes += value.length;
+      }
+      into.accept(new Batch(count, vectors));
+    }
+  }
+}
