@@ -55,7 +55,8 @@ public final class BackupCommands implements BackupStatements {
       SessionContext session,
       JobArguments arguments,
       JobRows rows,
-      UnaryOperator<Job> await, JobTransaction transaction) {
+      UnaryOperator<Job> await,
+      JobTransaction transaction) {
     BackupCommand command = new BackupCommand(session, services, await);
     switch (statement) {
       case JobStatement.Backup backup -> command.run(backup, arguments, rows);
@@ -64,7 +65,9 @@ public final class BackupCommands implements BackupStatements {
       case JobStatement.ShowBackup show ->
           new ShowBackupCommand(services.backups(), arguments, rows).objects(show);
       case JobStatement.Restore restore ->
-          new RestoreCommand(new AttendedJob(restores.get(), session, transaction), restore, arguments).run(rows, await);
+          new RestoreCommand(
+                  new AttendedJob(restores.get(), session, transaction), restore, arguments)
+              .run(rows, await);
       case JobStatement.ScheduleStatement schedule ->
           new ScheduleCommands(services, arguments, rows)
               .run(schedule, backup -> command.request(backup, arguments));
@@ -74,8 +77,14 @@ public final class BackupCommands implements BackupStatements {
   }
 
   @Override
-  public void cloneDatabase(Ddl.CreateDatabase statement, SessionContext session, JobArguments arguments, JobRows rows, JobTransaction transaction) {
-    new CloneCommand(new AttendedJob(restores.get(), session, transaction), statement, arguments).run(rows);
+  public void cloneDatabase(
+      Ddl.CreateDatabase statement,
+      SessionContext session,
+      JobArguments arguments,
+      JobRows rows,
+      JobTransaction transaction) {
+    new CloneCommand(new AttendedJob(restores.get(), session, transaction), statement, arguments)
+        .run(rows);
   }
 
   @Override

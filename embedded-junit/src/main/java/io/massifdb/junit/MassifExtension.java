@@ -59,7 +59,9 @@ final class MassifExtension
   /// A cluster keeps one template, so the migrations run again after a class with other ones.
   ///
   /// @param store says for each cluster which migrations have made its template
-  private static void resetToMigrated(EmbeddedDatabase database, MassifTest settings, ExtensionContext.Store store) throws Exception {
+  private static void resetToMigrated(
+      EmbeddedDatabase database, MassifTest settings, ExtensionContext.Store store)
+      throws Exception {
     List<?> wanted = List.of(List.of(settings.migrations()), List.of(settings.migrators()));
     if (wanted.equals(store.get(database)) && database.resetToTemplate()) {
       return;

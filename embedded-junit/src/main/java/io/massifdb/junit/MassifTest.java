@@ -26,9 +26,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /// [javax.sql.DataSource] or a [java.sql.Connection], which the extension closes.
 ///
 /// A cluster starts once, and serves all classes that ask for the same [#name] and [#nodes]. Before
-/// each test it is [reset][io.massifdb.embedded.EmbeddedDatabase#reset], to a clone if there are [#migrations], and after each its faults
-/// are healed. With JUnit's parallel execution, classes with this annotation still run one after
-/// the other.
+/// each test it is [reset][io.massifdb.embedded.EmbeddedDatabase#reset], to a clone if there are
+/// [#migrations], and after each its faults are healed. With JUnit's parallel execution, classes
+/// with this annotation still run one after the other.
 @Documented
 @Inherited
 @Retention(RetentionPolicy.RUNTIME)

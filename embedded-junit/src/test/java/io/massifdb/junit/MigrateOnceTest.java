@@ -4,8 +4,6 @@ import static io.massifdb.junit.Sql.run;
 import static io.massifdb.junit.Sql.value;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.massifdb.junit.MassifTest;
-import io.massifdb.junit.Migrator;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,7 +22,12 @@ class MigrateOnceTest {
     public void migrate(DataSource database) throws SQLException {
       RUNS.incrementAndGet();
       try (Connection connection = database.getConnection()) {
-        run(connection, "CREATE ROLE clerk", "CREATE TABLE log (id serial PRIMARY KEY)", "INSERT INTO log DEFAULT VALUES", "GRANT SELECT ON accounts TO clerk");
+        run(
+            connection,
+            "CREATE ROLE clerk",
+            "CREATE TABLE log (id serial PRIMARY KEY)",
+            "INSERT INTO log DEFAULT VALUES",
+            "GRANT SELECT ON accounts TO clerk");
       }
     }
   }
@@ -34,7 +37,13 @@ class MigrateOnceTest {
     assertThat(RUNS).hasValue(1);
     assertThat(value(connection, "SELECT sum(balance) FROM accounts")).isEqualTo("100");
     assertThat(value(connection, "INSERT INTO log DEFAULT VALUES RETURNING id")).isEqualTo("2");
-    assertThat(value(connection, "SELECT has_table_privilege('clerk', 'accounts', 'SELECT')")).isEqualTo("t");
-    run(connection, "DROP TABLE accounts", "ALTER ROLE clerk RENAME TO teller", "CREATE ROLE other", "CREATE DATABASE other");
+    assertThat(value(connection, "SELECT has_table_privilege('clerk', 'accounts', 'SELECT')"))
+        .isEqualTo("t");
+    run(
+        connection,
+        "DROP TABLE accounts",
+        "ALTER ROLE clerk RENAME TO teller",
+        "CREATE ROLE other",
+        "CREATE DATABASE other");
   }
 }

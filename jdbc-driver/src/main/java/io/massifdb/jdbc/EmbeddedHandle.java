@@ -47,7 +47,9 @@ public final class EmbeddedHandle implements AutoCloseable {
   /// Saves the database `massif` and the roles for [#resetToTemplate].
   public void saveTemplate() throws SQLException {
     lease.instance().administer("DROP DATABASE IF EXISTS " + TEMPLATE);
-    lease.instance().administer("CREATE DATABASE " + TEMPLATE + " TEMPLATE massif ALLOW_CONNECTIONS false");
+    lease
+        .instance()
+        .administer("CREATE DATABASE " + TEMPLATE + " TEMPLATE massif ALLOW_CONNECTIONS false");
     control().keep(TEMPLATE);
   }
 

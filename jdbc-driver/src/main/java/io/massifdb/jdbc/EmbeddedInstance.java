@@ -106,7 +106,8 @@ final class EmbeddedInstance {
 
   /// Runs a statement that creates or drops a database.
   void administer(String sql) throws SQLException {
-    try (Connection session = connectAsOwner("postgres"); Statement statement = session.createStatement()) {
+    try (Connection session = connectAsOwner("postgres");
+        Statement statement = session.createStatement()) {
       statement.execute(sql);
     }
   }

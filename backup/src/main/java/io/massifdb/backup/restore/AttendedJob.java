@@ -16,7 +16,8 @@ import io.massifdb.sqlengine.transaction.context.SessionContext;
 
 /// Runs a restore on its statement's thread. The job's record then serves to show, pause and cancel
 /// it, and lets another node clean up if this one dies.
-public record AttendedJob(RestoreRunner runner, SessionContext session, JobTransaction transaction) {
+public record AttendedJob(
+    RestoreRunner runner, SessionContext session, JobTransaction transaction) {
   /// The work of the job. It is run again after a pause.
   interface Steps {
     /// @param cancelled throws when the statement or the job should stop
@@ -29,8 +30,13 @@ public record AttendedJob(RestoreRunner runner, SessionContext session, JobTrans
 
   /// Returns the job's id when it has succeeded.
   long run(JobKind kind, String description, Selection selection, IdMap ids, Steps steps) {
-    JobDefinition definition = new JobDefinition(services().catalog().newId(), kind, description, selection.request().user(),
-        RestoreCodec.encode(Leftovers.of(selection, ids, /* attended= */ true)));
+    JobDefinition definition =
+        new JobDefinition(
+            services().catalog().newId(),
+            kind,
+            description,
+            selection.request().user(),
+            RestoreCodec.encode(Leftovers.of(selection, ids, /* attended= */ true)));
     transaction.releaseCatalog();
     services().jobs().run(definition, new StatementRunner(steps), session.interruption()::check);
     return definition.id();
@@ -46,10 +52,12 @@ public record AttendedJob(RestoreRunner runner, SessionContext session, JobTrans
     @Override
     public byte[] run(JobRun run) {
       try (var _ = session.interruption().alsoWhen(run::isStopped)) {
-        steps.run(run, () -> {
-          run.check();
-          session.interruption().check();
-        });
+        steps.run(
+            run,
+            () -> {
+              run.check();
+              session.interruption().check();
+            });
       }
       return new byte[0];
     }

@@ -6,6 +6,7 @@ import io.massifdb.backup.restore.catalog.RestoreRequest;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.privilege.Rights;
@@ -41,35 +42,66 @@ public final class CloneCommand {
   public void run(JobRows rows) {
     HistorySource source = new HistorySource(job.runner(), statement.asOf(), arguments);
     String template = Objects.requireNonNullElse(statement.template(), "template1");
-    long id = source.then().database(template).orElseThrow(() -> new SqlException(SqlState.INVALID_CATALOG_NAME,
-        "template database \"%s\" %s".formatted(template, source.isPresent() ? "does not exist" : "did not exist at that time"))).id();
+    long id =
+        source
+            .then()
+            .database(template)
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.INVALID_CATALOG_NAME,
+                    "template database \"%s\" %s"
+                        .formatted(
+                            template,
+                            source.isPresent() ? "does not exist" : "did not exist at that time")))
+            .id();
     PastCatalog past = source.catalogOf(Set.of(id));
     DatabaseDescriptor original = past.catalog().database(id).orElseThrow();
     DdlContext context = job.transaction().context().with(source.today());
     requireRights(context.rights().in(id), original, past, source);
     String name = DdlContext.last(statement.name());
-    DatabaseDescriptor declared = Databases.create(statement, context).catalog().database(name).orElseThrow();
+    DatabaseDescriptor declared =
+        Databases.create(statement, context).catalog().database(name).orElseThrow();
     Relation rule = source.isPresent() ? null : past.formerAccessRule().orElse(null);
     if (rule != null) {
       declared = declared.withPrivileges(List.of());
     }
-    Selection selection = Selection.of(past.catalog().with(contentsOf(original, declared)),
-        new RestoreRequest(new BackupScope(BackupScope.Kind.DATABASES, List.of(id)), name, Set.of(), context.user(), null, Map.of(), /* fromHistory= */ true));
-    String description = "CREATE DATABASE %s TEMPLATE %s %s".formatted(Quoting.identifier(name), Quoting.identifier(template), source.clause());
+    Selection selection =
+        Selection.of(
+            past.catalog().with(contentsOf(original, declared)),
+            new RestoreRequest(
+                new BackupScope(BackupScope.Kind.DATABASES, List.of(id)),
+                name,
+                Set.of(),
+                context.user(),
+                null,
+                Map.of(),
+                /* fromHistory= */ true));
+    String description =
+        "CREATE DATABASE %s TEMPLATE %s %s"
+            .formatted(Quoting.identifier(name), Quoting.identifier(template), source.clause());
     var _ = source.restoreDatabases(job, JobKind.CLONE, description, past, selection, rows::warn);
     if (rule != null) {
-      rows.warn("only its owner may connect to database \"%s\": %s grants access by the state of that time".formatted(name, Selection.describe(rule, past.catalog())));
+      rows.warn(
+          "only its owner may connect to database \"%s\": %s grants access by the state of that time"
+              .formatted(name, Selection.describe(rule, past.catalog())));
     }
   }
 
   /// As in PostgreSQL, a clone takes what is in the template, but not what is said about it.
-  private static DatabaseDescriptor contentsOf(DatabaseDescriptor original, DatabaseDescriptor declared) {
-    return original.withOwner(declared.owner()).withPrivileges(declared.privileges()).withSettings(declared.settings()).withLimits(declared.limits());
+  private static DatabaseDescriptor contentsOf(
+      DatabaseDescriptor original, DatabaseDescriptor declared) {
+    return original
+        .withOwner(declared.owner())
+        .withPrivileges(declared.privileges())
+        .withSettings(declared.settings())
+        .withLimits(declared.limits())
+        .withComments(original.comments().with(ObjectComments.Target.WHOLE, null));
   }
 
   /// IS_TEMPLATE offers the present contents only. What was removed before that stays with the
   /// owners.
-  private static void requireRights(Rights user, DatabaseDescriptor template, PastCatalog past, HistorySource source) {
+  private static void requireRights(
+      Rights user, DatabaseDescriptor template, PastCatalog past, HistorySource source) {
     if (user.isUnrestricted()) {
       return;
     }
@@ -81,19 +113,25 @@ public final class CloneCommand {
     }
     CatalogSnapshot catalog = past.catalog();
     for (Relation relation : catalog.relations()) {
-      if (!catalog.schema(relation.schemaId()).orElseThrow().isTemporary() && !user.owns(relation.owner()) && !past.isGuardedByPrivileges(relation)) {
+      if (!catalog.schema(relation.schemaId()).orElseThrow().isTemporary()
+          && !user.owns(relation.owner())
+          && !past.isGuardedByPrivileges(relation)) {
         throw pastDenied(template, Selection.describe(relation, catalog));
       }
     }
-    source.forEachLaterValue(LargeObjectKeys.entries(template.id()), value -> {
-      if (!user.owns(Owner.named(LargeObjectEntry.decode(value).owner(catalog)))) {
-        throw pastDenied(template, "a large object that has changed since");
-      }
-    });
+    source.forEachLaterValue(
+        LargeObjectKeys.entries(template.id()),
+        value -> {
+          if (!user.owns(Owner.named(LargeObjectEntry.decode(value).owner(catalog)))) {
+            throw pastDenied(template, "a large object that has changed since");
+          }
+        });
   }
 
   private static SqlException pastDenied(DatabaseDescriptor template, String object) {
-    return Authorizer.refusal("permission denied to copy the past of database \"" + template.name() + "\"")
-        .withDetail("Another role owns " + object + ", and today's privileges would not protect its copy.");
+    return Authorizer.refusal(
+            "permission denied to copy the past of database \"" + template.name() + "\"")
+        .withDetail(
+            "Another role owns " + object + ", and today's privileges would not protect its copy.");
   }
 }

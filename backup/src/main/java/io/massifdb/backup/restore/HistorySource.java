@@ -10,6 +10,7 @@ import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.Restoration;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.codec.DescriptorCodec;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -40,7 +41,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import io.massifdb.catalog.codec.DescriptorCodec;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -105,14 +105,18 @@ final class HistorySource {
     List<Change> changes = new ArrayList<>();
     if (then.version() != today.version()) {
       KeySpans keys = KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it))));
-      history.changes().forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
+      history
+          .changes()
+          .forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
     }
     changes.sort(Comparator.comparing(Change::at));
     Map<Long, List<Descriptor>> versions = new TreeMap<>();
     for (Change change : changes) {
       byte[] value = change.value();
       if (value != null) {
-        versions.computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>()).add(DescriptorCodec.decode(value));
+        versions
+            .computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>())
+            .add(DescriptorCodec.decode(value));
       }
     }
     return new PastCatalog(then, today, objects, versions);
@@ -120,22 +124,49 @@ final class HistorySource {
 
   /// Passes on the values that the span's keys were given after the moment.
   void forEachLaterValue(KeySpan span, Consumer<byte[]> action) {
-    history.changes().forEach(ChangeQuery.all(span, moment, now), PAGE_BUDGET, it -> Optional.ofNullable(it.value()).ifPresent(action));
+    history
+        .changes()
+        .forEach(
+            ChangeQuery.all(span, moment, now),
+            PAGE_BUDGET,
+            it -> Optional.ofNullable(it.value()).ifPresent(action));
   }
 
   /// Allocates the new ids.
   IdMap ids(Selection selection) {
     IdMap ids = IdAssignment.of(selection, today, 0, /* sameCluster= */ true);
-    return ids.renumbered().isEmpty() ? ids : ids.startingAt(IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1));
+    return ids.renumbered().isEmpty()
+        ? ids
+        : ids.startingAt(
+            IdCounter.take(services.catalog().entries(), ids.renumbered().size(), ids.first() - 1));
   }
 
   /// Restores whole databases, which touches no existing table. Returns the id of the job.
-  long restoreDatabases(AttendedJob job, JobKind kind, String description, PastCatalog past, Selection selection, Consumer<String> warn) {
+  long restoreDatabases(
+      AttendedJob job,
+      JobKind kind,
+      String description,
+      PastCatalog past,
+      Selection selection,
+      Consumer<String> warn) {
     IdMap ids = ids(selection);
     Publishing publishing = new Publishing(services, selection, ids);
     Restoration restoration = publishing.addedTo(today);
-    long id = job.run(kind, description, selection, ids,
-        (run, cancelled) -> restore(run, cancelled, selection, ids, restoration.catalog(), List.of(), _ -> publishing.run(run)));
+    long id =
+        job.run(
+            kind,
+            description,
+            selection,
+            ids,
+            (run, cancelled) ->
+                restore(
+                    run,
+                    cancelled,
+                    selection,
+                    ids,
+                    restoration.catalog(),
+                    List.of(),
+                    _ -> publishing.run(run)));
     restoration.remarks().forEach(warn);
     past.remarks(selection).forEach(warn);
     EntryRewriter.remarks(selection).forEach(warn);
@@ -146,28 +177,48 @@ final class HistorySource {
   ///
   /// @param restored the catalog with the copies
   /// @param alsoRead further spans that `publish` reads
-  void restore(JobRun run, Runnable cancelled, Selection selection, IdMap ids, CatalogSnapshot restored, List<KeySpan> alsoRead, Consumer<Loaded> publish) {
-    SavedPositions positions = SavedPositions.read(services.catalog().entries(),
-        selection.chosen().relations().stream().filter(SequenceDescriptor.class::isInstance).map(Relation::id).collect(Collectors.toCollection(TreeSet::new)));
-    List<EntryRewriter> indexes = EntryRewriter.of(selection.owners(), ids, /* shiftsRowIds= */ false);
+  void restore(
+      JobRun run,
+      Runnable cancelled,
+      Selection selection,
+      IdMap ids,
+      CatalogSnapshot restored,
+      List<KeySpan> alsoRead,
+      Consumer<Loaded> publish) {
+    SavedPositions positions =
+        SavedPositions.read(
+            services.catalog().entries(),
+            selection.chosen().relations().stream()
+                .filter(SequenceDescriptor.class::isInstance)
+                .map(Relation::id)
+                .collect(Collectors.toCollection(TreeSet::new)));
+    List<EntryRewriter> indexes =
+        EntryRewriter.of(selection.owners(), ids, /* shiftsRowIds= */ false);
     List<KeySpan> held = new ArrayList<>(Each.map(indexes, EntryRewriter::span));
     held.addAll(alsoRead);
     HoldBound bound = HoldBound.until(Timestamp.ofMillis(now.millis() + HOLD.toMillis()));
     history.holds().create(new Hold(holdName(run), holdName(run), held, moment, bound));
     Sweep sweep = new Sweep(run, indexes, cancelled);
-    Loaded loaded = indexes.isEmpty() ? Loaded.NOTHING : runner.worker().load(run.id(), indexes, cancelled, (_, visitor) -> sweep.run(visitor));
+    Loaded loaded =
+        indexes.isEmpty()
+            ? Loaded.NOTHING
+            : runner
+                .worker()
+                .load(run.id(), indexes, cancelled, (_, visitor) -> sweep.run(visitor));
     sequences(restored, cancelled).copy(selection, ids, positions, isPresent());
     run.report(new JobProgress(1, loaded.rows(), loaded.bytes()));
     cancelled.run();
     publish.accept(loaded);
     // As after an INSERT, the planner knows the sizes at once, and large tables become due for
     // analysis.
-    sweep.rowsByTable.forEach((old, rows) -> runner.restoreServices().statistics().count(ids.id(old), rows, rows, 0));
+    sweep.rowsByTable.forEach(
+        (old, rows) -> runner.restoreServices().statistics().count(ids.id(old), rows, rows, 0));
     release(services, run);
   }
 
   RestoredSequences sequences(CatalogSnapshot restored, Runnable cancelled) {
-    return new RestoredSequences(services, runner.restoreServices().sequences(), restored, cancelled);
+    return new RestoredSequences(
+        services, runner.restoreServices().sequences(), restored, cancelled);
   }
 
   /// Passes on the entries of the spans as of the moment, a page at a time and in key order.
@@ -210,19 +261,23 @@ final class HistorySource {
     }
 
     void run(SortedEntries.Visitor visitor) {
-      forEachPage(KeySpans.union(spans), cancelled, page -> {
-        for (Change entry : page) {
-          Work.checkpoint();
-          while (!spans.get(current).contains(entry.key())) {
-            endIndex();
-          }
-          byte[] value = requireNonNull(entry.value());
-          visitor.visit(entry.key(), value);
-          rowsOfCurrent += indexes.get(current).holdsRows() ? 1 : 0;
-          bytes += entry.key().length() + value.length;
-        }
-        run.report(new JobProgress((double) current / spans.size(), rows + rowsOfCurrent, bytes));
-      });
+      forEachPage(
+          KeySpans.union(spans),
+          cancelled,
+          page -> {
+            for (Change entry : page) {
+              Work.checkpoint();
+              while (!spans.get(current).contains(entry.key())) {
+                endIndex();
+              }
+              byte[] value = requireNonNull(entry.value());
+              visitor.visit(entry.key(), value);
+              rowsOfCurrent += indexes.get(current).holdsRows() ? 1 : 0;
+              bytes += entry.key().length() + value.length;
+            }
+            run.report(
+                new JobProgress((double) current / spans.size(), rows + rowsOfCurrent, bytes));
+          });
       endIndex();
     }
 

@@ -1,7 +1,6 @@
 package io.massifdb.backup.restore;
 
 import io.massifdb.backup.restore.catalog.EntryRewriter;
-import io.massifdb.backup.restore.catalog.RestoreTask;
 import io.massifdb.execution.bulk.BulkServices;
 import io.massifdb.execution.spill.EntrySorter;
 import io.massifdb.expression.SqlException;

@@ -43,13 +43,19 @@ record Refill(TableDescriptor old) {
   }
 
   TableDescriptor present(CatalogSnapshot catalog) {
-    return catalog.table(old.id()).orElseThrow(() -> new SqlException(SqlState.UNDEFINED_TABLE, "table \"" + old.name() + "\" was dropped during the restore"));
+    return catalog
+        .table(old.id())
+        .orElseThrow(() ->
+            new SqlException(
+                SqlState.UNDEFINED_TABLE,
+                "table \"" + old.name() + "\" was dropped during the restore"));
   }
 
   /// The tables that must not change until the foreign keys are validated.
   List<Long> lockedTables(CatalogSnapshot catalog) {
     List<Long> ids = new ArrayList<>(List.of(old.id()));
-    PartitionTree.foreignKeys(catalog, present(catalog)).forEach(it -> ids.add(it.referencedTableId()));
+    PartitionTree.foreignKeys(catalog, present(catalog))
+        .forEach(it -> ids.add(it.referencedTableId()));
     return ids;
   }
 
@@ -59,13 +65,16 @@ record Refill(TableDescriptor old) {
   List<ColumnDescriptor> columns(TableDescriptor table) {
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (ColumnDescriptor column : Each.filter(table.publicColumns(), it -> !it.isGenerated())) {
-      ColumnDescriptor former = old.findColumn(column.id()).filter(it -> it.state().isPublic()).orElse(null);
+      ColumnDescriptor former =
+          old.findColumn(column.id()).filter(it -> it.state().isPublic()).orElse(null);
       boolean isRowId = table.hasImplicitKey() && table.primary().uses(column.id());
       if (former == null && isRowId) {
         throw changed(table, "its primary key was dropped");
       }
       // ALTER TYPE may have computed the values by any expression, which nothing records.
-      if (former == null ? Each.any(droppedColumns(table), it -> it.name().equals(column.name())) : !keepsValues(former.type(), column.type())) {
+      if (former == null
+          ? Each.any(droppedColumns(table), it -> it.name().equals(column.name()))
+          : !keepsValues(former.type(), column.type())) {
         throw changed(table, "column \"" + column.name() + "\" has changed its type");
       }
       if (former != null && (isRowId || !column.hidden())) {
@@ -77,29 +86,44 @@ record Refill(TableDescriptor old) {
 
   private static boolean keepsValues(SqlType before, SqlType now) {
     return before.catalogOid() == now.catalogOid()
-        || (before.user() == null && now.user() == null && !before.isArray()
-            && ((before.kind().isInteger() && now.kind().isInteger()) || KeyComparison.areAlike(before, now)));
+        || (before.user() == null
+            && now.user() == null
+            && !before.isArray()
+            && ((before.kind().isInteger() && now.kind().isInteger())
+                || KeyComparison.areAlike(before, now)));
   }
 
   List<ColumnDescriptor> droppedColumns(TableDescriptor table) {
-    return Each.filter(old.visibleColumns(), it -> table.findColumn(it.id()).filter(now -> now.state().isPublic()).isEmpty());
+    return Each.filter(
+        old.visibleColumns(),
+        it -> table.findColumn(it.id()).filter(now -> now.state().isPublic()).isEmpty());
   }
 
   private static SqlException changed(TableDescriptor table, String reason) {
-    return new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-        "cannot put the rows of table \"%s\" back: %s since".formatted(table.name(), reason), null, TableRestore.BESIDE);
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot put the rows of table \"%s\" back: %s since".formatted(table.name(), reason),
+        null,
+        TableRestore.BESIDE);
   }
 
   /// Moves the table's sequences beyond the old rows, as RESTART IDENTITY makes necessary.
-  void advanceSequences(HistorySource source, RestoredSequences sequences, Predicate<SequenceDescriptor> mayMove) {
+  void advanceSequences(
+      HistorySource source, RestoredSequences sequences, Predicate<SequenceDescriptor> mayMove) {
     CatalogSnapshot today = source.today();
-    new TreeMap<>(SequenceColumn.bySequence(List.of(present(today)), today)).forEach((id, users) -> {
-      SequenceDescriptor sequence = (SequenceDescriptor) today.relation(id).orElseThrow();
-      for (SequenceColumn user : mayMove.test(sequence) ? users : List.<SequenceColumn>of()) {
-        old.findColumn(user.column().id()).ifPresent(it ->
-            sequences.advance(sequence, source.then().relation(id).isPresent(), new SequenceColumn(old, it, user.owned()), source.moment()));
-      }
-    });
+    new TreeMap<>(SequenceColumn.bySequence(List.of(present(today)), today))
+        .forEach((id, users) -> {
+          SequenceDescriptor sequence = (SequenceDescriptor) today.relation(id).orElseThrow();
+          for (SequenceColumn user : mayMove.test(sequence) ? users : List.<SequenceColumn>of()) {
+            old.findColumn(user.column().id())
+                .ifPresent(it ->
+                    sequences.advance(
+                        sequence,
+                        source.then().relation(id).isPresent(),
+                        new SequenceColumn(old, it, user.owned()),
+                        source.moment()));
+          }
+        });
   }
 
   /// Inserts the rows, and returns their number.
@@ -114,10 +138,19 @@ record Refill(TableDescriptor old) {
       }
     }
     IndexLayout primary = TableLayout.of(stored, "").primary();
-    return transaction.insert(table, columns, into -> source.forEachPage(KeySpans.of(span()), cancelled, page -> decode(page, primary, columns, into)));
+    return transaction.insert(
+        table,
+        columns,
+        into ->
+            source.forEachPage(
+                KeySpans.of(span()), cancelled, page -> decode(page, primary, columns, into)));
   }
 
-  private void decode(List<Change> page, IndexLayout primary, List<ColumnDescriptor> columns, Consumer<Batch> into) {
+  private void decode(
+      List<Change> page,
+      IndexLayout primary,
+      List<ColumnDescriptor> columns,
+      Consumer<Batch> into) {
     List<SqlType> types = Each.map(columns, it -> it.type().base().withoutModifiers());
     List<Integer> ordinals = Each.map(columns, it -> old.ordinal(it.id()));
     @Nullable Object[] row = new @Nullable Object[old.columns().size()];

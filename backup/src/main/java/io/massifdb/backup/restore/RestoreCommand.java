@@ -85,12 +85,11 @@ public final class RestoreCommand {
   private final JobStatement.Restore statement;
   private final JobArguments arguments;
 
-  public RestoreCommand(AttendedJob attended,
-      JobStatement.Restore statement,
-      JobArguments arguments) {
+  public RestoreCommand(
+      AttendedJob attended, JobStatement.Restore statement, JobArguments arguments) {
     this.attended = attended;
- this.session = attended.session();
- this.services = attended.services();
+    this.session = attended.session();
+    this.services = attended.services();
     this.statement = statement;
     this.arguments = arguments;
   }
@@ -112,19 +111,50 @@ public final class RestoreCommand {
     }
     HistorySource source = new HistorySource(attended.runner(), statement.asOf(), arguments);
     CatalogSnapshot then = source.then();
-    String current = then.database(session.databaseId()).or(() -> source.today().database(session.databaseId())).map(Descriptor::name).orElse("");
-    BackupScope targets = new RestoreTargets(then, BackupScope.CLUSTER, current, session.searchPath().named(), /* fromHistory= */ true).resolve(statement.targets());
-    RestoreRequest request = new RestoreRequest(targets, database(), skipped, session.user().current(), table(targets), Map.of(), /* fromHistory= */ true);
-    Set<Long> databases = new TreeSet<>(Each.map(targets.ids(), id -> then.relation(id).map(Relation::databaseId).orElse(id)));
-    if (!session.user().rights().isUnrestricted() && (request.database() != null || !databases.equals(Set.of(session.databaseId())))) {
+    String current =
+        then.database(session.databaseId())
+            .or(() -> source.today().database(session.databaseId()))
+            .map(Descriptor::name)
+            .orElse("");
+    BackupScope targets =
+        new RestoreTargets(
+                then,
+                BackupScope.CLUSTER,
+                current,
+                session.searchPath().named(),
+                /* fromHistory= */ true)
+            .resolve(statement.targets());
+    RestoreRequest request =
+        new RestoreRequest(
+            targets,
+            database(),
+            skipped,
+            session.user().current(),
+            table(targets),
+            Map.of(),
+            /* fromHistory= */ true);
+    Set<Long> databases =
+        new TreeSet<>(
+            Each.map(targets.ids(), id -> then.relation(id).map(Relation::databaseId).orElse(id)));
+    if (!session.user().rights().isUnrestricted()
+        && (request.database() != null || !databases.equals(Set.of(session.databaseId())))) {
       throw Authorizer.refusal("must be superuser to restore tables from or into another database");
     }
     PastCatalog past = source.catalogOf(databases);
     String description = "RESTORE " + targetsText() + source.clause();
     if (request.isOfTables()) {
-      return finished(new TableRestore(attended, statement, source, past).run(request, description, rows::warn));
+      return finished(
+          new TableRestore(attended, statement, source, past)
+              .run(request, description, rows::warn));
     }
-    return finished(source.restoreDatabases(attended, JobKind.RESTORE, description, past, Selection.of(past.catalog(), request), rows::warn));
+    return finished(
+        source.restoreDatabases(
+            attended,
+            JobKind.RESTORE,
+            description,
+            past,
+            Selection.of(past.catalog(), request),
+            rows::warn));
   }
 
   private Job finished(long id) {
@@ -150,15 +180,34 @@ public final class RestoreCommand {
     CatalogSnapshot target = services.catalog().latest();
     String current = target.database(session.databaseId()).map(Descriptor::name).orElse("");
     RestoreTargets names =
-        new RestoreTargets(source, chain.last().scope(), current, session.searchPath().named(), /* fromHistory= */ false);
- BackupScope targets = names.resolve(statement.targets());
+        new RestoreTargets(
+            source,
+            chain.last().scope(),
+            current,
+            session.searchPath().named(),
+            /* fromHistory= */ false);
+    BackupScope targets = names.resolve(statement.targets());
     RestoreRequest request =
-        new RestoreRequest(targets, database, skipped, session.user().current(), table(targets), Map.of(), /* fromHistory= */ false);
+        new RestoreRequest(
+            targets,
+            database,
+            skipped,
+            session.user().current(),
+            table(targets),
+            Map.of(),
+            /* fromHistory= */ false);
     boolean sameCluster = chain.last().clusterId().equals(services.backups().clusterId());
-    Selection selection = Selection.of(source, mayRenameAndBind() ? LiveObjects.offeredTo(request, source, target, sameCluster) : request);
+    Selection selection =
+        Selection.of(
+            source,
+            mayRenameAndBind()
+                ? LiveObjects.offeredTo(request, source, target, sameCluster)
+                : request);
     new Coverage(chain).require(selection.owners(), source);
     if (detached && selection.refersToLiveTables()) {
-      throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "a detached restore cannot validate foreign keys to existing tables")
+      throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "a detached restore cannot validate foreign keys to existing tables")
           .withHint("Leave out detached, or use WITH skip_missing_foreign_keys.");
     }
     IdMap ids =
@@ -194,14 +243,35 @@ public final class RestoreCommand {
     if (selection.refersToLiveTables()) {
       return finished(runAttended(description, selection, planned));
     }
-    Job started = services.jobs().start(new JobDefinition(services.catalog().newId(), JobKind.RESTORE, description, request.user(), RestoreCodec.encode(planned)));
+    Job started =
+        services
+            .jobs()
+            .start(
+                new JobDefinition(
+                    services.catalog().newId(),
+                    JobKind.RESTORE,
+                    description,
+                    request.user(),
+                    RestoreCodec.encode(planned)));
     return detached ? started : await.apply(started);
   }
 
   private long runAttended(String description, Selection selection, RestoreDetails details) {
-    SessionPublishing ending = new SessionPublishing(attended.transaction(), statement, selection, details.ids());
-    return attended.run(JobKind.RESTORE, description, selection, details.ids(), (run, cancelled) ->
-        attended.runner().restore(run, details, cancelled, publishing -> ending.run(run, publishing, List.of(), () -> {})));
+    SessionPublishing ending =
+        new SessionPublishing(attended.transaction(), statement, selection, details.ids());
+    return attended.run(
+        JobKind.RESTORE,
+        description,
+        selection,
+        details.ids(),
+        (run, cancelled) ->
+            attended
+                .runner()
+                .restore(
+                    run,
+                    details,
+                    cancelled,
+                    publishing -> ending.run(run, publishing, List.of(), () -> {})));
   }
 
   /// An older node that took the job over would do neither.
@@ -218,21 +288,25 @@ public final class RestoreCommand {
       throw invalidParameter(NEW_TABLE_NAME + " is for RESTORE TABLE with one table");
     }
     if (!mayRenameAndBind()) {
-      throw new SqlException(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, NEW_TABLE_NAME + " needs format version 13, which is not active in the cluster yet");
+      throw new SqlException(
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+          NEW_TABLE_NAME + " needs format version 13, which is not active in the cluster yet");
     }
     return renamed;
   }
 
   private @Nullable String newName(String option) {
     String name = arguments.secret(statement.options(), option);
-    if (name != null && (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
+    if (name != null
+        && (name.isEmpty() || name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX)) {
       throw invalidParameter(option + " must have 1 to " + NAME_BYTES_MAX + " bytes");
     }
     return name;
   }
 
   private Set<Skipped> skipped() {
-    List<String> known = new ArrayList<>(List.of(NEW_NAME, NEW_TABLE_NAME, INTO, PASSPHRASE, DETACHED));
+    List<String> known =
+        new ArrayList<>(List.of(NEW_NAME, NEW_TABLE_NAME, INTO, PASSPHRASE, DETACHED));
     Set<Skipped> skipped = EnumSet.noneOf(Skipped.class);
     for (Skipped kind : Skipped.values()) {
       known.add(kind.option());
@@ -293,16 +367,17 @@ public final class RestoreCommand {
                     .collect(Collectors.joining(".")))
             .collect(Collectors.joining(", "));
     return switch (targets.kind()) {
-          case CLUSTER -> "";
-          case DATABASES -> "DATABASE " + names + " ";
-          case TABLES -> "TABLE " + names + " ";
-        };
+      case CLUSTER -> "";
+      case DATABASES -> "DATABASE " + names + " ";
+      case TABLES -> "TABLE " + names + " ";
+    };
   }
 
   private String description(String chain, Destination destination, Timestamp moment) {
     return "RESTORE %sFROM '%s' IN %s AS OF SYSTEM TIME '%s'"
         .formatted(
-            targetsText(), chain,
+            targetsText(),
+            chain,
             Quoting.literal(destination.location()),
             Instant.ofEpochMilli(moment.millis()));
   }

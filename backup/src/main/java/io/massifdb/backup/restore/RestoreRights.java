@@ -40,8 +40,12 @@ record RestoreRights(Rights user) {
     for (DescriptorChange change : after.changesSince(user.catalog())) {
       switch (change.after()) {
         case Relation relation -> requireMayCreate(relation, after);
-        case SchemaDescriptor schema when change.before() == null -> requireMayCreate(schema, after);
-        case null, default -> throw Authorizer.refusal("must be superuser to restore the roles, collations, extensions or text search objects that the tables need");
+        case SchemaDescriptor schema when change.before() == null ->
+            requireMayCreate(schema, after);
+        case null, default ->
+            throw Authorizer.refusal(
+                "must be superuser to restore the roles, collations, extensions or text search"
+                    + " objects that the tables need");
       }
     }
     refills.forEach(it -> requireMayRefill(it.present(after), after));
@@ -61,7 +65,9 @@ record RestoreRights(Rights user) {
     requireOwner(relation);
     requireOnSchema("usage", relation, after);
     requireOnSchema("create", relation, after);
-    if (relation instanceof RoutineDescriptor routine && !user.mayUseLanguage(routine.body().language(), after.database(routine.databaseId()).orElseThrow())) {
+    if (relation instanceof RoutineDescriptor routine
+        && !user.mayUseLanguage(
+            routine.body().language(), after.database(routine.databaseId()).orElseThrow())) {
       throw Rights.denied("language", routine.body().language());
     }
     if (!(relation instanceof TableDescriptor table)) {
@@ -71,8 +77,11 @@ record RestoreRights(Rights user) {
       TableDescriptor parent = user.catalog().table(key.referencedTableId()).orElse(null);
       if (parent != null) {
         requireOnSchema("usage", parent, after);
-        if (!Each.all(key.referencedColumnIds(), id -> user.mayOnColumn("references", parent, id))) {
-          throw Rights.denied(parent.kindName(), parent.name()).withHint("A foreign key needs REFERENCES. Leave it out WITH skip_missing_foreign_keys.");
+        if (!Each.all(
+            key.referencedColumnIds(), id -> user.mayOnColumn("references", parent, id))) {
+          throw Rights.denied(parent.kindName(), parent.name())
+              .withHint(
+                  "A foreign key needs REFERENCES. Leave it out WITH skip_missing_foreign_keys.");
         }
       }
     }
@@ -84,7 +93,8 @@ record RestoreRights(Rights user) {
       }
     }
     for (ColumnDescriptor column : table.visibleColumns()) {
-      if (after.relation(column.type().catalogOid()).orElse(null) instanceof TypeDescriptor type && !user.mayUse(type)) {
+      if (after.relation(column.type().catalogOid()).orElse(null) instanceof TypeDescriptor type
+          && !user.mayUse(type)) {
         throw Rights.denied("type", type.name());
       }
     }
@@ -97,7 +107,11 @@ record RestoreRights(Rights user) {
       throw Rights.denied(table.kindName(), table.name());
     }
     if (Each.any(PartitionTree.lineage(after, table), user::isSubjectToPolicies)) {
-      throw Authorizer.refusal("cannot put rows back into table \"" + table.name() + "\", whose policies apply to its owner").withHint(TableRestore.BESIDE);
+      throw Authorizer.refusal(
+              "cannot put rows back into table \""
+                  + table.name()
+                  + "\", whose policies apply to its owner")
+          .withHint(TableRestore.BESIDE);
     }
   }
 

@@ -120,7 +120,8 @@ public final class RestoreRunner implements JobRunner {
   }
 
   /// Restores from a backup.
-  void restore(JobRun run, RestoreDetails details, Runnable cancelled, Consumer<Publishing> publish) {
+  void restore(
+      JobRun run, RestoreDetails details, Runnable cancelled, Consumer<Publishing> publish) {
     BackupChain chain = chain(details);
     Selection selection =
         Selection.of(chain.catalogAt(details.source().moment()), details.request());
@@ -132,7 +133,7 @@ public final class RestoreRunner implements JobRunner {
     dispatch(progress.checks(), cancelled);
     for (RestoreTask task : progress.loads().open().values()) {
       cancelled.run();
- splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
+      splitPoint(task).ifPresent(key -> changeSplitPoints(() -> restore.ranges().splitAt(key)));
     }
     dispatch(progress.loads(), cancelled);
     if (Each.any(tasks.loads(), it -> splitPoint(it).isPresent())) {
@@ -141,11 +142,12 @@ public final class RestoreRunner implements JobRunner {
 
     Publishing publishing = new Publishing(services, selection, ids);
     CatalogSnapshot restored = publishing.check().catalog();
-    RestoredSequences sequences = new RestoredSequences(services, restore.sequences(), restored, cancelled);
+    RestoredSequences sequences =
+        new RestoredSequences(services, restore.sequences(), restored, cancelled);
     sequences.set(selection, ids, chain.manifests(), details.source().moment());
     sequences.advanceLive(selection, ids, _ -> true);
     List<Long> analyzed = analyze(selection, ids, restored, cancelled);
- publish.accept(publishing);
+    publish.accept(publishing);
     restore.usage().analyzed(analyzed, /* automatically= */ true);
   }
 
@@ -175,11 +177,12 @@ public final class RestoreRunner implements JobRunner {
   }
 
   /// Stores the statistics late, since those of a table that no catalog has are soon removed.
-  private List<Long> analyze(Selection selection, IdMap ids, CatalogSnapshot restored, Runnable cancelled) {
+  private List<Long> analyze(
+      Selection selection, IdMap ids, CatalogSnapshot restored, Runnable cancelled) {
     SortedMap<Long, TableStatistics> sampled = new TreeMap<>();
     for (TableDescriptor old : selection.storedTables()) {
       cancelled.run();
- TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
+      TableDescriptor table = restored.table(ids.id(old.id())).orElseThrow();
       TableStatistics statistics =
           restore.sampler().sample(restore.planner().indexedLayout(table, restored), cancelled);
       if (statistics.rows() > 0) {
@@ -211,9 +214,9 @@ public final class RestoreRunner implements JobRunner {
       writer.rollback();
     }
     if (!ids.renumbered().isEmpty()) {
- removeSplitPoints(ids);
- }
- MetaEntries entries = services.catalog().entries();
+      removeSplitPoints(ids);
+    }
+    MetaEntries entries = services.catalog().entries();
     for (long id : leftovers.sequenceIds()) {
       Key key = CatalogKeys.sequence(id);
       byte[] position = entries.get(key);

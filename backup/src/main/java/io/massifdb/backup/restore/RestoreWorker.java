@@ -91,7 +91,10 @@ final class RestoreWorker {
       }
       return Loaded.NOTHING;
     }
-    return load(task.jobId(), EntryRewriter.of(load.owners(), load.ids(), /* shiftsRowIds= */ true), cancelled,
+    return load(
+        task.jobId(),
+        EntryRewriter.of(load.owners(), load.ids(), /* shiftsRowIds= */ true),
+        cancelled,
         (bulk, visitor) -> {
           Optional.ofNullable(load.splitPoint()).ifPresent(restore.scatter()::pull);
           new RowsAtMoment(task, load.span(), destination, bulk).forEach(visitor);
@@ -99,7 +102,11 @@ final class RestoreWorker {
   }
 
   /// Ingests the entries that the source passes to its visitor.
-  Loaded load(long jobId, List<EntryRewriter> indexes, Runnable cancelled, BiConsumer<BulkServices, SortedEntries.Visitor> source) {
+  Loaded load(
+      long jobId,
+      List<EntryRewriter> indexes,
+      Runnable cancelled,
+      BiConsumer<BulkServices, SortedEntries.Visitor> source) {
     Transaction holder = services.transactions().begin(IsolationLevel.SERIALIZABLE, true);
     try {
       Timestamp snapshot = holder.readTimestamp();

@@ -62,7 +62,7 @@ record RestoredPublications(Selection selection, IdMap ids, boolean journals) {
     if (!journals
         || present.id() != membership.publicationId()
         || selection.request().table() != null
-|| catalog.table(old.id()).isPresent()) {
+        || catalog.table(old.id()).isPresent()) {
       remarks.add(
           "publication \"%s\" does not list the restored table \"%s\""
               .formatted(present.name(), table.name()));

@@ -28,7 +28,6 @@ import io.massifdb.txnlayer.ScanChunk;
 import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
-import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +51,8 @@ final class RestoredSequences {
 
   /// @param restored the catalog that will be published; the rows are in place
   RestoredSequences(
-      BackupServices services, SequenceStore sequences,
+      BackupServices services,
+      SequenceStore sequences,
       CatalogSnapshot restored,
       Runnable cancelled) {
     this.services = services;
@@ -87,7 +87,12 @@ final class RestoredSequences {
     boolean between = layers.size() > 1 && moment.isBefore(layers.getLast().end());
     SavedPositions before =
         between ? new SavedPositions(layers.get(layers.size() - 2).systemEntries()) : saved;
-    set(selection, ids, saved, before, (old, user) -> saved.wasEverSet(old) || (user.owned() && !old.cycle()));
+    set(
+        selection,
+        ids,
+        saved,
+        before,
+        (old, user) -> saved.wasEverSet(old) || (user.owned() && !old.cycle()));
   }
 
   /// Copies the positions that the sequences have now. They have no history, but outlast a DROP.
@@ -98,7 +103,9 @@ final class RestoredSequences {
   }
 
   private Map<Long, List<SequenceColumn>> users(Selection selection, IdMap ids) {
-    return SequenceColumn.bySequence(Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()), restored);
+    return SequenceColumn.bySequence(
+        Each.map(selection.storedTables(), it -> restored.table(ids.id(it.id())).orElseThrow()),
+        restored);
   }
 
   /// Moves the existing sequences from which restored columns draw beyond the restored rows.
@@ -109,21 +116,31 @@ final class RestoredSequences {
       return;
     }
     Map<Long, List<SequenceColumn>> users = users(selection, ids);
-    selection.request().live().forEach((old, present) -> {
-      if (restored.relation(present).orElse(null) instanceof SequenceDescriptor sequence && mayMove.test(sequence)) {
-        for (SequenceColumn user : users.getOrDefault(present, List.of())) {
-          advance(sequence, selection.request().fromHistory() && old.equals(present), user, null);
-        }
-      }
-    });
+    selection
+        .request()
+        .live()
+        .forEach((old, present) -> {
+          if (restored.relation(present).orElse(null) instanceof SequenceDescriptor sequence
+              && mayMove.test(sequence)) {
+            for (SequenceColumn user : users.getOrDefault(present, List.of())) {
+              advance(
+                  sequence, selection.request().fromHistory() && old.equals(present), user, null);
+            }
+          }
+        });
   }
 
   /// Moves an existing sequence beyond a column's values, and never back.
   ///
   /// @param isOriginal whether the column drew its values from this very sequence
   /// @param moment when the column had the values; null for the present
-  void advance(SequenceDescriptor sequence, boolean isOriginal, SequenceColumn user, @Nullable Timestamp moment) {
-    SavedPositions now = SavedPositions.read(services.catalog().entries(), new TreeSet<>(Set.of(sequence.id())));
+  void advance(
+      SequenceDescriptor sequence,
+      boolean isOriginal,
+      SequenceColumn user,
+      @Nullable Timestamp moment) {
+    SavedPositions now =
+        SavedPositions.read(services.catalog().entries(), new TreeSet<>(Set.of(sequence.id())));
     if (user.holdsNumbers() && !sequence.cycle() && (!isOriginal || now.wasEverSet(sequence))) {
       SequencePosition wanted = beyond(user, sequence, now.of(sequence), moment);
       if (!wanted.equals(now.of(sequence))) {
@@ -134,7 +151,12 @@ final class RestoredSequences {
 
   /// @param mayLag whether the saved position may be behind a column's values. A sequence that has
   ///   cycled is meant to be
-  private void set(Selection selection, IdMap ids, SavedPositions saved, SavedPositions before, BiPredicate<SequenceDescriptor, SequenceColumn> mayLag) {
+  private void set(
+      Selection selection,
+      IdMap ids,
+      SavedPositions saved,
+      SavedPositions before,
+      BiPredicate<SequenceDescriptor, SequenceColumn> mayLag) {
     Map<Long, List<SequenceColumn>> users = users(selection, ids);
     List<Supplier<SequencePosition>> writes = new ArrayList<>();
     for (Relation relation : selection.chosen().relations()) {
@@ -174,8 +196,11 @@ final class RestoredSequences {
   /// Advances the position past the column's values. If the column leads the primary key, the scan
   /// stops at the first usable value.
   private SequencePosition beyond(
-      SequenceColumn user, SequenceDescriptor sequence, SequencePosition saved, @Nullable Timestamp moment) {
- TableDescriptor table = user.table();
+      SequenceColumn user,
+      SequenceDescriptor sequence,
+      SequencePosition saved,
+      @Nullable Timestamp moment) {
+    TableDescriptor table = user.table();
     IndexLayout primary = TableLayout.of(table, "").primary();
     IndexColumn leading = table.primary().columns().getFirst();
     boolean ordered = leading.columnId() == user.column().id();
@@ -184,7 +209,10 @@ final class RestoredSequences {
     @Nullable Object[] row = new @Nullable Object[table.columns().size()];
     int ordinal = table.ordinal(user.column().id());
     SequencePosition position = saved;
-    Transaction reader = moment == null ? services.transactions().begin(IsolationLevel.REPEATABLE_READ, true) : services.history().readAt(moment);
+    Transaction reader =
+        moment == null
+            ? services.transactions().begin(IsolationLevel.REPEATABLE_READ, true)
+            : services.history().readAt(moment);
     try (ScanCursor cursor = reader.scan(backwards ? all.reversed() : all)) {
       for (ScanChunk chunk = cursor.next(); chunk != null; chunk = cursor.next()) {
         cancelled.run();
@@ -203,8 +231,8 @@ final class RestoredSequences {
       return position;
     } finally {
       if (moment == null) {
- reader.rollback();
- }
+        reader.rollback();
+      }
     }
   }
 

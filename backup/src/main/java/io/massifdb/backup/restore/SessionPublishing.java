@@ -30,7 +30,8 @@ final class SessionPublishing {
   /// The keys that existing tables get back, with this cluster's ids.
   private final List<LostForeignKeys.Lost> incoming = new ArrayList<>();
 
-  SessionPublishing(JobTransaction transaction, Statement statement, Selection selection, IdMap ids) {
+  SessionPublishing(
+      JobTransaction transaction, Statement statement, Selection selection, IdMap ids) {
     this.transaction = transaction;
     this.statement = statement;
     this.selection = selection;
@@ -49,13 +50,17 @@ final class SessionPublishing {
       commit(run, publishing, refills, work);
     } catch (SqlException e) {
       throw e.state().equals(SqlState.UNIQUE_VIOLATION) && !refills.isEmpty()
-          ? e.withHint("A new row has the key of an old one, or the rows are back already. " + TableRestore.BESIDE) : e;
+          ? e.withHint(
+              "A new row has the key of an old one, or the rows are back already. "
+                  + TableRestore.BESIDE)
+          : e;
     }
   }
 
   private void commit(JobRun run, Publishing publishing, List<Refill> refills, Runnable work) {
     transaction.commit(writer -> {
-      transaction.change(statement,
+      transaction.change(
+          statement,
           before -> refills.stream().flatMap(it -> it.lockedTables(before).stream()).toList(),
           before -> restored(publishing, before, refills));
       CatalogSnapshot restored = transaction.context().catalog();
@@ -66,7 +71,8 @@ final class SessionPublishing {
     });
   }
 
-  private CatalogSnapshot restored(Publishing publishing, CatalogSnapshot before, List<Refill> refills) {
+  private CatalogSnapshot restored(
+      Publishing publishing, CatalogSnapshot before, List<Refill> refills) {
     remarks.clear();
     incoming.clear();
     DdlContext context = transaction.context();
@@ -80,14 +86,22 @@ final class SessionPublishing {
     return after;
   }
 
-  private CatalogSnapshot withKey(LostForeignKeys.Lost lost, CatalogSnapshot catalog, DdlContext context) {
-    if (catalog.table(lost.key().referencedTableId()).isPresent() && catalog.table(lost.table().id()).filter(it -> it.hasConstraint(lost.key().name())).isPresent()
+  private CatalogSnapshot withKey(
+      LostForeignKeys.Lost lost, CatalogSnapshot catalog, DdlContext context) {
+    if (catalog.table(lost.key().referencedTableId()).isPresent()
+        && catalog
+            .table(lost.table().id())
+            .filter(it -> it.hasConstraint(lost.key().name()))
+            .isPresent()
         && selection.chosen().table(lost.key().referencedTableId()).isPresent()) {
       return catalog; // it still refers to the original, beside which the copy stands
     }
-    LostForeignKeys.Lost bound = lost.boundTo(selection, ids, catalog, context.newId().getAsLong()).orElse(null);
+    LostForeignKeys.Lost bound =
+        lost.boundTo(selection, ids, catalog, context.newId().getAsLong()).orElse(null);
     String reason;
-    if (bound == null || selection.request().table() != null || selection.request().database() != null) {
+    if (bound == null
+        || selection.request().table() != null
+        || selection.request().database() != null) {
       reason = "its table is not restored";
     } else if (!context.rights().ownsRelation(bound.table())) {
       reason = "only the owner of its table may add it";
@@ -95,7 +109,8 @@ final class SessionPublishing {
       reason = "its table has another constraint of that name";
     } else {
       incoming.add(bound);
-      return catalog.with(bound.table().withForeignKey(bound.key()).withVersion(bound.table().version() + 1));
+      return catalog.with(
+          bound.table().withForeignKey(bound.key()).withVersion(bound.table().version() + 1));
     }
     remarks.add(lost.describe(selection.source()) + " is left out: " + reason);
     return catalog;
@@ -106,11 +121,18 @@ final class SessionPublishing {
     Set<Long> live = Set.copyOf(selection.request().live().values());
     for (TableDescriptor old : selection.storedTables()) {
       TableDescriptor table = catalog.table(ids.id(old.id())).orElseThrow();
-      validate(table, Each.filter(table.foreignKeys(), it -> live.contains(it.referencedTableId())), "Restore both tables, or use WITH skip_missing_foreign_keys.");
+      validate(
+          table,
+          Each.filter(table.foreignKeys(), it -> live.contains(it.referencedTableId())),
+          "Restore both tables, or use WITH skip_missing_foreign_keys.");
     }
     for (Refill refill : refills) {
       TableDescriptor table = refill.present(catalog);
-      validate(table, PartitionTree.foreignKeys(catalog, table), "Restore both tables, or this one beside itself WITH new_table_name and skip_missing_foreign_keys.");
+      validate(
+          table,
+          PartitionTree.foreignKeys(catalog, table),
+          "Restore both tables, or this one beside itself WITH new_table_name and"
+              + " skip_missing_foreign_keys.");
     }
   }
 
@@ -127,15 +149,27 @@ final class SessionPublishing {
   private void validateIncoming(LostForeignKeys.Lost added) {
     ForeignKey key = added.key();
     long tableId = added.table().id();
-    if (!key.validated() || transaction.violation(transaction.context().catalog().table(tableId).orElseThrow(), key) == null) {
+    if (!key.validated()
+        || transaction.violation(transaction.context().catalog().table(tableId).orElseThrow(), key)
+            == null) {
       return;
     }
     // A partitioned table cannot have a key that is NOT VALID.
     boolean stays = !added.table().isPartitioned();
-    remarks.add(added.describe(transaction.context().catalog()) + (stays ? " is NOT VALID" : " is left out") + ": rows of its table violate it");
-    transaction.change(statement, _ -> List.of(), catalog -> {
-      TableDescriptor table = catalog.table(tableId).orElseThrow();
-      return catalog.with(stays ? table.withForeignKey(key.withValidated(false)) : table.withForeignKeys(Each.filter(table.foreignKeys(), it -> it.oid() != key.oid())));
-    });
+    remarks.add(
+        added.describe(transaction.context().catalog())
+            + (stays ? " is NOT VALID" : " is left out")
+            + ": rows of its table violate it");
+    transaction.change(
+        statement,
+        _ -> List.of(),
+        catalog -> {
+          TableDescriptor table = catalog.table(tableId).orElseThrow();
+          return catalog.with(
+              stays
+                  ? table.withForeignKey(key.withValidated(false))
+                  : table.withForeignKeys(
+                      Each.filter(table.foreignKeys(), it -> it.oid() != key.oid())));
+        });
   }
 }

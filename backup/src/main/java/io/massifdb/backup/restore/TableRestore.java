@@ -19,11 +19,13 @@ import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
+import io.massifdb.ddl.Names;
 import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
@@ -31,8 +33,6 @@ import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import io.massifdb.ddl.Names;
-import io.massifdb.expression.datatype.TextFormat;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -58,7 +58,8 @@ final class TableRestore {
   /// Dropped partitions whose parents still exist.
   private final List<TableDescriptor> orphans = new ArrayList<>();
 
-  TableRestore(AttendedJob job, JobStatement.Restore statement, HistorySource source, PastCatalog past) {
+  TableRestore(
+      AttendedJob job, JobStatement.Restore statement, HistorySource source, PastCatalog past) {
     this.job = job;
     this.statement = statement;
     this.source = source;
@@ -69,10 +70,20 @@ final class TableRestore {
   /// Returns the id of the job.
   long run(RestoreRequest asked, String description, Consumer<String> warn) {
     sortOut(asked);
-    RestoreRequest request = new RestoreRequest(new BackupScope(BackupScope.Kind.TABLES, List.copyOf(copied)),
-        asked.database(), asked.skipped(), asked.user(), asked.table(), Map.of(), /* fromHistory= */ true);
+    RestoreRequest request =
+        new RestoreRequest(
+            new BackupScope(BackupScope.Kind.TABLES, List.copyOf(copied)),
+            asked.database(),
+            asked.skipped(),
+            asked.user(),
+            asked.table(),
+            Map.of(),
+            /* fromHistory= */ true);
     CatalogSnapshot catalog = sourceCatalog();
-    Selection selection = Selection.of(catalog, LiveObjects.offeredTo(request, catalog, source.today(), /* sameCluster= */ true));
+    Selection selection =
+        Selection.of(
+            catalog,
+            LiveObjects.offeredTo(request, catalog, source.today(), /* sameCluster= */ true));
     IdMap ids = source.ids(selection);
     Publishing publishing = new Publishing(job.services(), selection, ids);
     Restoration restoration = publishing.addedTo(source.today());
@@ -84,20 +95,38 @@ final class TableRestore {
     remarks.addAll(lostDependents(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
     SessionPublishing session = new SessionPublishing(job.transaction(), statement, selection, ids);
-    long id = job.run(JobKind.RESTORE, description, selection, ids, (run, cancelled) ->
-        source.restore(run, cancelled, selection, ids, restoration.catalog(), Each.map(truncated, Refill::span), loaded -> {
-          RestoredSequences sequences = source.sequences(restoration.catalog(), cancelled);
-          sequences.advanceLive(selection, ids, rights::mayMove);
-          session.run(run, publishing, truncated, () -> {
-            long rows = loaded.rows();
-            for (Refill refill : truncated) {
-              refill.advanceSequences(source, sequences, rights::mayMove);
-              rows += refill.run(source, job.transaction(), cancelled);
-            }
-            orphans.forEach(it -> attach(it, ids));
-            run.report(new JobProgress(1, rows, loaded.bytes()));
-          });
-        }));
+    long id =
+        job.run(
+            JobKind.RESTORE,
+            description,
+            selection,
+            ids,
+            (run, cancelled) ->
+                source.restore(
+                    run,
+                    cancelled,
+                    selection,
+                    ids,
+                    restoration.catalog(),
+                    Each.map(truncated, Refill::span),
+                    loaded -> {
+                      RestoredSequences sequences =
+                          source.sequences(restoration.catalog(), cancelled);
+                      sequences.advanceLive(selection, ids, rights::mayMove);
+                      session.run(
+                          run,
+                          publishing,
+                          truncated,
+                          () -> {
+                            long rows = loaded.rows();
+                            for (Refill refill : truncated) {
+                              refill.advanceSequences(source, sequences, rights::mayMove);
+                              rows += refill.run(source, job.transaction(), cancelled);
+                            }
+                            orphans.forEach(it -> attach(it, ids));
+                            run.report(new JobProgress(1, rows, loaded.bytes()));
+                          });
+                    }));
     remarks.forEach(warn);
     session.remarks().forEach(warn);
     return id;
@@ -113,14 +142,23 @@ final class TableRestore {
         copy(relation);
       } else if (!addLosses(relation) && !byStar) {
         rights.requireOwner(relation);
-        throw intact(Selection.describe(relation, catalog) + " already exists, and was not truncated since");
+        throw intact(
+            Selection.describe(relation, catalog) + " already exists, and was not truncated since");
       }
     }
     if (copied.isEmpty() && refills.isEmpty()) {
       throw intact("nothing that matches was dropped or truncated since");
     }
     for (long id : inPlace ? copied : Set.<Long>of()) {
-      catalog.table(id).filter(it -> source.today().table(it.partitioning().parentId()).filter(parent -> parent.databaseId() == job.session().databaseId()).isPresent()).ifPresent(orphans::add);
+      catalog
+          .table(id)
+          .filter(it ->
+              source
+                  .today()
+                  .table(it.partitioning().parentId())
+                  .filter(parent -> parent.databaseId() == job.session().databaseId())
+                  .isPresent())
+          .ifPresent(orphans::add);
     }
   }
 
@@ -155,7 +193,11 @@ final class TableRestore {
 
   /// RESTART IDENTITY gives a sequence a new id, which is no loss.
   private boolean isRestarted(Relation relation) {
-    return relation instanceof SequenceDescriptor sequence && !source.today().ownedSequences(sequence.ownerTableId(), sequence.ownerColumnId()).isEmpty();
+    return relation instanceof SequenceDescriptor sequence
+        && !source
+            .today()
+            .ownedSequences(sequence.ownerTableId(), sequence.ownerColumnId())
+            .isEmpty();
   }
 
   /// Detaches the orphans, whose parents give them their triggers again, and lists the tables in
@@ -166,12 +208,27 @@ final class TableRestore {
       TableDescriptor parent = catalog.table(orphan.partitioning().parentId()).orElseThrow();
       catalog = PartitionUpkeep.unlinked(orphan, catalog);
       for (TableDescriptor table : PartitionTree.subtree(catalog, orphan)) {
-        catalog = catalog.with(table.withTriggers(table.triggers().without(it -> PartitionTree.original(parent, it).isPresent()))
-            .withPartitioning(table.id() == orphan.id() ? table.partitioning().withParent(0) : table.partitioning()));
+        catalog =
+            catalog.with(
+                table
+                    .withTriggers(
+                        table
+                            .triggers()
+                            .without(it -> PartitionTree.original(parent, it).isPresent()))
+                    .withPartitioning(
+                        table.id() == orphan.id()
+                            ? table.partitioning().withParent(0)
+                            : table.partitioning()));
       }
     }
     for (DatabaseDescriptor database : past.catalog().databases()) {
-      catalog = catalog.with(source.today().database(database.id()).map(it -> database.withPublications(it.publications())).orElse(database));
+      catalog =
+          catalog.with(
+              source
+                  .today()
+                  .database(database.id())
+                  .map(it -> database.withPublications(it.publications()))
+                  .orElse(database));
       for (TableDescriptor table : catalog.tables(database.id())) {
         catalog = catalog.with(past.withLastPublications(table));
       }
@@ -183,18 +240,43 @@ final class TableRestore {
     JobTransaction transaction = job.transaction();
     CatalogSnapshot catalog = transaction.context().catalog();
     TableDescriptor old = past.catalog().table(orphan.partitioning().parentId()).orElseThrow();
-    TableDescriptor parent = catalog.table(old.id()).orElseThrow(() -> new SqlException(SqlState.UNDEFINED_TABLE, "table \"" + old.name() + "\" was dropped during the restore"));
+    TableDescriptor parent =
+        catalog
+            .table(old.id())
+            .orElseThrow(() ->
+                new SqlException(
+                    SqlState.UNDEFINED_TABLE,
+                    "table \"" + old.name() + "\" was dropped during the restore"));
     List<SqlType> types = PartitionScheme.of(parent).types();
-    String bound = switch (old.partitioning().boundOf(orphan.id())) {
-      case PartitionBound.Default _ -> "DEFAULT";
-      case PartitionBound.In in -> "FOR VALUES IN " + values(in.values(), Collections.nCopies(in.values().size(), types.getFirst()));
-      case PartitionBound.Range range -> "FOR VALUES FROM " + values(range.from(), types) + " TO " + values(range.to(), types);
-      case PartitionBound.Hash hash -> "FOR VALUES WITH (MODULUS " + hash.modulus() + ", REMAINDER " + hash.remainder() + ")";
-    };
+    String bound =
+        switch (old.partitioning().boundOf(orphan.id())) {
+          case PartitionBound.Default _ -> "DEFAULT";
+          case PartitionBound.In in ->
+              "FOR VALUES IN "
+                  + values(in.values(), Collections.nCopies(in.values().size(), types.getFirst()));
+          case PartitionBound.Range range ->
+              "FOR VALUES FROM " + values(range.from(), types) + " TO " + values(range.to(), types);
+          case PartitionBound.Hash hash ->
+              "FOR VALUES WITH (MODULUS "
+                  + hash.modulus()
+                  + ", REMAINDER "
+                  + hash.remainder()
+                  + ")";
+        };
     try {
-      transaction.define("ALTER TABLE %s ATTACH PARTITION %s %s".formatted(Names.qualified(parent, catalog), Names.qualified(catalog.table(ids.id(orphan.id())).orElseThrow(), catalog), bound));
+      transaction.define(
+          "ALTER TABLE %s ATTACH PARTITION %s %s"
+              .formatted(
+                  Names.qualified(parent, catalog),
+                  Names.qualified(catalog.table(ids.id(orphan.id())).orElseThrow(), catalog),
+                  bound));
     } catch (SqlException e) {
-      throw JobErrors.isTransient(e) ? e : e.withHint("Restore partition \"" + orphan.name() + "\" as a table of its own WITH new_table_name.");
+      throw JobErrors.isTransient(e)
+          ? e
+          : e.withHint(
+              "Restore partition \""
+                  + orphan.name()
+                  + "\" as a table of its own WITH new_table_name.");
     }
   }
 
@@ -219,9 +301,14 @@ final class TableRestore {
     for (Relation restored : selection.chosen().relations()) {
       if (source.today().relation(restored.id()).isEmpty()) {
         for (Relation user : catalog.dependentRelations(restored.id())) {
-          if (selection.chosen().relation(user.id()).isEmpty() && !catalog.schema(user.schemaId()).orElseThrow().isTemporary()) {
-            remarks.add((source.today().relation(user.id()).isEmpty() ? "%s used %s, and is not restored" : "%s has lost the definitions that used %s")
-                .formatted(Selection.describe(user, catalog), Selection.describe(restored, catalog)));
+          if (selection.chosen().relation(user.id()).isEmpty()
+              && !catalog.schema(user.schemaId()).orElseThrow().isTemporary()) {
+            remarks.add(
+                (source.today().relation(user.id()).isEmpty()
+                        ? "%s used %s, and is not restored"
+                        : "%s has lost the definitions that used %s")
+                    .formatted(
+                        Selection.describe(user, catalog), Selection.describe(restored, catalog)));
           }
         }
       }
@@ -233,6 +320,10 @@ final class TableRestore {
   private List<String> lostColumns(Refill refill) {
     TableDescriptor table = refill.present(source.today());
     var _ = refill.columns(table);
-    return Each.map(refill.droppedColumns(table), it -> "the values of column \"%s\" of table \"%s\" are left out: it was dropped since".formatted(it.name(), table.name()));
+    return Each.map(
+        refill.droppedColumns(table),
+        it ->
+            "the values of column \"%s\" of table \"%s\" are left out: it was dropped since"
+                .formatted(it.name(), table.name()));
   }
 }

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.massifdb.backup.export.BackupServices;
 import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.restore.catalog.RestoreTask;
-import io.massifdb.cluster.job.JobRun;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -48,7 +47,11 @@ final class TaskDispatch {
   private record Running(int number, NodeId node, CompletableFuture<Optional<Loaded>> result) {}
 
   TaskDispatch(
-      BackupServices services, Scheduler scheduler, RestoreWorker worker, NodeId self, Runnable cancelled) {
+      BackupServices services,
+      Scheduler scheduler,
+      RestoreWorker worker,
+      NodeId self,
+      Runnable cancelled) {
     this.services = services;
     this.scheduler = scheduler;
     this.worker = worker;

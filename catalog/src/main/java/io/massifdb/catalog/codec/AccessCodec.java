@@ -73,7 +73,10 @@ final class AccessCodec {
         decodeSettings(database.getSettingsList()),
         map(database.getDefaultPrivilegesList(), AccessCodec::decodeDefaults),
         new UserCasts(map(database.getCastsList(), AccessCodec::decodeCast)),
-        new DatabaseLimits(database.getAllowConnections(), database.getConnectionLimit(), database.getIsTemplate()),
+        new DatabaseLimits(
+            database.getAllowConnections(),
+            database.getConnectionLimit(),
+            database.getIsTemplate()),
         map(database.getPublicationsList(), ReplicationCodec::decode),
         InstallationCodec.decode(database),
         ZoneCodec.decode(database.getZone()),

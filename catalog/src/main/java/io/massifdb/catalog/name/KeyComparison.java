@@ -89,11 +89,21 @@ public record KeyComparison(SqlType child, SqlType parent) {
       ForeignKey key, TableDescriptor child, String row, CatalogSnapshot catalog) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     String schema = catalog.schema(parent.schemaId()).orElseThrow().name();
-    return violation(key, child, row, Quoting.identifier(schema) + "." + Quoting.identifier(parent.name()), catalog);
+    return violation(
+        key,
+        child,
+        row,
+        Quoting.identifier(schema) + "." + Quoting.identifier(parent.name()),
+        catalog);
   }
 
   /// @param parentSql how the query names the referenced table
-  public static String violation(ForeignKey key, TableDescriptor child, String row, String parentSql, CatalogSnapshot catalog) {
+  public static String violation(
+      ForeignKey key,
+      TableDescriptor child,
+      String row,
+      String parentSql,
+      CatalogSnapshot catalog) {
     TableDescriptor parent = catalog.table(key.referencedTableId()).orElseThrow();
     CatalogExtensions extensions = new CatalogExtensions(catalog, child.databaseId());
     List<KeyComparison> comparisons = of(key, child, parent);
@@ -114,6 +124,7 @@ public record KeyComparison(SqlType child, SqlType parent) {
         .formatted(
             String.join(", ", values),
             key.matchFull() ? values.size() : 1,
-            parentSql, String.join(" AND ", equal));
+            parentSql,
+            String.join(" AND ", equal));
   }
 }

@@ -23,7 +23,7 @@ public final class LoginOptions {
     return new DatabaseLimits(
         allow == null ? before.allowConnections() : flag("allow_connections", allow, true),
         connections == null ? before.connections() : connectionLimit(connections),
- template == null ? before.template() : flag("is_template", template, false));
+        template == null ? before.template() : flag("is_template", template, false));
   }
 
   private static boolean flag(String option, String text, boolean byDefault) {
@@ -32,8 +32,7 @@ public final class LoginOptions {
       case "true", "on", "1" -> true;
       case "false", "off", "0" -> false;
       default ->
-          throw new SqlException(
-              SqlState.SYNTAX_ERROR, option + " requires a Boolean value");
+          throw new SqlException(SqlState.SYNTAX_ERROR, option + " requires a Boolean value");
     };
   }
 

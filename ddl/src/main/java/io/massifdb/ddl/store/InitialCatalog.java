@@ -86,9 +86,16 @@ public final class InitialCatalog {
   /// Leaves the database `postgres`, and of an earlier catalog the roles and one other database.
   ///
   /// @param template must not have changed since that catalog
-  public static void restore(CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot earlier, long template) {
+  public static void restore(
+      CatalogStore store,
+      TransactionCoordinator transactions,
+      CatalogSnapshot earlier,
+      long template) {
     long omitted = store.newId();
-    CatalogSnapshot catalog = first(omitted, store.newId(), null).withoutDatabase(omitted).with(earlier.database(template).orElseThrow());
+    CatalogSnapshot catalog =
+        first(omitted, store.newId(), null)
+            .withoutDatabase(omitted)
+            .with(earlier.database(template).orElseThrow());
     for (SchemaDescriptor schema : earlier.schemas(template)) {
       catalog = catalog.with(schema);
     }
@@ -96,12 +103,14 @@ public final class InitialCatalog {
       catalog = relation.databaseId() == template ? catalog.with(relation) : catalog;
     }
     for (RoleDescriptor role : earlier.roles()) {
-      catalog = catalog.with(role.withSettings(Each.filter(role.settings(), it -> it.databaseId() <= 0)));
+      catalog =
+          catalog.with(role.withSettings(Each.filter(role.settings(), it -> it.databaseId() <= 0)));
     }
     replace(store, transactions, catalog);
   }
 
-  private static void replace(CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot catalog) {
+  private static void replace(
+      CatalogStore store, TransactionCoordinator transactions, CatalogSnapshot catalog) {
     Transaction transaction = transactions.begin(IsolationLevel.SERIALIZABLE, false);
     CatalogCommit commit;
     try {

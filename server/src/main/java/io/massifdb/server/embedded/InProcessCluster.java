@@ -319,10 +319,19 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
   public synchronized boolean resetToKept() {
     heal();
     Kept saved = kept;
-    if (saved == null || run(1).node().catalog().latest().database(saved.template().id()).filter(it -> it.version() == saved.template().version()).isEmpty()) {
+    if (saved == null
+        || run(1)
+            .node()
+            .catalog()
+            .latest()
+            .database(saved.template().id())
+            .filter(it -> it.version() == saved.template().version())
+            .isEmpty()) {
       return false;
     }
-    reset(node -> InitialCatalog.restore(node.catalog(), node.transactions(), saved.catalog(), saved.template().id()));
+    reset(node ->
+        InitialCatalog.restore(
+            node.catalog(), node.transactions(), saved.catalog(), saved.template().id()));
     return true;
   }
 
@@ -334,8 +343,7 @@ final class InProcessCluster implements EmbeddedServer, ClusterControl {
       runs.forEach(run -> run.endSessions(SESSION_END));
       EmbeddedNode first = run(1);
       Node node = first.node();
-      first.repeat(
-          new OperationDeadline("reset the database"), () -> replaceCatalog.accept(node));
+      first.repeat(new OperationDeadline("reset the database"), () -> replaceCatalog.accept(node));
     } finally {
       resetting.writeLock().unlock();
     }

@@ -210,19 +210,22 @@ final class SqlPart {
             storage.condition,
             storage.status::gather,
             seams.random().split("restore"));
-    this.restores = new RestoreRunner(
-                backups,
-                new RestoreServices(
-                    services.ranges(),
-                    pull,
-                    storage.admission,
-                    memory,
-                    spill,
-                    services.sequences(),
-                    services.planner(),
-                    services.sampler(),
-                    tableStatistics,
-                    services.usage()), scheduler, self);
+    this.restores =
+        new RestoreRunner(
+            backups,
+            new RestoreServices(
+                services.ranges(),
+                pull,
+                storage.admission,
+                memory,
+                spill,
+                services.sequences(),
+                services.planner(),
+                services.sampler(),
+                tableStatistics,
+                services.usage()),
+            scheduler,
+            self);
     services.jobs().register(JobKind.RESTORE, restores);
     services.jobs().register(JobKind.CLONE, restores);
     this.schedules = new Schedules(backups, storage.localRanges, scheduler);

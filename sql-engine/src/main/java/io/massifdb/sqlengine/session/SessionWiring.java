@@ -257,8 +257,11 @@ final class SessionWiring {
                 session,
                 services.jobs(),
                 services.backups(),
-                services.version(), writer, transaction, executor,
-   new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
+                services.version(),
+                writer,
+                transaction,
+                executor,
+                new SessionJobTransaction(transaction, executor, contexts, ddl, commit::commit)),
             new CallCommand(writer, transaction, executor, resources::nested),
             copyRunner);
 

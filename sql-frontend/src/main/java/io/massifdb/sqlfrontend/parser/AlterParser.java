@@ -94,7 +94,9 @@ final class AlterParser {
     in.accept(WITH);
     Map<String, String> options = new LinkedHashMap<>();
     do {
-      if (!in.word(1, "connection") && !in.word(1, "allow_connections") && !in.word(1, "is_template")) {
+      if (!in.word(1, "connection")
+          && !in.word(1, "allow_connections")
+          && !in.word(1, "is_template")) {
         throw in.unsupported("ALTER DATABASE " + in.peek(1).image, in.peek(1));
       }
       String option = in.next().value;

@@ -254,7 +254,8 @@ public sealed interface Ddl extends Statement {
       implements Ddl {}
 
   /// @param asOf the time at which the template is read; null for the present
-  record CreateDatabase(SqlIdentifier name, Map<String, String> options, @Nullable TextArgument asOf) implements Ddl {
+  record CreateDatabase(
+      SqlIdentifier name, Map<String, String> options, @Nullable TextArgument asOf) implements Ddl {
     /// The database that TEMPLATE names; null for the default.
     public @Nullable String template() {
       String template = options.getOrDefault("template", "default");

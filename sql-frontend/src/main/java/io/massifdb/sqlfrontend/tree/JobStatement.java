@@ -40,7 +40,13 @@ public sealed interface JobStatement extends Statement {
 
   /// @param chain null for LATEST
   /// @param uri null without FROM, when the source is the cluster's own history
-  record Restore(BackupTargets targets, @Nullable TextArgument chain, @Nullable TextArgument uri, @Nullable TextArgument asOf, Map<String, TextArgument> options) implements JobStatement {
+  record Restore(
+      BackupTargets targets,
+      @Nullable TextArgument chain,
+      @Nullable TextArgument uri,
+      @Nullable TextArgument asOf,
+      Map<String, TextArgument> options)
+      implements JobStatement {
     /// Whether it brings tables back from the history, which their owners may do.
     public boolean isForOwners() {
       return uri == null && targets.kind() == BackupTargets.Kind.TABLES;

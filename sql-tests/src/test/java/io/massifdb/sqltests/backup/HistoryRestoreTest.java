@@ -34,7 +34,11 @@ class HistoryRestoreTest {
   @BeforeEach
   void connect() throws SQLException {
     try (Connection first = CLUSTER.connect(0)) {
-      sql(first, "CREATE ROLE @ LOGIN CREATEDB", "CREATE ROLE @_other LOGIN CREATEDB", "CREATE DATABASE @ OWNER @");
+      sql(
+          first,
+          "CREATE ROLE @ LOGIN CREATEDB",
+          "CREATE ROLE @_other LOGIN CREATEDB",
+          "CREATE DATABASE @ OWNER @");
     }
     admin = open("massif", "@");
     owner = open("@", "@");
@@ -48,7 +52,8 @@ class HistoryRestoreTest {
 
   @Test
   void aCloneHasEverythingAndOutlivesItsTemplate() throws SQLException {
-    sql(owner,
+    sql(
+        owner,
         "CREATE SCHEMA s",
         "CREATE TYPE s.mood AS ENUM ('calm', 'wild')",
         "CREATE TABLE t (id serial PRIMARY KEY, m s.mood, ms s.mood[], r regclass, v text UNIQUE)",
@@ -74,12 +79,25 @@ class HistoryRestoreTest {
     sql(admin, "CREATE DATABASE @_2 TEMPLATE @ OWNER @ CONNECTION LIMIT 5");
     sql(owner, "COMMIT");
     close();
-    try (Connection clone = open("@", "@_2"); Connection other = open("@_other", "@_2")) {
+    try (Connection clone = open("@", "@_2");
+        Connection other = open("@_other", "@_2")) {
       sql(clone, "DROP DATABASE @", "CREATE TABLE later ()");
-      assertThat(rows(clone, "TABLE t")).containsExactly("1|wild|{calm}|p|a", "50|null|null|null|b");
-      assertThat(rows(clone, "SELECT nextval('t_id_seq'), nextval('q'), (TABLE mv)")).containsExactly("2|20|2");
-      assertThat(rows(clone, "SELECT obj_description('t'::regclass), encode(lo_get(4711), 'escape'), tablename FROM pg_publication_tables")).containsExactly("kept|abc|t");
-      assertThat(rows(clone, "SELECT current_setting('work_mem') = '9MB', datconnlimit FROM pg_database WHERE datname = current_database()")).containsExactly("f|5");
+      assertThat(rows(clone, "TABLE t"))
+          .containsExactly("1|wild|{calm}|p|a", "50|null|null|null|b");
+      assertThat(rows(clone, "SELECT nextval('t_id_seq'), nextval('q'), (TABLE mv)"))
+          .containsExactly("2|20|2");
+      assertThat(
+              rows(
+                  clone,
+                  "SELECT obj_description('t'::regclass), encode(lo_get(4711), 'escape'), tablename"
+                      + " FROM pg_publication_tables"))
+          .containsExactly("kept|abc|t");
+      assertThat(
+              rows(
+                  clone,
+                  "SELECT current_setting('work_mem') = '9MB', datconnlimit FROM pg_database WHERE"
+                      + " datname = current_database()"))
+          .containsExactly("f|5");
       assertThat(rows(clone, "CHECK TABLE t, p1")).isEmpty();
       refused(clone, "23503", "DELETE FROM t");
       assertThat(rows(other, "TABLE w")).containsExactlyInAnyOrder("a", "b");
@@ -96,7 +114,9 @@ class HistoryRestoreTest {
       sql(owner, "ALTER DATABASE @ IS_TEMPLATE true");
       refused(other, "42501", "CREATE DATABASE @_2 TEMPLATE @" + then);
       sql(other, "CREATE DATABASE @_2 TEMPLATE @", "CREATE DATABASE @_3 TEMPLATE template0");
-      assertThat(rows(other, "SELECT datname FROM pg_database WHERE datistemplate")).contains(name).doesNotContain(name + "_2");
+      assertThat(rows(other, "SELECT datname FROM pg_database WHERE datistemplate"))
+          .contains(name)
+          .doesNotContain(name + "_2");
     }
     refused(admin, "42809", "DROP DATABASE @");
     refused(owner, "42P04", "CREATE DATABASE @_2 TEMPLATE @");
@@ -109,7 +129,11 @@ class HistoryRestoreTest {
 
   @Test
   void aCloneOfThePastHasTodaysRights() throws SQLException {
-    sql(admin, "CREATE TABLE secret AS SELECT 1 a", "CREATE TABLE open AS SELECT 1 a", "GRANT SELECT ON secret, open TO @");
+    sql(
+        admin,
+        "CREATE TABLE secret AS SELECT 1 a",
+        "CREATE TABLE open AS SELECT 1 a",
+        "GRANT SELECT ON secret, open TO @");
     String then = moment();
     sql(admin, "REVOKE SELECT ON secret FROM @", "UPDATE open SET a = 2");
     sql(owner, "CREATE DATABASE @_2 TEMPLATE @" + then);
@@ -117,11 +141,18 @@ class HistoryRestoreTest {
       refused(clone, "42501", "TABLE secret");
       assertThat(rows(clone, "TABLE open")).containsExactly("1");
     }
-    sql(admin, "ALTER TABLE open ENABLE ROW LEVEL SECURITY", "CREATE POLICY p ON open USING (a > 1)");
+    sql(
+        admin,
+        "ALTER TABLE open ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY p ON open USING (a > 1)");
     refused(owner, "42501", "CREATE DATABASE @_3 TEMPLATE @" + then);
     close();
     try (Connection first = CLUSTER.connect(0)) {
-      sql(first, "DROP DATABASE @", "CREATE DATABASE @ TEMPLATE @" + then, "RESTORE DATABASE @" + then + " WITH new_db_name = '@_3'");
+      sql(
+          first,
+          "DROP DATABASE @",
+          "CREATE DATABASE @ TEMPLATE @" + then,
+          "RESTORE DATABASE @" + then + " WITH new_db_name = '@_3'");
     }
     for (String database : List.of("@", "@_3")) {
       try (Connection clone = open("@", database)) {
@@ -132,44 +163,61 @@ class HistoryRestoreTest {
 
   @Test
   void aFormerMemberCannotReadThroughAClone() throws SQLException {
-    sql(owner, "CREATE TABLE members AS SELECT '@_other'::name who", "CREATE TABLE docs AS SELECT 1 a",
-        "ALTER TABLE docs ENABLE ROW LEVEL SECURITY", "CREATE POLICY p ON docs USING (current_user IN (TABLE members))", "GRANT SELECT ON docs, members TO PUBLIC");
+    sql(
+        owner,
+        "CREATE TABLE members AS SELECT '@_other'::name who",
+        "CREATE TABLE docs AS SELECT 1 a",
+        "ALTER TABLE docs ENABLE ROW LEVEL SECURITY",
+        "CREATE POLICY p ON docs USING (current_user IN (TABLE members))",
+        "GRANT SELECT ON docs, members TO PUBLIC");
     String then = moment();
     sql(owner, "DELETE FROM members");
     assertThat(warnings(owner, "CREATE DATABASE @_2 TEMPLATE @" + then)).contains("only its owner");
-    assertThatThrownBy(() -> open("@_other", "@_2")).hasFieldOrPropertyWithValue("SQLState", "42501");
+    assertThatThrownBy(() -> open("@_other", "@_2"))
+        .hasFieldOrPropertyWithValue("SQLState", "42501");
   }
 
   @Test
   void aDroppedTableComesBackWithItsKeys() throws SQLException {
-    sql(owner,
+    sql(
+        owner,
         "CREATE SEQUENCE shared",
         "CREATE TABLE up (id int PRIMARY KEY)",
-        "CREATE TABLE t (id serial PRIMARY KEY, up int REFERENCES up, n int DEFAULT nextval('shared') UNIQUE)",
+        "CREATE TABLE t (id serial PRIMARY KEY, up int REFERENCES up, n int DEFAULT"
+            + " nextval('shared') UNIQUE)",
         "CREATE TABLE down (t int REFERENCES t)",
         "CREATE TABLE loose (t int REFERENCES t)",
         "CREATE VIEW v AS TABLE t",
-        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.up := 1; RETURN NEW; END'",
+        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.up := 1; RETURN NEW;"
+            + " END'",
         "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f()",
         "INSERT INTO up VALUES (1)",
         "INSERT INTO t DEFAULT VALUES",
         "INSERT INTO down VALUES (1)",
         "GRANT SELECT, UPDATE ON t TO @_other");
     String then = moment();
-    sql(owner, "REVOKE UPDATE ON t FROM @_other", "DROP TABLE t CASCADE", "INSERT INTO loose VALUES (9)", "DELETE FROM up",
-        "ALTER FUNCTION f RENAME TO renamed", "CREATE INDEX t_n_key ON up (id)");
+    sql(
+        owner,
+        "REVOKE UPDATE ON t FROM @_other",
+        "DROP TABLE t CASCADE",
+        "INSERT INTO loose VALUES (9)",
+        "DELETE FROM up",
+        "ALTER FUNCTION f RENAME TO renamed",
+        "CREATE INDEX t_n_key ON up (id)");
     refused(owner, "23503", "RESTORE TABLE t" + then);
     refused(owner, "42P01", "TABLE t");
     sql(owner, "INSERT INTO up VALUES (1)");
     try (Connection other = open("@_other", "@")) {
       refused(other, "42501", "RESTORE TABLE t" + then);
-      assertThat(warnings(owner, "RESTORE TABLE t" + then)).contains("loose_t_fkey", "NOT VALID", "view \"public.v\"", "t_n_key_restored");
+      assertThat(warnings(owner, "RESTORE TABLE t" + then))
+          .contains("loose_t_fkey", "NOT VALID", "view \"public.v\"", "t_n_key_restored");
       assertThat(rows(other, "TABLE t")).containsExactly("1|1|1");
       refused(other, "42501", "UPDATE t SET n = 0");
     }
     sql(owner, "RESTORE TABLE v" + then, "INSERT INTO t DEFAULT VALUES");
     assertThat(rows(owner, "SELECT * FROM v ORDER BY id")).containsExactly("1|1|1", "2|1|2");
-    assertThat(rows(owner, "SELECT conname, convalidated FROM pg_constraint WHERE contype = 'f'")).containsExactlyInAnyOrder("t_up_fkey|t", "down_t_fkey|t", "loose_t_fkey|f");
+    assertThat(rows(owner, "SELECT conname, convalidated FROM pg_constraint WHERE contype = 'f'"))
+        .containsExactlyInAnyOrder("t_up_fkey|t", "down_t_fkey|t", "loose_t_fkey|f");
     refused(owner, "23503", "DELETE FROM up");
     refused(owner, "23503", "DELETE FROM t");
     refused(owner, "42P07", "RESTORE TABLE t" + then);
@@ -179,10 +227,24 @@ class HistoryRestoreTest {
 
   @Test
   void aRoleThatLostItsRightsGetsNothingBack() throws SQLException {
-    sql(admin, "CREATE SCHEMA s", "GRANT ALL ON SCHEMA s TO @", "CREATE TABLE up (id int PRIMARY KEY)", "GRANT REFERENCES ON up TO @");
-    sql(owner, "CREATE TABLE taken ()", "CREATE TABLE s.t ()", "CREATE TABLE keyed (up int REFERENCES up)");
+    sql(
+        admin,
+        "CREATE SCHEMA s",
+        "GRANT ALL ON SCHEMA s TO @",
+        "CREATE TABLE up (id int PRIMARY KEY)",
+        "GRANT REFERENCES ON up TO @");
+    sql(
+        owner,
+        "CREATE TABLE taken ()",
+        "CREATE TABLE s.t ()",
+        "CREATE TABLE keyed (up int REFERENCES up)");
     String then = moment();
-    sql(admin, "ALTER TABLE taken OWNER TO massif", "DROP TABLE taken, s.t, keyed", "REVOKE CREATE ON SCHEMA s FROM @", "REVOKE ALL ON up FROM @");
+    sql(
+        admin,
+        "ALTER TABLE taken OWNER TO massif",
+        "DROP TABLE taken, s.t, keyed",
+        "REVOKE CREATE ON SCHEMA s FROM @",
+        "REVOKE ALL ON up FROM @");
     for (String target : List.of("TABLE taken", "TABLE s.t", "TABLE keyed", "DATABASE @")) {
       refused(owner, "42501", "RESTORE " + target + then);
     }
@@ -194,33 +256,46 @@ class HistoryRestoreTest {
 
   @Test
   void truncatedTablesKeepTheirNewRows() throws SQLException {
-    sql(owner,
+    sql(
+        owner,
         "CREATE TYPE mood AS ENUM ('calm')",
-        "CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text, m mood, gone int, twice int GENERATED ALWAYS AS (2 * id) STORED)",
+        "CREATE TABLE t (id int GENERATED ALWAYS AS IDENTITY PRIMARY KEY, v text, m mood, gone int,"
+            + " twice int GENERATED ALWAYS AS (2 * id) STORED)",
         "CREATE TABLE heap (t int REFERENCES t)",
         "INSERT INTO t (v, m) VALUES ('a', 'calm'), ('b', NULL)",
         "INSERT INTO heap VALUES (1), (1)",
-        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.v := ''fired''; RETURN NEW; END'",
+        "CREATE FUNCTION f() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN NEW.v := ''fired''; RETURN"
+            + " NEW; END'",
         "CREATE TRIGGER g BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION f()");
     String then = moment();
-    sql(owner, "TRUNCATE t RESTART IDENTITY CASCADE", "INSERT INTO t DEFAULT VALUES", "INSERT INTO heap VALUES (NULL)",
-        "ALTER TABLE t DROP gone, ADD n int DEFAULT 7", "CREATE INDEX ON t (v)", "ALTER TYPE mood RENAME VALUE 'calm' TO 'still'");
+    sql(
+        owner,
+        "TRUNCATE t RESTART IDENTITY CASCADE",
+        "INSERT INTO t DEFAULT VALUES",
+        "INSERT INTO heap VALUES (NULL)",
+        "ALTER TABLE t DROP gone, ADD n int DEFAULT 7",
+        "CREATE INDEX ON t (v)",
+        "ALTER TYPE mood RENAME VALUE 'calm' TO 'still'");
     refused(owner, "23505", "RESTORE TABLE t, heap" + then);
     sql(owner, "DELETE FROM t");
     refused(owner, "23503", "RESTORE TABLE heap" + then);
     assertThat(warnings(owner, "RESTORE TABLE heap, t" + then)).contains("\"gone\"");
     sql(owner, "INSERT INTO t DEFAULT VALUES");
-    assertThat(rows(owner, "TABLE t")).containsExactly("1|a|still|2|7", "2|b|null|4|7", "3|fired|null|6|7");
+    assertThat(rows(owner, "TABLE t"))
+        .containsExactly("1|a|still|2|7", "2|b|null|4|7", "3|fired|null|6|7");
     assertThat(rows(owner, "TABLE heap")).containsExactlyInAnyOrder("1", "1", "null");
     assertThat(rows(owner, "CHECK TABLE t, heap")).isEmpty();
     refused(owner, "23505", "RESTORE TABLE heap" + then);
-    sql(owner, "ALTER TABLE heap DROP CONSTRAINT heap_t_fkey, ALTER t TYPE numeric USING t / 100.0");
+    sql(
+        owner,
+        "ALTER TABLE heap DROP CONSTRAINT heap_t_fkey, ALTER t TYPE numeric USING t / 100.0");
     refused(owner, "55000", "RESTORE TABLE heap" + then);
   }
 
   @Test
   void partitionsComeBackIntoTheirParent() throws SQLException {
-    sql(owner,
+    sql(
+        owner,
         "CREATE TABLE p (id serial, day date, PRIMARY KEY (id, day)) PARTITION BY RANGE (day)",
         "CREATE TABLE p_early PARTITION OF p FOR VALUES FROM (MINVALUE) TO ('2020-01-01')",
         "CREATE TABLE rest PARTITION OF p DEFAULT",
@@ -230,19 +305,41 @@ class HistoryRestoreTest {
         "CREATE TRIGGER g BEFORE INSERT ON p FOR EACH ROW EXECUTE FUNCTION f()",
         "INSERT INTO p (day) VALUES ('2019-01-01'), ('2021-01-01')");
     String then = moment();
-    sql(owner, "DROP TABLE p_early", "TRUNCATE rest", "RESTORE TABLE p" + then, "RESTORE TABLE p" + then + " WITH new_table_name = 'old'");
-    assertThat(rows(owner, "SELECT tableoid::regclass, id FROM p UNION ALL SELECT tableoid::regclass, id FROM old"))
+    sql(
+        owner,
+        "DROP TABLE p_early",
+        "TRUNCATE rest",
+        "RESTORE TABLE p" + then,
+        "RESTORE TABLE p" + then + " WITH new_table_name = 'old'");
+    assertThat(
+            rows(
+                owner,
+                "SELECT tableoid::regclass, id FROM p UNION ALL SELECT tableoid::regclass, id FROM"
+                    + " old"))
         .containsExactlyInAnyOrder("p_early|1", "rest|2", "old_early|1", "old_rest|2");
-    assertThat(rows(owner, "SELECT count(*) FROM pg_indexes WHERE tablename = 'p_early'")).containsExactly("2");
-    assertThat(rows(owner, "SELECT obj_description('old_by_day'::regclass), nextval('old_id_seq'), nextval('p_id_seq')")).containsExactly("kept|3|3");
+    assertThat(rows(owner, "SELECT count(*) FROM pg_indexes WHERE tablename = 'p_early'"))
+        .containsExactly("2");
+    assertThat(
+            rows(
+                owner,
+                "SELECT obj_description('old_by_day'::regclass), nextval('old_id_seq'),"
+                    + " nextval('p_id_seq')"))
+        .containsExactly("kept|3|3");
     sql(owner, "DROP TABLE p", "RESTORE TABLE p" + then);
     assertThat(rows(owner, "SELECT count(*) FROM p")).containsExactly("2");
   }
 
   @Test
   void aDroppedSchemaComesBackFromAnotherDatabase() throws SQLException {
-    sql(owner, "CREATE SCHEMA s", "CREATE TYPE s.mood AS ENUM ('calm')", "CREATE TABLE up (id int PRIMARY KEY)",
-        "CREATE TABLE s.t (m s.mood, up int REFERENCES up)", "CREATE VIEW s.v AS TABLE s.t", "INSERT INTO up VALUES (1)", "INSERT INTO s.t VALUES ('calm', 1)");
+    sql(
+        owner,
+        "CREATE SCHEMA s",
+        "CREATE TYPE s.mood AS ENUM ('calm')",
+        "CREATE TABLE up (id int PRIMARY KEY)",
+        "CREATE TABLE s.t (m s.mood, up int REFERENCES up)",
+        "CREATE VIEW s.v AS TABLE s.t",
+        "INSERT INTO up VALUES (1)",
+        "INSERT INTO s.t VALUES ('calm', 1)");
     String then = moment();
     sql(owner, "DROP SCHEMA s CASCADE", "TRUNCATE up");
     try (Connection first = CLUSTER.connect(0)) {
@@ -254,13 +351,32 @@ class HistoryRestoreTest {
 
   @Test
   void streamsGetTheRowsThatComeBack() throws SQLException {
-    sql(admin, "CREATE TABLE dropped (id int PRIMARY KEY)", "CREATE TABLE emptied (id int)", "ALTER TABLE emptied REPLICA IDENTITY FULL",
-        "INSERT INTO dropped VALUES (1)", "INSERT INTO emptied VALUES (1), (2)", "CREATE PUBLICATION pub FOR TABLE dropped, emptied");
+    sql(
+        admin,
+        "CREATE TABLE dropped (id int PRIMARY KEY)",
+        "CREATE TABLE emptied (id int)",
+        "ALTER TABLE emptied REPLICA IDENTITY FULL",
+        "INSERT INTO dropped VALUES (1)",
+        "INSERT INTO emptied VALUES (1), (2)",
+        "CREATE PUBLICATION pub FOR TABLE dropped, emptied");
     String then = moment();
-    sql(admin, "DROP TABLE dropped", "TRUNCATE emptied", "SELECT pg_create_logical_replication_slot('@', 'pgoutput')", "RESTORE TABLE dropped, emptied" + then,
+    sql(
+        admin,
+        "DROP TABLE dropped",
+        "TRUNCATE emptied",
+        "SELECT pg_create_logical_replication_slot('@', 'pgoutput')",
+        "RESTORE TABLE dropped, emptied" + then,
         "RESTORE TABLE dropped" + then + " WITH new_table_name = 'beside'");
-    assertThat(String.join("", rows(admin, ("SELECT chr(get_byte(data, 0)) FROM pg_logical_slot_get_binary_changes("
-        + "'@', NULL, NULL, 'proto_version', '1', 'publication_names', 'pub')").replace("@", name))).replace("R", ""))
+    assertThat(
+            String.join(
+                    "",
+                    rows(
+                        admin,
+                        ("SELECT chr(get_byte(data, 0)) FROM"
+                             + " pg_logical_slot_get_binary_changes('@', NULL, NULL,"
+                             + " 'proto_version', '1', 'publication_names', 'pub')")
+                            .replace("@", name)))
+                .replace("R", ""))
         .isIn("BTIIIC", "BIITIC");
     sql(admin, "SELECT pg_drop_replication_slot('@')");
   }
@@ -294,6 +410,7 @@ class HistoryRestoreTest {
   }
 
   private void refused(Connection connection, String state, String statement) {
-    assertThatThrownBy(() -> sql(connection, statement), "%s", statement).hasFieldOrPropertyWithValue("SQLState", state);
+    assertThatThrownBy(() -> sql(connection, statement), "%s", statement)
+        .hasFieldOrPropertyWithValue("SQLState", state);
   }
 }

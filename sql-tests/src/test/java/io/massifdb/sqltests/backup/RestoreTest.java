@@ -280,7 +280,10 @@ class RestoreTest {
     String child = "RESTORE TABLE child" + latest;
     String loose = child + " WITH skip_missing_foreign_keys, skip_missing_sequences";
     String away = " WITH into_db = 'postgres'";
-    refused("42704", "\"child_p_fkey\" of table \"public.child\" needs table \"public.parent\"", child + away);
+    refused(
+        "42704",
+        "\"child_p_fkey\" of table \"public.child\" needs table \"public.parent\"",
+        child + away);
     refused("42704", "sequence \"public.shared\"", child + away + ", skip_missing_foreign_keys");
     refused("42704", "view \"public.v\" needs table", "RESTORE TABLE v" + latest + away);
     refused("42P07", "\"public.child\" already exists", loose);
@@ -322,18 +325,29 @@ class RestoreTest {
 
   @Test
   void aRenamedTableBindsToLiveTablesAndSequences() throws SQLException {
-    run(session, "CREATE SEQUENCE shared", "CREATE TABLE parent (id int PRIMARY KEY)",
-        "CREATE TABLE child (id serial PRIMARY KEY, n int DEFAULT nextval('shared'), p int REFERENCES parent)",
-        "INSERT INTO parent VALUES (1)", "INSERT INTO child (p) VALUES (1), (1)");
+    run(
+        session,
+        "CREATE SEQUENCE shared",
+        "CREATE TABLE parent (id int PRIMARY KEY)",
+        "CREATE TABLE child (id serial PRIMARY KEY, n int DEFAULT nextval('shared'), p int"
+            + " REFERENCES parent)",
+        "INSERT INTO parent VALUES (1)",
+        "INSERT INTO child (p) VALUES (1), (1)");
     backUp("");
     String beside = "RESTORE TABLE child" + latest + " WITH new_table_name = ";
-    run(session, "TRUNCATE parent CASCADE", "ALTER SEQUENCE shared RESTART", "ALTER TABLE parent ALTER id TYPE bigint");
+    run(
+        session,
+        "TRUNCATE parent CASCADE",
+        "ALTER SEQUENCE shared RESTART",
+        "ALTER TABLE parent ALTER id TYPE bigint");
     refused("23503", "Key (p)=(1)", beside + "'old'");
     refused("0A000", "detached", beside + "'old', detached");
     run(session, beside + "'loose', skip_missing_foreign_keys", "INSERT INTO parent VALUES (1)");
-    assertThat(rows(session, "SELECT nextval('shared'), setval('shared', 50)")).containsExactly("3|50");
+    assertThat(rows(session, "SELECT nextval('shared'), setval('shared', 50)"))
+        .containsExactly("3|50");
     run(session, beside + "'old'");
-    assertThat(rows(session, "INSERT INTO old (p) VALUES (1) RETURNING id, n")).containsExactly("3|51");
+    assertThat(rows(session, "INSERT INTO old (p) VALUES (1) RETURNING id, n"))
+        .containsExactly("3|51");
     refused("23503", "\"old\"", "DELETE FROM parent");
     refused("23505", "old_pkey", "INSERT INTO old (id) VALUES (1)");
   }

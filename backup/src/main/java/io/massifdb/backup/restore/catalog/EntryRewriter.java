@@ -77,7 +77,8 @@ public final class EntryRewriter {
   /// each database.
   ///
   /// @param owners the tables and databases, with the backup's ids
-  /// @param shiftsRowIds false if this cluster has allocated the hidden keys, and so never repeats them
+  /// @param shiftsRowIds false if this cluster has allocated the hidden keys, and so never repeats
+  ///   them
   public static List<EntryRewriter> of(List<Descriptor> owners, IdMap ids, boolean shiftsRowIds) {
     List<EntryRewriter> all = new ArrayList<>();
     for (Descriptor owner : owners) {
@@ -111,7 +112,8 @@ public final class EntryRewriter {
     return entry.withOwner(ids.exists(old) || ids.isRenumbered(old) ? ids.id(old) : 0).encode();
   }
 
-  private static List<EntryRewriter> ofTable(TableDescriptor table, IdMap ids, boolean shiftsRowIds) {
+  private static List<EntryRewriter> ofTable(
+      TableDescriptor table, IdMap ids, boolean shiftsRowIds) {
     Renumbering renumbering = new Renumbering(ids::id, _ -> null);
     List<@Nullable UnaryOperator<Object>> changed = new ArrayList<>();
     Set<Integer> reordering = new TreeSet<>();

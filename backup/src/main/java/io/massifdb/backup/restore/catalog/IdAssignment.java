@@ -107,7 +107,7 @@ public final class IdAssignment {
               target
                   .role(role.name())
                   .filter(_ -> !selection.request().fromHistory())
-.filter(it -> role.superuser() || !it.superuser())
+                  .filter(it -> role.superuser() || !it.superuser())
                   .filter(it -> !sameCluster || source.role(it.id()).isEmpty()))
           .ifPresent(it -> existing.put(role.id(), it.id()));
     }
@@ -119,7 +119,9 @@ public final class IdAssignment {
     for (DatabaseDescriptor database : selection.chosen().databases()) {
       if (request.isOfTables()) {
         String name = Objects.requireNonNullElse(request.database(), database.name());
-        bind(database, LiveObjects.database(database, request, target).orElseThrow(() -> noDatabase(name)));
+        bind(
+            database,
+            LiveObjects.database(database, request, target).orElseThrow(() -> noDatabase(name)));
       } else if (request.isOfCluster()) {
         target.database(database.name()).ifPresent(it -> bind(database, it));
       }

@@ -175,7 +175,9 @@ final class KnownRoles {
         return old; // a trusted user without a role
       }
       if (target.role(selection.request().user()).filter(it -> !it.superuser()).isPresent()) {
-        throw new SqlException(SqlState.INSUFFICIENT_PRIVILEGE, "must be superuser to restore objects of the dropped role \"" + name + "\"");
+        throw new SqlException(
+            SqlState.INSUFFICIENT_PRIVILEGE,
+            "must be superuser to restore objects of the dropped role \"" + name + "\"");
       }
     }
     if (matched.isEmpty()) {

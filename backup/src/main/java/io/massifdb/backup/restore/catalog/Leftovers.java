@@ -9,11 +9,16 @@ import java.util.List;
 /// @param storageIds the new ids under which rows are ingested
 /// @param sequenceIds the new ids of sequences
 /// @param attended whether only the job's statement can run it, so that other nodes only clean up
-public record Leftovers(IdMap ids, List<Long> storageIds, List<Long> sequenceIds, boolean attended) {
+public record Leftovers(
+    IdMap ids, List<Long> storageIds, List<Long> sequenceIds, boolean attended) {
   public static Leftovers of(Selection selection, IdMap ids, boolean attended) {
-    return new Leftovers(ids,
+    return new Leftovers(
+        ids,
         Each.map(selection.owners(), it -> ids.storageId(it.id())),
-        selection.chosen().relations().stream().filter(SequenceDescriptor.class::isInstance).map(it -> ids.id(it.id())).toList(),
+        selection.chosen().relations().stream()
+            .filter(SequenceDescriptor.class::isInstance)
+            .map(it -> ids.id(it.id()))
+            .toList(),
         attended);
   }
 }

@@ -46,53 +46,88 @@ public final class LiveObjects {
   /// the same object, or else one of the same name and kind.
   ///
   /// @param sameCluster whether the source's ids are this cluster's
-  public static RestoreRequest offeredTo(RestoreRequest request, CatalogSnapshot source, CatalogSnapshot target, boolean sameCluster) {
+  public static RestoreRequest offeredTo(
+      RestoreRequest request, CatalogSnapshot source, CatalogSnapshot target, boolean sameCluster) {
     if (!request.isOfTables()) {
       return request;
     }
     Set<Long> restored = new TreeSet<>();
     for (long id : request.targets().ids()) {
-      source.table(id).ifPresent(it -> PartitionTree.subtree(source, it).forEach(part -> restored.add(part.id())));
+      source
+          .table(id)
+          .ifPresent(
+              it -> PartitionTree.subtree(source, it).forEach(part -> restored.add(part.id())));
     }
     Map<Long, Long> live = new TreeMap<>();
     for (Relation old : source.relations()) {
-      source.database(old.databaseId())
+      source
+          .database(old.databaseId())
           .flatMap(it -> database(it, request, target))
           .flatMap(it -> counterpart(old, source, it.id(), target, sameCluster))
-          .filter(it -> !(old instanceof SequenceDescriptor sequence && restored.contains(sequence.ownerTableId()))
-              || (request.fromHistory() && hasOutlivedOwner((SequenceDescriptor) old, it, source)))
+          .filter(it ->
+              !(old instanceof SequenceDescriptor sequence
+                      && restored.contains(sequence.ownerTableId()))
+                  || (request.fromHistory()
+                      && hasOutlivedOwner((SequenceDescriptor) old, it, source)))
           .ifPresent(it -> live.put(old.id(), it.id()));
     }
     return request.withLive(live);
   }
 
   /// The existing database that receives the tables of one of the source.
-  static Optional<DatabaseDescriptor> database(DatabaseDescriptor old, RestoreRequest request, CatalogSnapshot target) {
+  static Optional<DatabaseDescriptor> database(
+      DatabaseDescriptor old, RestoreRequest request, CatalogSnapshot target) {
     String into = request.database();
-    return into != null ? target.database(into) : target.database(old.id()).filter(_ -> request.fromHistory()).or(() -> target.database(old.name()));
+    return into != null
+        ? target.database(into)
+        : target
+            .database(old.id())
+            .filter(_ -> request.fromHistory())
+            .or(() -> target.database(old.name()));
   }
 
-  static Optional<Relation> counterpart(Relation old, CatalogSnapshot source, long databaseId, CatalogSnapshot target, boolean sameCluster) {
-    if (old instanceof TypeDescriptor || old instanceof RoutineDescriptor || Selection.isTemporary(old.schemaId(), source)) {
+  static Optional<Relation> counterpart(
+      Relation old,
+      CatalogSnapshot source,
+      long databaseId,
+      CatalogSnapshot target,
+      boolean sameCluster) {
+    if (old instanceof TypeDescriptor
+        || old instanceof RoutineDescriptor
+        || Selection.isTemporary(old.schemaId(), source)) {
       return Optional.empty();
     }
     String schema = source.schema(old.schemaId()).orElseThrow().name();
-    return target.relation(old.id()).filter(it -> sameCluster && it.databaseId() == databaseId)
+    return target
+        .relation(old.id())
+        .filter(it -> sameCluster && it.databaseId() == databaseId)
         .or(() -> target.relation(databaseId, schema, old.name()))
         .filter(it -> it.kindName().equals(old.kindName()));
   }
 
   /// An owned sequence comes with its table, unless OWNED BY has taken it from that table since. A
   /// copy would then give the values of the original once more.
-  private static boolean hasOutlivedOwner(SequenceDescriptor old, Relation present, CatalogSnapshot source) {
-    return present instanceof SequenceDescriptor it && it.id() == old.id() && it.ownerTableId() != old.ownerTableId()
-        && !source.table(old.ownerTableId()).orElseThrow().column(old.ownerColumnId()).filling().isIdentity();
+  private static boolean hasOutlivedOwner(
+      SequenceDescriptor old, Relation present, CatalogSnapshot source) {
+    return present instanceof SequenceDescriptor it
+        && it.id() == old.id()
+        && it.ownerTableId() != old.ownerTableId()
+        && !source
+            .table(old.ownerTableId())
+            .orElseThrow()
+            .column(old.ownerColumnId())
+            .filling()
+            .isIdentity();
   }
 
   /// Finds a relation by id, and again by name, because only that lookup makes the restore conflict
   /// with DDL on the relation.
   static Optional<Relation> reliedOn(long id, CatalogSnapshot catalog) {
-    return catalog.relation(id).flatMap(it -> catalog.relation(it.databaseId(), catalog.schema(it.schemaId()).orElseThrow().name(), it.name()));
+    return catalog
+        .relation(id)
+        .flatMap(it ->
+            catalog.relation(
+                it.databaseId(), catalog.schema(it.schemaId()).orElseThrow().name(), it.name()));
   }
 
   void requireUsable(KnownRoles roles) {
@@ -103,7 +138,8 @@ public final class LiveObjects {
 
   private Relation present(long oldId) {
     Relation old = selection.source().relation(oldId).orElseThrow();
-    return reliedOn(ids.id(oldId), target).orElseThrow(() -> Restoration.gone(SqlState.UNDEFINED_OBJECT, old.kindName(), old.name()));
+    return reliedOn(ids.id(oldId), target)
+        .orElseThrow(() -> Restoration.gone(SqlState.UNDEFINED_OBJECT, old.kindName(), old.name()));
   }
 
   /// Gives a descriptor of the source the ids that columns of existing tables have now.
@@ -113,33 +149,49 @@ public final class LiveObjects {
     if (live.isEmpty() || !(descriptor instanceof Relation relation)) {
       return descriptor;
     }
-    Relation user = Definition.rewritten(relation, it -> StoredText.replace(it.text(), name -> adapted(name, relation)));
+    Relation user =
+        Definition.rewritten(
+            relation, it -> StoredText.replace(it.text(), name -> adapted(name, relation)));
     if (user instanceof SequenceDescriptor sequence && live.containsKey(sequence.ownerTableId())) {
       Relation table = present(sequence.ownerTableId());
       if (!table.owner().isSame(sequence.owner(), target)) {
         throw differs(user, table, "another owner");
       }
-      return sequence.ownedBy(sequence.ownerTableId(), columnId(user, sequence.ownerTableId(), sequence.ownerColumnId()));
+      return sequence.ownedBy(
+          sequence.ownerTableId(),
+          columnId(user, sequence.ownerTableId(), sequence.ownerColumnId()));
     }
     if (!(user instanceof TableDescriptor table)) {
       return user;
     }
-    table.rowTypeTables().stream().filter(live::containsKey).forEach(id -> requireSameFields(table, id));
-    return table.withForeignKeys(Each.map(table.foreignKeys(), it -> live.containsKey(it.referencedTableId()) ? adapted(it, table) : it));
+    table.rowTypeTables().stream()
+        .filter(live::containsKey)
+        .forEach(id -> requireSameFields(table, id));
+    return table.withForeignKeys(
+        Each.map(
+            table.foreignKeys(),
+            it -> live.containsKey(it.referencedTableId()) ? adapted(it, table) : it));
   }
 
   private String adapted(String name, Relation user) {
     return StoredText.references(name).stream()
         .filter(it -> it.columnId() != 0 && live.containsKey(it.objectId()))
         .map(it -> StoredText.column(it.objectId(), columnId(user, it.objectId(), it.columnId())))
-        .findFirst().orElse(name);
+        .findFirst()
+        .orElse(name);
   }
 
   private ForeignKey adapted(ForeignKey key, TableDescriptor table) {
-    ForeignKey bound = key.withColumns(id -> id, id -> columnId(table, key.referencedTableId(), id));
+    ForeignKey bound =
+        key.withColumns(id -> id, id -> columnId(table, key.referencedTableId(), id));
     TableDescriptor parent = (TableDescriptor) present(key.referencedTableId());
-    if (!Each.any(parent.allIndexes(), it -> it.unique() && it.state().isPublic() && it.predicateSql() == null
-        && Set.copyOf(it.columnIds()).equals(Set.copyOf(bound.referencedColumnIds())))) {
+    if (!Each.any(
+        parent.allIndexes(),
+        it ->
+            it.unique()
+                && it.state().isPublic()
+                && it.predicateSql() == null
+                && Set.copyOf(it.columnIds()).equals(Set.copyOf(bound.referencedColumnIds())))) {
       throw differs(table, parent, "no unique key for foreign key \"" + key.name() + "\"");
     }
     return bound;
@@ -148,7 +200,8 @@ public final class LiveObjects {
   private void requireSameFields(TableDescriptor user, long tableId) {
     TableDescriptor old = selection.source().table(tableId).orElseThrow();
     TableDescriptor present = (TableDescriptor) present(tableId);
-    Function<TableDescriptor, List<List<Object>>> fields = table -> Each.map(table.visibleColumns(), it -> List.of(it.name(), it.type().catalogOid()));
+    Function<TableDescriptor, List<List<Object>>> fields =
+        table -> Each.map(table.visibleColumns(), it -> List.of(it.name(), it.type().catalogOid()));
     if (!old.name().equals(present.name()) || !fields.apply(old).equals(fields.apply(present))) {
       throw differs(user, present, "another row type");
     }
@@ -158,25 +211,44 @@ public final class LiveObjects {
     TableDescriptor old = selection.source().table(tableId).orElseThrow();
     TableDescriptor present = (TableDescriptor) present(tableId);
     ColumnDescriptor wanted = old.column(columnId);
-    return column(wanted, old, present, ids).orElseThrow(() -> differs(user, present, "no column \"" + wanted.name() + "\" of type " + wanted.type().sqlName())).id();
+    return column(wanted, old, present, ids)
+        .orElseThrow(() ->
+            differs(
+                user,
+                present,
+                "no column \"" + wanted.name() + "\" of type " + wanted.type().sqlName()))
+        .id();
   }
 
   /// The column of an existing table that stands for one of the source.
-  static Optional<ColumnDescriptor> column(ColumnDescriptor wanted, TableDescriptor old, TableDescriptor present, IdMap ids) {
+  static Optional<ColumnDescriptor> column(
+      ColumnDescriptor wanted, TableDescriptor old, TableDescriptor present, IdMap ids) {
     SqlType type = wanted.type();
-    return present.findColumn(wanted.id()).filter(it -> present.id() == old.id() && it.state().isPublic())
+    return present
+        .findColumn(wanted.id())
+        .filter(it -> present.id() == old.id() && it.state().isPublic())
         .or(() -> present.column(wanted.name()).filter(it -> it.state().isPublic()))
-        .filter(it -> it.type().catalogOid() == ids.id(type.catalogOid()) || areInterchangeable(it.type(), type));
+        .filter(it ->
+            it.type().catalogOid() == ids.id(type.catalogOid())
+                || areInterchangeable(it.type(), type));
   }
 
   private static boolean areInterchangeable(SqlType one, SqlType other) {
-    return one.user() == null && other.user() == null && !one.isArray()
-        && ((one.kind().isInteger() && other.kind().isInteger()) || KeyComparison.areAlike(one, other));
+    return one.user() == null
+        && other.user() == null
+        && !one.isArray()
+        && ((one.kind().isInteger() && other.kind().isInteger())
+            || KeyComparison.areAlike(one, other));
   }
 
   private SqlException differs(Relation user, Relation present, String difference) {
-    return new SqlException(SqlState.UNDEFINED_OBJECT,
-        "%s needs %s, which now has %s".formatted(Selection.describe(user, selection.source()), Selection.describe(present, target), difference))
+    return new SqlException(
+            SqlState.UNDEFINED_OBJECT,
+            "%s needs %s, which now has %s"
+                .formatted(
+                    Selection.describe(user, selection.source()),
+                    Selection.describe(present, target),
+                    difference))
         .withHint("Restore both into another database, or use a skip_missing option.");
   }
 }

@@ -15,7 +15,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /// Finds the foreign keys that applied to restored tables but belong to tables that are not
-/// restored. A restore from a backup changes no existing table, so it lists each key for the user to add. One from the history adds the keys that DROP ... CASCADE removed.
+/// restored. A restore from a backup changes no existing table, so it lists each key for the user
+/// to add. One from the history adds the keys that DROP ... CASCADE removed.
 public final class LostForeignKeys {
   private LostForeignKeys() {}
 
@@ -29,23 +30,43 @@ public final class LostForeignKeys {
     /// table. Empty if the table or a column is gone.
     ///
     /// @param target the catalog with the restored tables
-    public Optional<Lost> boundTo(Selection selection, IdMap ids, CatalogSnapshot target, long oid) {
+    public Optional<Lost> boundTo(
+        Selection selection, IdMap ids, CatalogSnapshot target, long oid) {
       if (selection.chosen().table(key.referencedTableId()).isEmpty()
-          || !(LiveObjects.counterpart(table, selection.source(), ids.id(table.databaseId()), target, true).orElse(null) instanceof TableDescriptor present)) {
+          || !(LiveObjects.counterpart(
+                      table, selection.source(), ids.id(table.databaseId()), target, true)
+                  .orElse(null)
+              instanceof TableDescriptor present)) {
         return Optional.empty();
       }
-      Function<Integer, Optional<ColumnDescriptor>> column = id -> LiveObjects.column(table.column(id), table, present, ids);
+      Function<Integer, Optional<ColumnDescriptor>> column =
+          id -> LiveObjects.column(table.column(id), table, present, ids);
       if (Each.any(key.columnIds(), id -> column.apply(id).isEmpty())) {
         return Optional.empty();
       }
       ForeignKey moved = key.withColumns(id -> column.apply(id).orElseThrow().id(), id -> id);
-      return Optional.of(new Lost(present, new ForeignKey(oid, key.name(), moved.columnIds(), ids.id(key.referencedTableId()),
-          key.referencedColumnIds(), key.onDelete(), key.onUpdate(), key.matchFull(), key.timing(), key.validated(), moved.setOnDelete())));
+      return Optional.of(
+          new Lost(
+              present,
+              new ForeignKey(
+                  oid,
+                  key.name(),
+                  moved.columnIds(),
+                  ids.id(key.referencedTableId()),
+                  key.referencedColumnIds(),
+                  key.onDelete(),
+                  key.onUpdate(),
+                  key.matchFull(),
+                  key.timing(),
+                  key.validated(),
+                  moved.setOnDelete())));
     }
   }
 
   public static List<String> remarks(Selection selection) {
-    return Each.map(of(selection), it -> it.describe(selection.source()) + " is left out: its table is not restored");
+    return Each.map(
+        of(selection),
+        it -> it.describe(selection.source()) + " is left out: its table is not restored");
   }
 
   public static List<Lost> of(Selection selection) {
@@ -73,7 +94,7 @@ public final class LostForeignKeys {
   private static String describe(TableDescriptor table, ForeignKey key, CatalogSnapshot source) {
     TableDescriptor target = source.table(key.referencedTableId()).orElseThrow();
     return "foreign key \"%s\" from %s (%s) to %s (%s)%s%s"
-.formatted(
+        .formatted(
             key.name(),
             Selection.describe(table, source),
             columns(table, key.columnIds()),

@@ -25,7 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Handles references from restored relations to relations that are not restored. It removes them
-/// if an option says so, else binds them to existing relations, and else refuses them. Anything that needs a temporary object is always removed, as it would be when that object's session ends.
+/// if an option says so, else binds them to existing relations, and else refuses them. Anything
+/// that needs a temporary object is always removed, as it would be when that object's session ends.
 final class MissingObjects {
   private final CatalogSnapshot source;
   private final RestoreRequest request;
@@ -60,7 +61,8 @@ final class MissingObjects {
           relation.id(),
           switch (relation) {
             case TableDescriptor table ->
-                settleDefinitions(settleForeignKeys(settleParent(settleRowTypes(settleOwnedSequences(table)))));
+                settleDefinitions(
+                    settleForeignKeys(settleParent(settleRowTypes(settleOwnedSequences(table)))));
             case SequenceDescriptor sequence -> settleOwner(sequence);
             case TypeDescriptor _, RoutineDescriptor _ -> settleDefinitions(relation);
           });
@@ -98,8 +100,14 @@ final class MissingObjects {
 
   /// A sequence that has outlived its table no longer belongs to a column.
   private TableDescriptor settleOwnedSequences(TableDescriptor table) {
-    return table.withColumns(Each.map(table.columns(), it ->
-        request.live().containsKey(it.ownedSequenceId()) && !chosen.containsKey(it.ownedSequenceId()) ? it.withOwnedSequence(0) : it));
+    return table.withColumns(
+        Each.map(
+            table.columns(),
+            it ->
+                request.live().containsKey(it.ownedSequenceId())
+                        && !chosen.containsKey(it.ownedSequenceId())
+                    ? it.withOwnedSequence(0)
+                    : it));
   }
 
   private boolean hasRowType(long tableId) {
@@ -191,7 +199,8 @@ final class MissingObjects {
   }
 
   private SequenceDescriptor settleOwner(SequenceDescriptor sequence) {
-    if (sequence.ownerTableId() == 0 || isAvailable(sequence.ownerTableId(), Skipped.SEQUENCE_OWNERS)) {
+    if (sequence.ownerTableId() == 0
+        || isAvailable(sequence.ownerTableId(), Skipped.SEQUENCE_OWNERS)) {
       return sequence;
     }
     String what = "OWNED BY of " + describe(sequence);
@@ -211,7 +220,10 @@ final class MissingObjects {
   private @Nullable Skipped optionFor(Definition definition, long missing) {
     return switch (definition.kind()) {
       case QUERY -> definition.isBody() ? null : Skipped.VIEWS;
-      case DEFAULT -> source.relation(missing).orElse(null) instanceof SequenceDescriptor ? Skipped.SEQUENCES : null;
+      case DEFAULT ->
+          source.relation(missing).orElse(null) instanceof SequenceDescriptor
+              ? Skipped.SEQUENCES
+              : null;
       default -> null;
     };
   }

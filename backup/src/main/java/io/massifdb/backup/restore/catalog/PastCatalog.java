@@ -43,7 +43,11 @@ public final class PastCatalog {
 
   /// @param objects the descriptors of the databases and of all in them, as of the moment
   /// @param versions the later versions of those objects by id, oldest first
-  public PastCatalog(CatalogSnapshot then, CatalogSnapshot today, List<Descriptor> objects, Map<Long, List<Descriptor>> versions) {
+  public PastCatalog(
+      CatalogSnapshot then,
+      CatalogSnapshot today,
+      List<Descriptor> objects,
+      Map<Long, List<Descriptor>> versions) {
     this.then = then;
     this.today = today;
     this.versions = versions;
@@ -75,7 +79,9 @@ public final class PastCatalog {
 
   /// Warns of the rights that the selected objects had at the moment and do not get back.
   public List<String> remarks(Selection selection) {
-    return selection.chosen().relations().stream().flatMap(it -> remarks.getOrDefault(it.id(), List.of()).stream()).toList();
+    return selection.chosen().relations().stream()
+        .flatMap(it -> remarks.getOrDefault(it.id(), List.of()).stream())
+        .toList();
   }
 
   private Owner known(Owner owner) {
@@ -103,54 +109,81 @@ public final class PastCatalog {
     }
     return switch (later.getLast()) {
       case DatabaseDescriptor last -> governed((DatabaseDescriptor) old, last);
-      case SchemaDescriptor last -> ((SchemaDescriptor) old).withOwner(last.owner()).withPrivileges(last.privileges());
+      case SchemaDescriptor last ->
+          ((SchemaDescriptor) old).withOwner(last.owner()).withPrivileges(last.privileges());
       case TableDescriptor last -> governed((TableDescriptor) old, last);
-      case SequenceDescriptor last -> ((SequenceDescriptor) old).withOwner(last.owner()).withPrivileges(last.privileges());
-      case TypeDescriptor last -> ((TypeDescriptor) ((TypeDescriptor) old).ownedBy(last.owner())).withPrivileges(last.privileges());
+      case SequenceDescriptor last ->
+          ((SequenceDescriptor) old).withOwner(last.owner()).withPrivileges(last.privileges());
+      case TypeDescriptor last ->
+          ((TypeDescriptor) ((TypeDescriptor) old).ownedBy(last.owner()))
+              .withPrivileges(last.privileges());
       case RoutineDescriptor last -> governed((RoutineDescriptor) old, last);
       case RoleDescriptor _, ClusterDescriptor _ -> old;
     };
   }
 
   private DatabaseDescriptor governed(DatabaseDescriptor old, DatabaseDescriptor last) {
-    return old.withOwner(last.owner()).withPrivileges(last.privileges()).withLanguages(last.languages())
-        .withDefaultPrivileges(Each.filter(last.defaultPrivileges(), it -> it.schemaId() == 0 || then.schema(it.schemaId()).isPresent()));
+    return old.withOwner(last.owner())
+        .withPrivileges(last.privileges())
+        .withLanguages(last.languages())
+        .withDefaultPrivileges(
+            Each.filter(
+                last.defaultPrivileges(),
+                it -> it.schemaId() == 0 || then.schema(it.schemaId()).isPresent()));
   }
 
   private RoutineDescriptor governed(RoutineDescriptor old, RoutineDescriptor last) {
     boolean lendsFormerRights = old.options().securityDefiner() && isRedefined(old, last);
-    return old.withOwner(last.owner()).withPrivileges(lendsFormerRights ? narrowed(old, last.privileges(), _ -> false) : last.privileges());
+    return old.withOwner(last.owner())
+        .withPrivileges(
+            lendsFormerRights ? narrowed(old, last.privileges(), _ -> false) : last.privileges());
   }
 
   private static boolean isRedefined(RoutineDescriptor old, RoutineDescriptor last) {
-    return old.schemaId() != last.schemaId() || !old.body().source().equals(last.body().source()) || !old.options().equals(last.options());
+    return old.schemaId() != last.schemaId()
+        || !old.body().source().equals(last.body().source())
+        || !old.options().equals(last.options());
   }
 
   private TableDescriptor governed(TableDescriptor old, TableDescriptor last) {
-    List<Privilege> privileges = Each.filter(last.properties().privileges(), it -> it.columnId() == 0 || has(old, it.columnId()));
+    List<Privilege> privileges =
+        Each.filter(
+            last.properties().privileges(), it -> it.columnId() == 0 || has(old, it.columnId()));
     // The privileges of its later schema would not guard the copy.
     if (old.schemaId() != last.schemaId() || !Objects.equals(old.viewSql(), last.viewSql())) {
       privileges = narrowed(old, privileges, _ -> false);
     } else if (!showsNoMoreThan(old, last)) {
       // A grant that was made after a column or a partition had gone does not extend to it.
-      privileges = narrowed(old, privileges, it -> it.columnId() != 0 || old.properties().privileges().contains(it));
+      privileges =
+          narrowed(
+              old,
+              privileges,
+              it -> it.columnId() != 0 || old.properties().privileges().contains(it));
     }
-    return old.withOwner(last.owner()).withProperties(old.properties().withPrivileges(privileges).withSecurity(security(old, last)));
+    return old.withOwner(last.owner())
+        .withProperties(
+            old.properties().withPrivileges(privileges).withSecurity(security(old, last)));
   }
 
   private static boolean showsNoMoreThan(TableDescriptor old, TableDescriptor last) {
     return Each.all(old.visibleColumns(), it -> has(last, it.id()))
-        && Set.copyOf(last.partitioning().partitions()).containsAll(old.partitioning().partitions());
+        && Set.copyOf(last.partitioning().partitions())
+            .containsAll(old.partitioning().partitions());
   }
 
   private static boolean has(TableDescriptor table, int columnId) {
     return table.findColumn(columnId).filter(it -> it.state().isPublic()).isPresent();
   }
 
-  private List<Privilege> narrowed(Relation old, List<Privilege> privileges, Predicate<Privilege> stays) {
-    List<Privilege> kept = Each.filter(privileges, stays.or(it -> it.roleId() == Privilege.REVOKED_FROM_OWNER));
+  private List<Privilege> narrowed(
+      Relation old, List<Privilege> privileges, Predicate<Privilege> stays) {
+    List<Privilege> kept =
+        Each.filter(privileges, stays.or(it -> it.roleId() == Privilege.REVOKED_FROM_OWNER));
     if (kept.size() < privileges.size()) {
-      remark(old, "privileges on %s are left out: it has been changed or moved since".formatted(Selection.describe(old, then)));
+      remark(
+          old,
+          "privileges on %s are left out: it has been changed or moved since"
+              .formatted(Selection.describe(old, then)));
     }
     return kept;
   }
@@ -159,23 +192,36 @@ public final class PastCatalog {
   private RowSecurity security(TableDescriptor old, TableDescriptor last) {
     RowSecurity security = last.properties().security();
     List<Policy> unfit = Each.filter(security.policies(), it -> !fits(it, last));
-    List<Policy> kept = Each.all(unfit, Policy::permissive) ? Each.filter(security.policies(), it -> !unfit.contains(it)) : List.of();
+    List<Policy> kept =
+        Each.all(unfit, Policy::permissive)
+            ? Each.filter(security.policies(), it -> !unfit.contains(it))
+            : List.of();
     String table = Selection.describe(old, then);
     for (Policy policy : Each.filter(security.policies(), it -> !kept.contains(it))) {
-      remark(old, "policy \"%s\" of %s is left out: the policies need objects that did not exist yet".formatted(policy.name(), table));
+      remark(
+          old,
+          "policy \"%s\" of %s is left out: the policies need objects that did not exist yet"
+              .formatted(policy.name(), table));
     }
     for (Policy policy : old.properties().security().policies()) {
-      if (!Each.any(security.policies(), it -> it.id() == policy.id() || it.name().equals(policy.name()))) {
-        remark(old, "policy \"%s\" of %s is left out: it was dropped since".formatted(policy.name(), table));
+      if (!Each.any(
+          security.policies(), it -> it.id() == policy.id() || it.name().equals(policy.name()))) {
+        remark(
+            old,
+            "policy \"%s\" of %s is left out: it was dropped since"
+                .formatted(policy.name(), table));
       }
     }
     return new RowSecurity(security.options(), kept);
   }
 
   private boolean fits(Policy policy, TableDescriptor last) {
-    return Definition.of(last, policy).stream().flatMap(it -> it.references().stream())
-        .allMatch(it -> it.columnId() == 0 ? then.relation(it.objectId()).isPresent()
-            : then.table(it.objectId()).filter(table -> has(table, it.columnId())).isPresent());
+    return Definition.of(last, policy).stream()
+        .flatMap(it -> it.references().stream())
+        .allMatch(it ->
+            it.columnId() == 0
+                ? then.relation(it.objectId()).isPresent()
+                : then.table(it.objectId()).filter(table -> has(table, it.columnId())).isPresent());
   }
 
   private void remark(Relation relation, String text) {
@@ -188,12 +234,17 @@ public final class PastCatalog {
   public boolean isGuardedByPrivileges(Relation relation) {
     Relation old = then.relation(relation.id()).orElseThrow();
     Relation now = today.relation(relation.id()).orElse(null);
-    if (now == null || now.schemaId() != old.schemaId() || !now.owner().byId(today).equals(old.owner().byId(then))) {
+    if (now == null
+        || now.schemaId() != old.schemaId()
+        || !now.owner().byId(today).equals(old.owner().byId(then))) {
       return false;
     }
     return switch (old) {
-      case TableDescriptor table -> now instanceof TableDescriptor last && table.viewSql() == null && showsNoMoreThan(table, last)
-          && !last.properties().security().has(RowSecurity.Option.ENABLED);
+      case TableDescriptor table ->
+          now instanceof TableDescriptor last
+              && table.viewSql() == null
+              && showsNoMoreThan(table, last)
+              && !last.properties().security().has(RowSecurity.Option.ENABLED);
       case RoutineDescriptor routine -> !routine.options().securityDefiner();
       case SequenceDescriptor _, TypeDescriptor _ -> true;
     };
@@ -202,13 +253,17 @@ public final class PastCatalog {
   /// Finds a relation through which a copy could show roles what they may not see today: a policy
   /// that decides by other relations as they were, or a former definition that others build on.
   public Optional<Relation> formerAccessRule() {
-    return governed.relations().stream().filter(it -> !Selection.isTemporary(it.schemaId(), governed)).filter(this::isFormerAccessRule).findFirst();
+    return governed.relations().stream()
+        .filter(it -> !Selection.isTemporary(it.schemaId(), governed))
+        .filter(this::isFormerAccessRule)
+        .findFirst();
   }
 
   private boolean isFormerAccessRule(Relation old) {
     Descriptor last = versions.getOrDefault(old.id(), List.of(old)).getLast();
     if (old instanceof RoutineDescriptor routine) {
-      return isRedefined(routine, (RoutineDescriptor) last) && Each.any(governed.dependentRelations(old.id()), PastCatalog::lendsRights);
+      return isRedefined(routine, (RoutineDescriptor) last)
+          && Each.any(governed.dependentRelations(old.id()), PastCatalog::lendsRights);
     }
     if (!(old instanceof TableDescriptor table)) {
       return false;
@@ -217,16 +272,20 @@ public final class PastCatalog {
       return Each.any(governed.dependentRelations(old.id()), PastCatalog::lendsRights);
     }
     boolean isBarrier = table.properties().security().has(RowSecurity.Option.SECURITY_BARRIER);
-    Set<Long> read = Definition.of(table).stream()
-        .filter(it -> it.isOfPolicy() || isBarrier)
-        .flatMap(it -> it.references().stream()).map(StoredText.Reference::objectId)
-        .filter(id -> id != old.id() && !(governed.relation(id).orElse(null) instanceof TypeDescriptor))
-        .collect(Collectors.toSet());
+    Set<Long> read =
+        Definition.of(table).stream()
+            .filter(it -> it.isOfPolicy() || isBarrier)
+            .flatMap(it -> it.references().stream())
+            .map(StoredText.Reference::objectId)
+            .filter(id ->
+                id != old.id() && !(governed.relation(id).orElse(null) instanceof TypeDescriptor))
+            .collect(Collectors.toSet());
     return read.size() > (isBarrier ? 1 : 0);
   }
 
   private static boolean lendsRights(Relation relation) {
-    return relation instanceof RoutineDescriptor routine ? routine.options().securityDefiner()
+    return relation instanceof RoutineDescriptor routine
+        ? routine.options().securityDefiner()
         : relation instanceof TableDescriptor table && table.viewSql() != null;
   }
 
@@ -245,17 +304,26 @@ public final class PastCatalog {
   }
 
   private static List<Object> shape(TableDescriptor table) {
-    return List.of(table.primary().columns(), Each.map(table.publicColumns(), it -> List.of(it.id(), it.type())));
+    return List.of(
+        table.primary().columns(),
+        Each.map(table.publicColumns(), it -> List.of(it.id(), it.type())));
   }
 
   /// The publications that listed the table last, as far as they fit its columns of the moment.
   public TableDescriptor withLastPublications(TableDescriptor table) {
     List<Descriptor> later = versions.getOrDefault(table.id(), List.of(table));
     TableReplication own = table.properties().replication();
-    List<TableReplication.Membership> memberships = Each.filter(
-        ((TableDescriptor) later.getLast()).properties().replication().memberships(),
-        it -> Each.all(it.columnIds(), id -> has(table, id))
-            && Each.all(StoredText.ownColumns(Objects.requireNonNullElse(it.filterSql(), "")), id -> has(table, id)));
-    return table.withProperties(table.properties().withReplication(new TableReplication(own.identity(), own.indexName(), memberships)));
+    List<TableReplication.Membership> memberships =
+        Each.filter(
+            ((TableDescriptor) later.getLast()).properties().replication().memberships(),
+            it ->
+                Each.all(it.columnIds(), id -> has(table, id))
+                    && Each.all(
+                        StoredText.ownColumns(Objects.requireNonNullElse(it.filterSql(), "")),
+                        id -> has(table, id)));
+    return table.withProperties(
+        table
+            .properties()
+            .withReplication(new TableReplication(own.identity(), own.indexName(), memberships)));
   }
 }

@@ -71,8 +71,9 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
             null,
             "Run it again.");
       } else {
-        Descriptor added = adapted(renumbering.of(live.adapted(roles.within(old))), selection.request());
- added = names.applyTo(added, old, catalog);
+        Descriptor added =
+            adapted(renumbering.of(live.adapted(roles.within(old))), selection.request());
+        added = names.applyTo(added, old, catalog);
         if (added instanceof SchemaDescriptor schema) {
           added = schema.withCollations(RestoredCollations.lacking(schema, catalog));
         }
@@ -113,7 +114,8 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
           throw gone(SqlState.INVALID_SCHEMA_NAME, "schema", old.name());
         }
       }
-      case TypeDescriptor type -> requireSame(type, selection.request().fromHistory() && type.id() == old.id(), target);
+      case TypeDescriptor type ->
+          requireSame(type, selection.request().fromHistory() && type.id() == old.id(), target);
       case RoutineDescriptor routine -> requireSame(routine, target);
       default -> throw new AssertionError("nothing stands for " + old.name());
     }
@@ -121,8 +123,10 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
 
   /// Rows store enum labels by position, so the existing type may add labels but must not change
   /// any. The original type qualifies whatever its labels are called now, since none ever moves.
-  private static void requireSame(TypeDescriptor wanted, boolean isOriginal, CatalogSnapshot target) {
-    if (!(LiveObjects.reliedOn(wanted.id(), target).orElse(null) instanceof TypeDescriptor present)) {
+  private static void requireSame(
+      TypeDescriptor wanted, boolean isOriginal, CatalogSnapshot target) {
+    if (!(LiveObjects.reliedOn(wanted.id(), target).orElse(null)
+        instanceof TypeDescriptor present)) {
       throw gone(SqlState.UNDEFINED_OBJECT, "type", wanted.name());
     }
     String schema = target.schema(present.schemaId()).map(SchemaDescriptor::name).orElse("");

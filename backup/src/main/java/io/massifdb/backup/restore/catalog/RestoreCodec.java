@@ -28,7 +28,8 @@ public final class RestoreCodec {
   public static byte[] encode(RestoreDetails details) {
     RestoreRequest request = details.request();
     RestoreJob.Builder message =
-        message(details.leftovers()).setSource(encode(details.source()))
+        message(details.leftovers())
+            .setSource(encode(details.source()))
             .setChain(details.chain())
             .setBackup(details.backup())
             .setTargetKind(request.targets().kind().name())
@@ -47,8 +48,11 @@ public final class RestoreCodec {
   }
 
   private static RestoreJob.Builder message(Leftovers leftovers) {
-    return RestoreJob.newBuilder().setIds(encode(leftovers.ids())).addAllStorageIds(leftovers.storageIds())
-        .addAllSequenceIds(leftovers.sequenceIds()).setAttended(leftovers.attended());
+    return RestoreJob.newBuilder()
+        .setIds(encode(leftovers.ids()))
+        .addAllStorageIds(leftovers.storageIds())
+        .addAllSequenceIds(leftovers.sequenceIds())
+        .setAttended(leftovers.attended());
   }
 
   public static byte[] encode(RestoreTask task) {
@@ -100,7 +104,11 @@ public final class RestoreCodec {
   }
 
   private static Leftovers leftovers(RestoreJob message) {
-    return new Leftovers(ids(message.getIds()), message.getStorageIdsList(), message.getSequenceIdsList(), message.getAttended());
+    return new Leftovers(
+        ids(message.getIds()),
+        message.getStorageIdsList(),
+        message.getSequenceIdsList(),
+        message.getAttended());
   }
 
   /// The job must not be attended.
@@ -115,8 +123,12 @@ public final class RestoreCodec {
                 BackupScope.Kind.valueOf(message.getTargetKind()), message.getTargetIdsList()),
             message.hasDatabase() ? message.getDatabase() : null,
             Set.copyOf(Each.map(message.getSkippedList(), RestoreRequest.Skipped::valueOf)),
-            message.getUser(), message.hasTable() ? message.getTable() : null, pairs(message.getLiveList()), /* fromHistory= */ false),
-        message.getPieceBytes(), leftovers(message));
+            message.getUser(),
+            message.hasTable() ? message.getTable() : null,
+            pairs(message.getLiveList()),
+            /* fromHistory= */ false),
+        message.getPieceBytes(),
+        leftovers(message));
   }
 
   public static RestoreTask task(byte[] bytes) {
@@ -149,7 +161,8 @@ public final class RestoreCodec {
   }
 
   private static IdMap ids(RestoreIds message) {
-    return new IdMap(message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()));
+    return new IdMap(
+        message.getRenumberedList(), message.getFirst(), pairs(message.getExistingList()));
   }
 
   private static SortedMap<Long, Long> pairs(List<Long> ids) {

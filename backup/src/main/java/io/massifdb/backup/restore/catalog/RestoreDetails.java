@@ -1,9 +1,6 @@
 package io.massifdb.backup.restore.catalog;
 
 import io.massifdb.backup.manifest.BackupChain;
-import io.massifdb.catalog.descriptor.SequenceDescriptor;
-import io.massifdb.expression.collect.Each;
-import java.util.List;
 
 /// The stored details of a RESTORE job. The node that runs it derives the descriptors and pieces
 /// from these and from the backup's manifests, which never change.
@@ -15,11 +12,11 @@ public record RestoreDetails(
     String chain,
     String backup,
     RestoreRequest request,
-    long pieceBytes, Leftovers leftovers) {
+    long pieceBytes,
+    Leftovers leftovers) {
   public IdMap ids() {
     return leftovers.ids();
   }
-
 
   /// @param chain the chain up to the backup that covers the moment to restore
   public static RestoreDetails of(
@@ -29,6 +26,7 @@ public record RestoreDetails(
         chain.name(),
         chain.last().name(),
         selection.request(),
-        pieceBytes, Leftovers.of(selection, ids, /* attended= */ false));
+        pieceBytes,
+        Leftovers.of(selection, ids, /* attended= */ false));
   }
 }

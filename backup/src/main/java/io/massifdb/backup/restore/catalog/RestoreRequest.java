@@ -17,7 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param table the new name of the one table; null for its name in the backup
 /// @param live maps relations that are not restored to the existing ones that stand for them
 /// @param fromHistory whether the source is this cluster's own history, where all ids still hold
-public record RestoreRequest(BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user, @Nullable String table, Map<Long, Long> live, boolean fromHistory) {
+public record RestoreRequest(
+    BackupScope targets,
+    @Nullable String database,
+    Set<Skipped> skipped,
+    String user,
+    @Nullable String table,
+    Map<Long, Long> live,
+    boolean fromHistory) {
 
   /// The kinds of objects that an option skips, instead of failing, if they need an object that is
   /// not restored.
@@ -39,7 +46,8 @@ public record RestoreRequest(BackupScope targets, @Nullable String database, Set
   }
 
   /// A restore from a backup that neither renames a table nor binds to existing relations.
-  public RestoreRequest(BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user) {
+  public RestoreRequest(
+      BackupScope targets, @Nullable String database, Set<Skipped> skipped, String user) {
     this(targets, database, skipped, user, null, Map.of(), false);
   }
 

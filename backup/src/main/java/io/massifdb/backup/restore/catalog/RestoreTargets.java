@@ -25,7 +25,12 @@ import org.apache.calcite.sql.SqlIdentifier;
 /// @param held the objects whose rows the backup has
 /// @param database the session's database
 /// @param fromHistory whether the source is the cluster's history, which only the errors tell
-public record RestoreTargets(CatalogSnapshot source, BackupScope held, String database, List<String> searchPath, boolean fromHistory) {
+public record RestoreTargets(
+    CatalogSnapshot source,
+    BackupScope held,
+    String database,
+    List<String> searchPath,
+    boolean fromHistory) {
   private static final String HINT = "SHOW BACKUP lists what it has.";
 
   public BackupScope resolve(BackupTargets targets) {
@@ -68,7 +73,9 @@ public record RestoreTargets(CatalogSnapshot source, BackupScope held, String da
   private long databaseId(SqlIdentifier name) {
     DatabaseDescriptor found = source.database(name.getSimple()).orElse(null);
     if (found == null && fromHistory) {
-      throw new SqlException(SqlState.INVALID_CATALOG_NAME, "database \"" + name.getSimple() + "\" did not exist at that time");
+      throw new SqlException(
+          SqlState.INVALID_CATALOG_NAME,
+          "database \"" + name.getSimple() + "\" did not exist at that time");
     }
     if (found == null || !held.holds(found)) {
       throw new SqlException(
@@ -83,7 +90,8 @@ public record RestoreTargets(CatalogSnapshot source, BackupScope held, String da
   private List<Long> relationIds(SqlIdentifier name) {
     List<String> prefix = name.names.subList(0, name.names.size() - 1);
     List<Long> found = new ArrayList<>();
-    for (SchemaDescriptor schema : Each.filter(schemas(prefix, name.isStar()), it -> !fromHistory || !it.isTemporary())) {
+    for (SchemaDescriptor schema :
+        Each.filter(schemas(prefix, name.isStar()), it -> !fromHistory || !it.isTemporary())) {
       if (name.isStar()) {
         source.relationsIn(schema.id()).stream().filter(held::holds).forEach(it -> add(it, found));
       } else if (found.isEmpty()) {
@@ -97,7 +105,9 @@ public record RestoreTargets(CatalogSnapshot source, BackupScope held, String da
     if (found.isEmpty()) {
       String text = String.join(".", name.names);
       if (fromHistory) {
-        throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + text + (name.isStar() ? "*" : "") + "\" did not exist at that time");
+        throw new SqlException(
+            SqlState.UNDEFINED_TABLE,
+            "relation \"" + text + (name.isStar() ? "*" : "") + "\" did not exist at that time");
       }
       throw new SqlException(
           SqlState.UNDEFINED_TABLE,

@@ -24,7 +24,8 @@ public record RestoreTasks(List<RestoreTask> checks, List<RestoreTask> loads) {
     NavigableMap<Key, Descriptor> byPrefix = new TreeMap<>();
     owners.forEach(it -> byPrefix.put(new Key(KeyCodec.tablePrefix(it.id())), it));
     NavigableMap<Key, EntryRewriter> byEnd = new TreeMap<>();
-    EntryRewriter.of(owners, details.ids(), /* shiftsRowIds= */ true).forEach(it -> byEnd.put(it.span().end(), it));
+    EntryRewriter.of(owners, details.ids(), /* shiftsRowIds= */ true)
+        .forEach(it -> byEnd.put(it.span().end(), it));
     List<Piece> pieces =
         Piece.cut(files, Each.map(byEnd.values(), EntryRewriter::span), details.pieceBytes());
 

@@ -100,7 +100,7 @@ public record Selection(
           ids.contains(relation.id())
               || (relation instanceof SequenceDescriptor sequence
                   && ids.contains(sequence.ownerTableId())
- && !request.live().containsKey(sequence.id()));
+                  && !request.live().containsKey(sequence.id()));
     };
   }
 
@@ -169,7 +169,9 @@ public record Selection(
 
   /// Whether a restored table has a foreign key to an existing one.
   public boolean refersToLiveTables() {
-    return storedTables().stream().flatMap(it -> it.foreignKeys().stream()).anyMatch(it -> request.live().containsKey(it.referencedTableId()));
+    return storedTables().stream()
+        .flatMap(it -> it.foreignKeys().stream())
+        .anyMatch(it -> request.live().containsKey(it.referencedTableId()));
   }
 
   /// The databases whose large objects are restored.

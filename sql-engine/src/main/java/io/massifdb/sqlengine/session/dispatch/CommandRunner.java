@@ -249,7 +249,9 @@ public final class CommandRunner {
           new CommandHandler(PRIVILEGES_OF_PLAN, () -> copyRunner.out(it)).sendingOwnTag();
       case JobStatement it ->
           new CommandHandler(
-                  it instanceof JobStatement.ControlJob || (it instanceof JobStatement.Restore restore && restore.isForOwners()) ? ITEM_BY_ITEM
+                  it instanceof JobStatement.ControlJob
+                          || (it instanceof JobStatement.Restore restore && restore.isForOwners())
+                      ? ITEM_BY_ITEM
                       : role -> role.superuser("do " + it.command()),
                   () -> jobs.run(it, parsed, arguments, describeRows))
               .returning(() -> jobs.columns(it))
@@ -257,7 +259,9 @@ public final class CommandRunner {
               .standalone(!it.isShow())
               .sendingOwnTag();
       case Ddl.CreateDatabase it when jobs.clones(it) ->
-          new CommandHandler(ddl.handler(it).rule(), () -> jobs.cloneDatabase(it, parsed, arguments)).audited(Kind.DDL);
+          new CommandHandler(
+                  ddl.handler(it).rule(), () -> jobs.cloneDatabase(it, parsed, arguments))
+              .audited(Kind.DDL);
       // Only the EXECUTE of prepared DDL runs this handler.
       case Ddl it -> unsupported(ddl.handler(it).rule(), it.getClass().getSimpleName());
       case Statement.Planned it -> throw new AssertionError("not a command: " + it.tag());

@@ -36,9 +36,13 @@ public final class SavedPositions {
   public static SavedPositions read(MetaEntries stored, SortedSet<Long> ids) {
     List<KeyValue> found = new ArrayList<>();
     if (ids.size() <= SINGLE_READS_MAX) {
-      ids.stream().map(CatalogKeys::sequence).forEach(key -> found.add(new KeyValue(key, stored.get(key))));
+      ids.stream()
+          .map(CatalogKeys::sequence)
+          .forEach(key -> found.add(new KeyValue(key, stored.get(key))));
     } else {
-      stored.forEach(new KeySpan(CatalogKeys.sequence(ids.getFirst()), CatalogKeys.sequence(ids.getLast() + 1)),
+      stored.forEach(
+          new KeySpan(
+              CatalogKeys.sequence(ids.getFirst()), CatalogKeys.sequence(ids.getLast() + 1)),
           entry -> {
             if (ids.contains(CatalogKeys.idOf(entry.key()))) {
               found.add(entry);

@@ -182,8 +182,13 @@ public final class SequenceStore {
     while (true) {
       byte[] present = entries.get(key);
       SequencePosition position = SequenceEntry.position(sequence, present);
-      boolean beyond = position.value() == value ? position.called() : (position.value() > value) == (sequence.increment() > 0);
-      if (beyond || entries.compareAndSet(key, present, called(sequence, value, SequenceEntry.epoch(present)))) {
+      boolean beyond =
+          position.value() == value
+              ? position.called()
+              : (position.value() > value) == (sequence.increment() > 0);
+      if (beyond
+          || entries.compareAndSet(
+              key, present, called(sequence, value, SequenceEntry.epoch(present)))) {
         return;
       }
     }

@@ -37,10 +37,18 @@ import org.jspecify.annotations.Nullable;
 
 /// The [JobTransaction] of a session. Its queries name tables by id, since a restore may work in
 /// another database than the session's.
-public record SessionJobTransaction(SessionTransaction transaction, PlanExecutor executor, DdlContexts contexts, DdlRunner ddl, Runnable commitTransaction) implements JobTransaction {
+public record SessionJobTransaction(
+    SessionTransaction transaction,
+    PlanExecutor executor,
+    DdlContexts contexts,
+    DdlRunner ddl,
+    Runnable commitTransaction)
+    implements JobTransaction {
   /// The job has checked the rights. The locks are those of adding a foreign key.
   private static final DdlHandler LOCKING =
-      new DdlHandler(AccessRule.Unchecked.ITEM_BY_ITEM, context -> SchemaChange.of(context.catalog())).locking(LockMode.SHARE_ROW_EXCLUSIVE);
+      new DdlHandler(
+              AccessRule.Unchecked.ITEM_BY_ITEM, context -> SchemaChange.of(context.catalog()))
+          .locking(LockMode.SHARE_ROW_EXCLUSIVE);
 
   @Override
   public DdlContext context() {
@@ -69,19 +77,24 @@ public record SessionJobTransaction(SessionTransaction transaction, PlanExecutor
   }
 
   @Override
-  public void change(Statement statement, Function<CatalogSnapshot, List<Long>> frozen, UnaryOperator<CatalogSnapshot> change) {
-    transaction.schema().runDdl(() -> {
-      CatalogSnapshot before = transaction.catalog();
-      CatalogSnapshot after = change.apply(before);
-      new DdlLocks(statement, LOCKING, false, contexts.of(before), transaction.schema())
-          .changing(SchemaChange.of(after), false)
-          .freezing(frozen.apply(before))
-          .reading()
-          .take();
-      if (!after.changesSince(before).isEmpty()) {
-        transaction.change(after, List.of());
-      }
-    });
+  public void change(
+      Statement statement,
+      Function<CatalogSnapshot, List<Long>> frozen,
+      UnaryOperator<CatalogSnapshot> change) {
+    transaction
+        .schema()
+        .runDdl(() -> {
+          CatalogSnapshot before = transaction.catalog();
+          CatalogSnapshot after = change.apply(before);
+          new DdlLocks(statement, LOCKING, false, contexts.of(before), transaction.schema())
+              .changing(SchemaChange.of(after), false)
+              .freezing(frozen.apply(before))
+              .reading()
+              .take();
+          if (!after.changesSince(before).isEmpty()) {
+            transaction.change(after, List.of());
+          }
+        });
   }
 
   @Override
@@ -92,32 +105,55 @@ public record SessionJobTransaction(SessionTransaction transaction, PlanExecutor
   @Override
   public @Nullable SqlException violation(TableDescriptor table, ForeignKey key) {
     CatalogSnapshot catalog = transaction.catalog();
-    SchemaChange.NewCheck check = ForeignKeyDefinition.checked(catalog, table, key).checks().getFirst();
-    String sql = "SELECT %s FROM %s AS %s WHERE %s LIMIT 1".formatted(
-        check.detail(), byId(table, key.columnIds()), SchemaChange.ROW,
-        KeyComparison.violation(key, table, SchemaChange.ROW, byId(catalog.table(key.referencedTableId()).orElseThrow(), key.referencedColumnIds()), catalog));
+    SchemaChange.NewCheck check =
+        ForeignKeyDefinition.checked(catalog, table, key).checks().getFirst();
+    String sql =
+        "SELECT %s FROM %s AS %s WHERE %s LIMIT 1"
+            .formatted(
+                check.detail(),
+                byId(table, key.columnIds()),
+                SchemaChange.ROW,
+                KeyComparison.violation(
+                    key,
+                    table,
+                    SchemaChange.ROW,
+                    byId(
+                        catalog.table(key.referencedTableId()).orElseThrow(),
+                        key.referencedColumnIds()),
+                    catalog));
     return executor.internal().ownValue(RunAs.ownerOf(table, catalog), sql) instanceof String detail
-        ? check.error().withDetail(detail) : null;
+        ? check.error().withDetail(detail)
+        : null;
   }
 
   /// A subquery that gives columns of the table under their names.
   private static String byId(TableDescriptor table, List<Integer> columnIds) {
-    String columns = columnIds.stream().distinct()
-        .map(id -> "stored." + StoredText.column(table.id(), id) + " AS " + Names.quoted(table.column(id).name()))
-        .collect(Collectors.joining(", "));
+    String columns =
+        columnIds.stream()
+            .distinct()
+            .map(id ->
+                "stored."
+                    + StoredText.column(table.id(), id)
+                    + " AS "
+                    + Names.quoted(table.column(id).name()))
+            .collect(Collectors.joining(", "));
     return "(SELECT %s FROM %s AS stored)".formatted(columns, StoredText.relation(table.id()));
   }
 
   @Override
-  public long insert(TableDescriptor table, List<ColumnDescriptor> columns, Consumer<Consumer<Batch>> rows) {
+  public long insert(
+      TableDescriptor table, List<ColumnDescriptor> columns, Consumer<Consumer<Batch>> rows) {
     CatalogSnapshot catalog = transaction.catalog();
     CatalogSnapshot plain = catalog;
     for (TableDescriptor ancestor : PartitionTree.ancestors(catalog, table)) {
       plain = plain.with(ancestor.withForeignKeys(List.of()));
     }
     // Old rows may violate a check that is NOT VALID.
-    TableDescriptor target = table.withChecks(Each.filter(table.checks(), CheckConstraint::validated))
-        .withForeignKeys(List.of()).withTriggers(TableTriggers.NONE);
+    TableDescriptor target =
+        table
+            .withChecks(Each.filter(table.checks(), CheckConstraint::validated))
+            .withForeignKeys(List.of())
+            .withTriggers(TableTriggers.NONE);
     List<@Nullable SqlType> types = new ArrayList<>();
     List<String> parameters = new ArrayList<>();
     for (ColumnDescriptor column : columns) {
@@ -126,16 +162,22 @@ public record SessionJobTransaction(SessionTransaction transaction, PlanExecutor
       types.add(column.type().base().withoutModifiers());
       parameters.add("$" + types.size());
     }
-    String sql = "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)".formatted(
-        StoredText.relation(table.id()),
-        String.join(", ", Each.map(columns, it -> Names.quoted(it.name()))),
-        String.join(", ", parameters));
+    String sql =
+        "INSERT INTO %s (%s) OVERRIDING SYSTEM VALUE VALUES (%s)"
+            .formatted(
+                StoredText.relation(table.id()),
+                String.join(", ", Each.map(columns, it -> Names.quoted(it.name()))),
+                String.join(", ", parameters));
     PlannedStatement insert = executor.plans().under(plain.with(target), sql, types);
-    return executor.internal().call(RunAs.ownerOf(table, catalog), _ -> {
-      try (TableLoad load = new TableLoad(executor, insert.withBatchedWrites())) {
-        rows.accept(load::add);
-        return load.finish();
-      }
-    });
+    return executor
+        .internal()
+        .call(
+            RunAs.ownerOf(table, catalog),
+            _ -> {
+              try (TableLoad load = new TableLoad(executor, insert.withBatchedWrites())) {
+                rows.accept(load::add);
+                return load.finish();
+              }
+            });
   }
 }

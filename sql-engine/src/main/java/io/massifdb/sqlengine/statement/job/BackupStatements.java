@@ -30,7 +30,12 @@ public interface BackupStatements {
       JobTransaction transaction);
 
   /// Runs CREATE DATABASE with a TEMPLATE, for a role that may create databases.
-  void cloneDatabase(Ddl.CreateDatabase statement, SessionContext session, JobArguments arguments, JobRows rows, JobTransaction transaction);
+  void cloneDatabase(
+      Ddl.CreateDatabase statement,
+      SessionContext session,
+      JobArguments arguments,
+      JobRows rows,
+      JobTransaction transaction);
 
   /// Carries DDL on roles over to the schedules that they own, which lie outside the catalog.
   ///

@@ -46,7 +46,7 @@ public final class JobCommands {
       ResultSink results,
       SessionTransaction transaction,
       PlanExecutor executor,
- JobTransaction ending) {
+      JobTransaction ending) {
     this.session = session;
 
     this.nodeJobs = nodeJobs;
@@ -97,7 +97,12 @@ public final class JobCommands {
     return create.asOf() != null
         || (template != null
             && (!Set.of("template0", "template1").contains(template)
-                || transaction.schema().upcoming().database(template).filter(it -> it.limits().template()).isPresent()));
+                || transaction
+                    .schema()
+                    .upcoming()
+                    .database(template)
+                    .filter(it -> it.limits().template())
+                    .isPresent()));
   }
 
   public void cloneDatabase(Ddl.CreateDatabase create, ParsedStatement parsed, Arguments bound) {
@@ -114,13 +119,16 @@ public final class JobCommands {
   /// A job is not part of a transaction: it would neither see its writes nor end with it.
   private void requireNoTransaction(String command) {
     if (transaction.inBlock() || !transaction.isUntouched()) {
-      throw new SqlException(SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
+      throw new SqlException(
+          SqlState.ACTIVE_SQL_TRANSACTION, command + " cannot run inside a transaction block");
     }
   }
 
   private void requireWritable(String command) {
     if (transaction.isReadOnly()) {
-      throw new SqlException(SqlState.READ_ONLY_SQL_TRANSACTION, "cannot execute " + command + " in a read-only transaction");
+      throw new SqlException(
+          SqlState.READ_ONLY_SQL_TRANSACTION,
+          "cannot execute " + command + " in a read-only transaction");
     }
   }
 

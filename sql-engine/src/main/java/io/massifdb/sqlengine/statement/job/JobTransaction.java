@@ -32,7 +32,10 @@ public interface JobTransaction {
   ///
   /// @param frozen returns the ids of further tables that nobody else may write until the commit
   /// @param change is called again if other DDL commits while this one waits for its locks
-  void change(Statement statement, Function<CatalogSnapshot, List<Long>> frozen, UnaryOperator<CatalogSnapshot> change);
+  void change(
+      Statement statement,
+      Function<CatalogSnapshot, List<Long>> frozen,
+      UnaryOperator<CatalogSnapshot> change);
 
   /// Runs a DDL statement with the user's rights.
   void define(String sql);
@@ -45,5 +48,6 @@ public interface JobTransaction {
   ///
   /// @param columns may include the hidden key
   /// @param rows passes batches with values of the columns' types to its argument
-  long insert(TableDescriptor table, List<ColumnDescriptor> columns, Consumer<Consumer<Batch>> rows);
+  long insert(
+      TableDescriptor table, List<ColumnDescriptor> columns, Consumer<Consumer<Batch>> rows);
 }
