@@ -39,6 +39,7 @@
     <module>embedded</module>
     <module>embedded-junit</module>
     <module>shell</module>
+    <module>importer</module>
     <module>sqllogictest</module>
     <module>simulation</module>
     <module>benchmarks</module>
@@ -140,6 +141,7 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>embedded-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.massifdb</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>sqllogictest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>

@@ -15,6 +15,7 @@
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>shell</artifactId></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>sqllogictest</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId></dependency>
     <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId></dependency>

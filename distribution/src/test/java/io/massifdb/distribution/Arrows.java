@@ -43,10 +43,11 @@ final class Arrows {
     arrows.put("embedded", List.of("jdbc"));
     arrows.put("junit", List.of("embedded"));
     arrows.put("shell", List.of("jdbc"));
+    arrows.put("importer", List.of("shell"));
     arrows.put("simulation", List.of("server", "testkit", "jdbc"));
     arrows.put("benchmarks", List.of("server", "testkit", "jdbc", "sqllogictest"));
     arrows.put(
-        "distribution", List.of("server", "shell", "sqllogictest", "benchmarks", "simulation"));
+        "distribution", List.of("server", "importer", "sqllogictest", "benchmarks", "simulation"));
     return arrows;
   }
 

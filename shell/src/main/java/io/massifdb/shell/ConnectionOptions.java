@@ -1,11 +1,8 @@
 package io.massifdb.shell;
 
-import io.massifdb.shell.connection.ConnectionString;
+import io.massifdb.shell.connection.ConnectionFlags;
 import io.massifdb.shell.system.Host;
 import io.massifdb.shell.system.ShellException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -72,50 +69,22 @@ final class ConnectionOptions {
     if (neverAsk && askFirst) {
       throw new ShellException("-w and -W exclude each other");
     }
-    if (url != null && (host != null || port != null)) {
-      throw new ShellException("--url names host and port; leave out -h and -p");
-    }
-    Map<String, String> keywords = new HashMap<>();
-    put(keywords, "host", host);
-    put(keywords, "port", port);
-    put(keywords, "user", user);
-    put(keywords, "dbname", database);
+    String name = database == null || database.isEmpty() ? null : database;
+    String role = user == null || user.isEmpty() ? null : user;
     for (String argument :
         Stream.of(databaseArgument, userArgument).filter(Objects::nonNull).toList()) {
       // picocli takes -2 for a number.
       if (argument.startsWith("-")) {
         throw new ShellException("unknown option " + argument + "; see massif sql --help");
       }
-      if (keywords.putIfAbsent("dbname", argument) != null
-          && keywords.putIfAbsent("user", argument) != null) {
+      if (name == null) {
+        name = argument;
+      } else if (role == null) {
+        role = argument;
+      } else {
         throw new ShellException("too many arguments: database and user are named already");
       }
     }
-    if (certificates != null) {
-      Path authority = system.path(certificates + "/ca.crt");
-      if (!Files.isReadable(authority)) {
-        throw new ShellException("--certs: cannot read " + authority);
-      }
-      keywords.put("sslmode", "verify-full");
-      keywords.put("sslrootcert", authority.toString());
-    }
-    String name = keywords.remove("dbname");
-    if (url != null) {
-      if (!ConnectionString.isOne(url)) {
-        throw new ShellException("not a jdbc:massif: or postgresql:// URL: " + url);
-      }
-      keywords.putAll(ConnectionString.parse(url));
-    }
-    if (name != null) {
-      keywords.putAll(
-          ConnectionString.isOne(name) ? ConnectionString.parse(name) : Map.of("dbname", name));
-    }
-    return keywords;
-  }
-
-  private static void put(Map<String, String> keywords, String keyword, @Nullable String value) {
-    if (value != null && !value.isEmpty()) {
-      keywords.put(keyword, value);
-    }
+    return new ConnectionFlags(url, host, port, role, name, certificates).keywords(system);
   }
 }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.benchmarks.AdditionalLoad;
 import io.massifdb.benchmarks.Workload;
 import io.massifdb.distribution.Demo;
+import io.massifdb.importer.Import;
 import io.massifdb.server.Main;
 import io.massifdb.shell.Shell;
 import io.massifdb.simulation.Simulate;
@@ -52,6 +53,7 @@ final class CommandReference {
     page.add("The [test tools](tools.md) have their own page.");
     describe(page, "##", "massif demo", new CommandLine(Demo.class));
     describe(page, "##", "massif sql", new CommandLine(Shell.class));
+    describe(page, "##", "massif import", new CommandLine(Import.class));
     Main.commandLine(Map.of())
         .getSubcommands()
         .forEach((word, command) -> describe(page, "##", "massif " + word, command));

@@ -137,22 +137,32 @@ public final class ConnectionTarget {
     return next.withPassword(host.variable("MASSIF_PASSWORD", "PGPASSWORD"));
   }
 
-  private static String hostOf(String address) {
+  public static String hostOf(String address) {
     return address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", "");
   }
 
-  private static String portOf(String address) {
+  public static String portOf(String address) {
     return address.substring(address.lastIndexOf(':') + 1);
   }
 
   ConnectionTarget withPassword(@Nullable String password) throws ShellException {
+    return with("password", password);
+  }
+
+  /// With another value of one keyword; null removes it.
+  public ConnectionTarget with(String keyword, @Nullable String value) throws ShellException {
     Map<String, String> all = new HashMap<>(values);
-    all.compute("password", (_, _) -> password);
+    all.compute(keyword, (_, _) -> value);
     return new ConnectionTarget(all);
   }
 
+  /// The hosts, each with its port after a colon. An embedded server has none.
+  public List<String> addresses() {
+    return addresses;
+  }
+
   /// With the password from the password file, unless it has one.
-  ConnectionTarget withStoredPassword(Host host, Consumer<String> warnings) throws ShellException {
+  public ConnectionTarget withStoredPassword(Host host, Consumer<String> warnings) throws ShellException {
     String file = values.getOrDefault("passfile", "~/.pgpass");
     for (String address : hasPassword() ? List.<String>of() : addresses) {
       String password =
@@ -173,11 +183,11 @@ public final class ConnectionTarget {
     return values.get(keyword);
   }
 
-  String user() {
+  public String user() {
     return values.getOrDefault("user", DEFAULT_NAME);
   }
 
-  private String database() {
+  public String database() {
     return values.getOrDefault("dbname", DEFAULT_NAME);
   }
 

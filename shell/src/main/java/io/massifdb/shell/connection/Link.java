@@ -8,6 +8,7 @@ import io.massifdb.shell.output.ResultTable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.time.Duration;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,7 @@ public final class Link implements AutoCloseable {
     this.executor = physical.getQueryExecutor();
   }
 
-  static Link open(ConnectionTarget target) throws SQLException {
+  public static Link open(ConnectionTarget target) throws SQLException {
     // Not through DriverManager, which would first load every driver on the class path.
     Link link =
         new Link(
@@ -76,8 +77,13 @@ public final class Link implements AutoCloseable {
 
   /// Runs a statement of the shell's own and returns its last result, or an empty table.
   public ResultTable run(String sql) throws SQLException {
+    return run(sql, _ -> {});
+  }
+
+  /// As [#run(String)], and passes the server's notices on.
+  public ResultTable run(String sql, Consumer<SQLWarning> notices) throws SQLException {
     List<Answer> answers = new ArrayList<>();
-    execute(sql, answers, _ -> {});
+    execute(sql, answers, notices);
     ResultTable rows = answers.isEmpty() ? null : answers.getLast().rows();
     return rows == null ? new ResultTable("", List.of(), List.of(), List.of(), null) : rows;
   }
@@ -90,6 +96,11 @@ public final class Link implements AutoCloseable {
     return physical.getCopyAPI().copyOut(sql);
   }
 
+  /// Ends the connection when an answer takes longer than this; zero waits without end.
+  public void limitWaits(Duration limit) throws SQLException {
+    physical.setNetworkTimeout(Runnable::run, Math.toIntExact(limit.toMillis()));
+  }
+
   QueryExecutor executor() {
     return executor;
   }
@@ -99,7 +110,7 @@ public final class Link implements AutoCloseable {
   }
 
   /// Whether the failure has ended the connection, and not just the statement.
-  boolean isLostBy(SQLException e) {
+  public boolean isLostBy(SQLException e) {
     ServerErrorMessage server = ErrorText.serverMessage(e);
     return executor.isClosed()
         || (server == null

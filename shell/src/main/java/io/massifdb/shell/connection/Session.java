@@ -53,8 +53,6 @@ public final class Session implements AutoCloseable {
   /// `token` lets another node tell what became of the transaction.
   private record Loss(String reason, TransactionState transaction, @Nullable String token) {}
 
-  private record Login(ConnectionTarget target, Link link) {}
-
   /// Connects; `askFirst` asks for the password before the server does.
   public Session(
       ConnectionTarget target,
@@ -67,8 +65,8 @@ public final class Session implements AutoCloseable {
     this.warnings = warnings;
     this.passwords = passwords;
     Login login =
-        login(
-            askFirst ? target.withPassword(askPassword(passwords, target)) : target,
+        Login.to(
+            askFirst ? target.withPassword(Login.askPassword(passwords, target)) : target,
             host,
             passwords,
             warnings);
@@ -76,33 +74,9 @@ public final class Session implements AutoCloseable {
     this.link = login.link();
   }
 
-  private static @Nullable String askPassword(Prompter passwords, ConnectionTarget target) {
-    return passwords.ask("Password for user " + target.user() + ": ", true);
-  }
-
-  private static Login login(
-      ConnectionTarget given, Host host, Prompter passwords, Consumer<String> warnings)
-      throws ShellException {
-    ConnectionTarget target = given.withStoredPassword(host, warnings);
-    while (true) {
-      try {
-        return new Login(target, Link.open(target));
-      } catch (SQLException e) {
-        String password =
-            !target.hasPassword() && ConnectFailure.needsPassword(e)
-                ? askPassword(passwords, target)
-                : null;
-        if (password == null || password.isEmpty()) {
-          throw new ShellException(ConnectFailure.describe(e, target));
-        }
-        target = target.withPassword(password);
-      }
-    }
-  }
-
   /// Begins a new session elsewhere; stays where it is when that is refused.
   public void moveTo(Map<String, String> changes) throws ShellException {
-    Login login = login(target.changed(changes, host), host, passwords, warnings);
+    Login login = Login.to(target.changed(changes, host), host, passwords, warnings);
     link.close();
     target = login.target();
     link = login.link();

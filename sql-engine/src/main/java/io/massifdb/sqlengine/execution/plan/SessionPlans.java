@@ -1,5 +1,7 @@
 package io.massifdb.sqlengine.execution.plan;
 
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.expression.SqlState;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
@@ -197,6 +199,32 @@ public final class SessionPlans {
       PlannedStatement plan = generic(parsed, key(parsed.sql(), given));
       return plan.with(plan.locks().withoutLeaves());
     });
+  }
+
+  /// Returns a plan that only gives the columns of a query that is being stored. It must not run,
+  /// since it may read materialized views that have no rows yet, as the views in a dump do.
+  public PlannedStatement toDefine(ParsedStatement parsed, List<@Nullable SqlType> given) {
+    return locked(() -> {
+      PlanCache.Key key = key(parsed.sql(), given);
+      try {
+        return generic(parsed, key);
+      } catch (SqlException e) {
+        if (!e.state().equals(SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE)) {
+          throw e;
+        }
+        return plan(parsed, asIfPopulated(transaction.catalog()), key, RunValues.NONE);
+      }
+    });
+  }
+
+  private static CatalogSnapshot asIfPopulated(CatalogSnapshot catalog) {
+    CatalogSnapshot result = catalog;
+    for (Relation relation : catalog.relations()) {
+      if (relation instanceof TableDescriptor view && !view.properties().populated()) {
+        result = result.with(view.withProperties(view.properties().withPopulated(true)));
+      }
+    }
+    return result;
   }
 
   /// Plans a statement that runs once. Error positions refer to the client's whole text.

@@ -1,0 +1,24 @@
+-- A database with one of each thing that blocks an import or deserves a warning.
+CREATE EXTENSION cube;
+CREATE TABLE boxes (id int PRIMARY KEY, extent cube);
+CREATE INDEX ON boxes USING gist (extent);
+CREATE TABLE parent (id int PRIMARY KEY);
+CREATE TABLE child (PRIMARY KEY (id)) INHERITS (parent);
+CREATE RULE keep AS ON DELETE TO parent DO INSTEAD NOTHING;
+CREATE FOREIGN DATA WRAPPER nothing;
+CREATE SERVER nowhere FOREIGN DATA WRAPPER nothing;
+CREATE FOREIGN TABLE far (id int) SERVER nowhere;
+CREATE FUNCTION in_c() RETURNS trigger LANGUAGE c AS '$libdir/autoinc', 'autoinc';
+CREATE FUNCTION on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
+CREATE EVENT TRIGGER watch ON sql_drop EXECUTE FUNCTION on_ddl();
+CREATE TABLE "No Key" (id int);
+CREATE TABLE computed (a int, b int GENERATED ALWAYS AS (a + 1) STORED PRIMARY KEY);
+CREATE TABLE names (name text PRIMARY KEY) PARTITION BY RANGE (name);
+CREATE UNLOGGED TABLE cache (id int);
+CREATE TABLE secrets (id int PRIMARY KEY);
+ALTER TABLE secrets ENABLE ROW LEVEL SECURITY;
+CREATE MATERIALIZED VIEW summary AS SELECT 1;
+SELECT lo_create(0);
+CREATE PUBLICATION downstream FOR TABLE parent;
+CREATE SUBSCRIPTION upstream CONNECTION 'dbname=none' PUBLICATION p WITH (connect = false, slot_name = NONE);
+CREATE ROLE reader LOGIN IN ROLE pg_read_all_data, pg_read_server_files;

@@ -1,0 +1,38 @@
+package io.massifdb.importer;
+
+/// The import cannot go on; the message is for the user.
+final class ImportException extends Exception {
+  private static final long serialVersionUID = 1;
+
+  private final String sqlState;
+  private final boolean passing;
+
+  ImportException(String message) {
+    this(message, "", false);
+  }
+
+  ImportException(String message, String sqlState, boolean passing) {
+    super(message);
+    this.sqlState = sqlState;
+    this.passing = passing;
+  }
+
+  /// The SQLSTATE, or the empty text if no server has raised the error.
+  String sqlState() {
+    return sqlState;
+  }
+
+  /// Whether another attempt may succeed, as after the loss of a node.
+  boolean isPassing() {
+    return passing;
+  }
+
+  String text() {
+    return String.valueOf(getMessage());
+  }
+
+  /// The same failure, with what was being done in front.
+  ImportException during(String work) {
+    return new ImportException(work + ": " + text(), sqlState, passing);
+  }
+}

@@ -1,0 +1,91 @@
+package io.massifdb.importer;
+
+import java.util.List;
+
+/// The target's subscription to the import's [Slot].
+final class Subscription {
+  /// The errors that a subscription gets past by trying again.
+  private static final String PASSING_STATES = "(08|40|53|57|58)...|55006";
+
+  private final Server target;
+  private final String name;
+
+  /// @param running false once an error has stopped it
+  /// @param error the last one, or the empty text
+  record Status(boolean running, String error) {}
+
+  /// How many tables have been copied.
+  record Tables(long ready, long all) {}
+
+  Subscription(Server target, String name) {
+    this.target = target;
+    this.name = name;
+  }
+
+  private String own() {
+    return "SELECT s.oid FROM pg_subscription s JOIN pg_database d ON d.oid = s.subdbid"
+        + " WHERE d.datname = current_database() AND s.subname = '"
+        + name
+        + "'";
+  }
+
+  boolean exists() throws ImportException {
+    return target.holds("EXISTS (" + own() + ")");
+  }
+
+  /// Also creates the slot.
+  void create(String conninfo) throws ImportException {
+    try {
+      target.run(
+          "CREATE SUBSCRIPTION %s CONNECTION %s PUBLICATION %s"
+              .formatted(name, Sql.literal(conninfo), name));
+    } catch (ImportException e) {
+      throw e.during(
+          "subscribing (if the nodes reach the source at another address, pass --source-for-nodes)");
+    }
+  }
+
+  /// Lets it try again after an error.
+  void resume() throws ImportException {
+    if (!status().running()) {
+      target.run("ALTER SUBSCRIPTION " + name + " ENABLE");
+    }
+  }
+
+  Status status() throws ImportException {
+    List<List<String>> rows =
+        target.rows(
+            """
+            SELECT subenabled, last_error, last_error_code
+            FROM pg_subscription s LEFT JOIN pg_stat_subscription w ON w.subid = s.oid
+            WHERE s.oid = (%s) ORDER BY last_error IS NULL\
+            """
+                .formatted(own()));
+    if (rows.isEmpty()) {
+      throw new ImportException(
+          "the target's subscription " + name + " is gone; start again after --abandon");
+    }
+    List<String> row = rows.getFirst();
+    boolean passing = row.get(1).isEmpty() || row.get(2).matches(PASSING_STATES);
+    return new Status(row.get(0).equals("t") && passing, row.get(1));
+  }
+
+  Tables tables() throws ImportException {
+    List<String> row =
+        target
+            .rows(
+                "SELECT count(*) FILTER (WHERE srsubstate IN ('s', 'r')), count(*) FROM pg_subscription_rel WHERE srsubid = (%s)"
+                    .formatted(own()))
+            .getFirst();
+    return new Tables(Long.parseLong(row.get(0)), Long.parseLong(row.get(1)));
+  }
+
+  /// Leaves the slot, since the target cannot connect to a source that is closed.
+  void drop() throws ImportException {
+    if (exists()) {
+      target.run("ALTER SUBSCRIPTION " + name + " DISABLE");
+      target.run("ALTER SUBSCRIPTION " + name + " SET (slot_name = NONE)");
+      target.run("DROP SUBSCRIPTION " + name);
+    }
+  }
+}

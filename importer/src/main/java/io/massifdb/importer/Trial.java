@@ -1,0 +1,138 @@
+package io.massifdb.importer;
+
+import io.massifdb.shell.input.SqlToken;
+import java.sql.SQLWarning;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.postgresql.util.PSQLWarning;
+import org.postgresql.util.ServerErrorMessage;
+
+/// Finds what the target lacks by running every statement of the import in a transaction that is
+/// rolled back. Unlike a list of missing features, this cannot go out of date.
+final class Trial {
+  /// A table, function, schema or other object does not exist.
+  private static final Set<String> UNDEFINED = Set.of("42P01", "42883", "3F000", "42704");
+
+  private final Server target;
+  private final Report report;
+
+  /// The names in the heads of the statements that failed.
+  private final Set<String> missing = new HashSet<>();
+
+  private int consequences;
+
+  private Trial(Server target, Report report) {
+    this.target = target;
+    this.report = report;
+  }
+
+  /// @param scratch names the empty database that stands in for a target that cannot be used
+  static void run(
+      Servers servers, boolean inPlace, String scratch, Globals globals, SchemaDump dump, Report report)
+      throws ImportException {
+    Server admin = servers.targetAdmin();
+    // A run that was killed may have left it.
+    String drop = "DROP DATABASE IF EXISTS " + Sql.name(scratch) + " WITH (FORCE)";
+    admin.run(drop);
+    if (!inPlace) {
+      admin.run("CREATE DATABASE " + Sql.name(scratch));
+    }
+    try (Server target = inPlace ? servers.target().another() : admin.with("dbname", scratch)) {
+      new Trial(target, report).run(globals, dump);
+    } finally {
+      admin.run(drop);
+    }
+  }
+
+  private void run(Globals globals, SchemaDump dump) throws ImportException {
+    target.run("BEGIN");
+    for (Globals.Change change : globals.changes(target, Set.of())) {
+      attempt(
+          change.sql(),
+          this::note,
+          failure -> {
+            if (change.optional()) {
+              report.warn(Globals.leftOut(change, failure));
+            } else {
+              report.block(failure.during(change.label()).text());
+            }
+          });
+    }
+    for (String statement :
+        Stream.concat(dump.first().stream(), dump.atCutOver().stream()).toList()) {
+      attempt(statement, this::note, failure -> refused(statement, failure));
+    }
+    if (consequences > 0) {
+      report.block(Output.count(consequences, "further statement") + " would fail for lack of those");
+    }
+    if (missing.isEmpty()) {
+      checkBodies(dump.first());
+    }
+    target.run("ROLLBACK");
+  }
+
+  /// A dump creates routines without checking their bodies, which may name later objects.
+  private void checkBodies(List<String> statements) throws ImportException {
+    target.run("SET LOCAL check_function_bodies = on; SET LOCAL search_path TO DEFAULT");
+    for (String statement : statements) {
+      if (statement.startsWith("CREATE FUNCTION ") || statement.startsWith("CREATE PROCEDURE ")) {
+        attempt(
+            "CREATE OR REPLACE" + statement.substring("CREATE".length()),
+            _ -> {},
+            failure ->
+                report.warn(
+                    "may fail when it is called: "
+                        + failure.during(SchemaDump.label(statement)).text()));
+      }
+    }
+  }
+
+  private void attempt(String sql, Consumer<SQLWarning> notices, Consumer<ImportException> failures)
+      throws ImportException {
+    target.run("SAVEPOINT trial");
+    try {
+      target.run(sql + "; RELEASE trial", notices);
+    } catch (ImportException e) {
+      if (e.isPassing()) {
+        throw e;
+      }
+      target.run("ROLLBACK TO trial; RELEASE trial");
+      failures.accept(e);
+    }
+  }
+
+  /// Keeps the warnings, and the notices about clauses without effect.
+  private void note(SQLWarning notice) {
+    ServerErrorMessage message =
+        notice instanceof PSQLWarning known ? known.getServerErrorMessage() : null;
+    if (message != null && ("WARNING".equals(message.getSeverity()) || message.getDetail() != null)) {
+      report.warn("the target says: " + Server.describe(message));
+    }
+  }
+
+  /// A missing table also fails its indexes and grants, which would bury the cause.
+  private void refused(String statement, ImportException failure) {
+    List<SqlToken> tokens = SqlToken.all(statement);
+    boolean consequence =
+        UNDEFINED.contains(failure.sqlState())
+            ? Stream.of(failure.text().split("[\\s\".(),]+")).anyMatch(missing::contains)
+            : statement.contains(" OWNER TO ")
+                && tokens.stream().map(SqlToken::value).anyMatch(missing::contains);
+    if (consequence) {
+      consequences++;
+    } else {
+      report.block(failure.during(SchemaDump.label(statement)).text());
+    }
+    if (tokens.getFirst().is("CREATE")) {
+      // pg_dump writes key words in upper case, so the first other word begins the name.
+      tokens.stream()
+          .dropWhile(token -> token.text().matches("[A-Z]+"))
+          .takeWhile(token -> token.is(".") || (token.isName() && !token.text().matches("[A-Z]+")))
+          .reduce((_, last) -> last)
+          .ifPresent(name -> missing.add(name.value()));
+    }
+  }
+}
