@@ -178,7 +178,7 @@ class ImportTest {
     assertThat(target("massif", "SELECT datname FROM pg_database")).doesNotContain("trial");
     assertThat(run("odd?user=reader", "--check", "--pg-dump", "false").failed(1))
         .contains("lacks REPLICATION", "does not own table public.parent", "false failed")
-        .contains("row security hides rows of table public.secrets", "without passwords");
+        .contains("row security hides rows of table public.secrets", "no superuser");
   }
 
   @Test
