@@ -55,7 +55,8 @@ final class Addresses {
   @Option(
       names = {"-d", "--database", "--dbname"},
       paramLabel = "DB",
-      description = "The database to fill, which must be missing or empty (default: as the source).")
+      description =
+          "The database to fill, which must be missing or empty (default: as the source).")
   private @Nullable String database;
 
   @Option(
@@ -116,7 +117,8 @@ final class Addresses {
     // The message shows no host, since a password with a bare @ or / has become a part of it.
     if (!hosts.stream().allMatch(it -> it.matches("(\\[.+]|[^:@]+):\\d{1,5}"))) {
       throw new ShellException(
-          "a host or port is not valid; in a URL's password, write @ as %40, / as %2F and ? as %3F");
+          "a host or port is not valid; in a URL's password, write @ as %40, / as %2F and ? as"
+              + " %3F");
     }
     return address.value("application_name") == null
         ? address.with("application_name", APPLICATION_NAME)

@@ -71,7 +71,8 @@ final class CutOver {
     gate.requireNoPreparedTransaction();
     schema.verify(servers.source());
     if (!replication.awaitApplied(PATIENCE)) {
-      throw new ImportException("the target has not applied the last changes in " + paused.seconds());
+      throw new ImportException(
+          "the target has not applied the last changes in " + paused.seconds());
     }
     int sequences = unreplicated.setSequences();
 

@@ -85,7 +85,8 @@ final class Gate {
                 + Sql.literal(database));
     if (!names.isEmpty()) {
       throw new ImportException(
-          "commit or roll back the source's prepared transactions first: " + String.join(", ", names));
+          "commit or roll back the source's prepared transactions first: "
+              + String.join(", ", names));
     }
   }
 

@@ -26,7 +26,10 @@ final class Globals {
   /// Their values are lists of names, each of which must be a literal of its own.
   private static final Set<String> NAME_LISTS =
       Set.of(
-          "search_path", "temp_tablespaces", "local_preload_libraries", "session_preload_libraries");
+          "search_path",
+          "temp_tablespaces",
+          "local_preload_libraries",
+          "session_preload_libraries");
 
   private final Server source;
   private final Map<String, String> serverDefaults;
@@ -140,7 +143,8 @@ final class Globals {
         changes.add(creation(role.get(0)));
         String alter = "ALTER ROLE " + Sql.name(role.get(0)) + " " + role.get(1);
         changes.add(
-            new Change(alter + (seesPasswords ? " PASSWORD " + role.get(2) : ""), alter, "", false));
+            new Change(
+                alter + (seesPasswords ? " PASSWORD " + role.get(2) : ""), alter, "", false));
         addComment(changes, "ROLE " + Sql.name(role.get(0)), role.get(3));
       }
     }
@@ -154,7 +158,8 @@ final class Globals {
   private static void addComment(List<Change> changes, String object, String comment) {
     if (!comment.isEmpty()) {
       String start = "COMMENT ON " + object;
-      changes.add(new Change(start + " IS " + Sql.literal(comment), start, start + " IS NULL", true));
+      changes.add(
+          new Change(start + " IS " + Sql.literal(comment), start, start + " IS NULL", true));
     }
   }
 
@@ -169,7 +174,11 @@ final class Globals {
         String role = Sql.name(row.get(0));
         String member = Sql.name(row.get(1));
         String grant =
-            "GRANT " + role + " TO " + member + (row.get(2).equals("t") ? " WITH ADMIN OPTION" : "");
+            "GRANT "
+                + role
+                + " TO "
+                + member
+                + (row.get(2).equals("t") ? " WITH ADMIN OPTION" : "");
         // The target lacks some of the predefined roles.
         boolean optional = row.get(0).startsWith("pg_");
         changes.add(new Change(grant, grant, "REVOKE " + role + " FROM " + member, optional));
@@ -237,16 +246,15 @@ final class Globals {
         changes.add(setting(role, name, setting[1]));
       }
     }
-    ofDatabase.forEach((name, value) ->
-        changes.add(setting("ALTER DATABASE " + database, name, value)));
+    ofDatabase.forEach(
+        (name, value) -> changes.add(setting("ALTER DATABASE " + database, name, value)));
   }
 
   /// The label has no value, since applications keep secrets in settings of their own.
   private static Change setting(String alter, String name, String value) {
     String literals = Sql.literal(value);
     if (NAME_LISTS.contains(name) && !value.isBlank()) {
-      literals =
-          names(value).stream().map(Sql::literal).collect(Collectors.joining(", "));
+      literals = names(value).stream().map(Sql::literal).collect(Collectors.joining(", "));
     }
     String set = alter + " SET " + Sql.name(name);
     return new Change(set + " = " + literals, set, alter + " RESET " + Sql.name(name), true);

@@ -124,7 +124,9 @@ public final class Import {
 
   /// picocli repeats an argument that it does not expect.
   private static String withoutPasswords(String message) {
-    return message.replaceAll("(?s)(://[^:/@]*:).*@", "$1***@").replaceAll("(?s)(password\\s*=).*", "$1***");
+    return message
+        .replaceAll("(?s)(://[^:/@]*:).*@", "$1***@")
+        .replaceAll("(?s)(password\\s*=).*", "$1***");
   }
 
   private int run(Surroundings surroundings, Output errors) throws ShellException {
@@ -133,7 +135,8 @@ public final class Import {
     }
     Output out = new Output(surroundings.out());
     Servers.Address source = addresses.source(surroundings.environment());
-    Servers.Address target = addresses.target(surroundings.environment(), source.target().database());
+    Servers.Address target =
+        addresses.target(surroundings.environment(), source.target().database());
     Steps.Decision decision =
         !cutOver && surroundings.interactive()
             ? new TerminalDecision(surroundings.terminal(), out)

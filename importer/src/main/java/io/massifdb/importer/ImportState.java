@@ -85,7 +85,9 @@ final class ImportState {
             .formatted(UUID.randomUUID(), Sql.literal(sourceId), literal(Phase.SCHEMA_CREATED)));
     insert(
         "objects",
-        schema.digests().entrySet().stream().map(it -> List.of(it.getKey(), it.getValue())).toList());
+        schema.digests().entrySet().stream()
+            .map(it -> List.of(it.getKey(), it.getValue()))
+            .toList());
     List<List<String>> statements = new ArrayList<>();
     for (String statement : atCutOver) {
       statements.add(List.of(Integer.toString(statements.size()), statement));
@@ -108,7 +110,9 @@ final class ImportState {
 
   /// The statements about roles and the database that have run, the last one first.
   List<Globals.Applied> globals() throws ImportException {
-    return target.rows("SELECT digest, undo FROM massif_import.globals ORDER BY place DESC").stream()
+    return target
+        .rows("SELECT digest, undo FROM massif_import.globals ORDER BY place DESC")
+        .stream()
         .map(row -> new Globals.Applied(row.get(0), row.get(1)))
         .toList();
   }
@@ -127,7 +131,8 @@ final class ImportState {
     for (List<List<String>> batch : Sql.batches(rows)) {
       target.run(
           batch.stream()
-              .map(row -> row.stream().map(Sql::literal).collect(Collectors.joining(", ", "(", ")")))
+              .map(
+                  row -> row.stream().map(Sql::literal).collect(Collectors.joining(", ", "(", ")")))
               .collect(
                   Collectors.joining(", ", "INSERT INTO massif_import." + table + " VALUES ", "")));
     }

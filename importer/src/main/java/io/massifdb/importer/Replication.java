@@ -40,7 +40,9 @@ final class Replication {
     while (tables.ready() < tables.all()) {
       watch();
       if (lastProgress.isDue(Output.PROGRESS_INTERVAL)) {
-        out.line("  %s of %s copied%s".formatted(tables.ready(), Output.count(tables.all(), "table"), copies()));
+        out.line(
+            "  %s of %s copied%s"
+                .formatted(tables.ready(), Output.count(tables.all(), "table"), copies()));
       }
       Stopwatch.pause(COPY_POLL);
       tables = subscription.tables();

@@ -95,7 +95,8 @@ record SchemaDump(List<String> first, List<String> atCutOver) {
     environment.put("PGPASSWORD", octal.toString());
     builder
         .command()
-        .addAll(0, List.of("sh", "-c", "PGPASSWORD=$(printf %b \"$PGPASSWORD\"); exec \"$@\"", "sh"));
+        .addAll(
+            0, List.of("sh", "-c", "PGPASSWORD=$(printf %b \"$PGPASSWORD\"); exec \"$@\"", "sh"));
   }
 
   private static String text(InputStream stream) {
@@ -113,7 +114,9 @@ record SchemaDump(List<String> first, List<String> atCutOver) {
     boolean asGrantor = false;
     for (String statement : statements(script)) {
       String words =
-          SqlToken.all(statement).stream().map(it -> it.text() + '\0').collect(Collectors.joining());
+          SqlToken.all(statement).stream()
+              .map(it -> it.text() + '\0')
+              .collect(Collectors.joining());
       Matcher check = UNVALIDATED_CHECK.matcher(words);
       Matcher comment = CONSTRAINT_COMMENT.matcher(words);
       if (asGrantor) {

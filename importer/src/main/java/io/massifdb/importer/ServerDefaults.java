@@ -56,6 +56,7 @@ final class ServerDefaults {
 
   private static List<String> configured(Server source, String name) throws ImportException {
     return source.column(
-        "SELECT setting FROM pg_file_settings WHERE applied AND lower(name) = " + Sql.literal(name));
+        "SELECT setting FROM pg_file_settings WHERE applied AND lower(name) = "
+            + Sql.literal(name));
   }
 }

@@ -81,7 +81,8 @@ final class Slot {
       throw new ImportException(
           "the source's slot "
               + name
-              + " is gone or has lost its WAL, so changes are missing; start again after --abandon");
+              + " is gone or has lost its WAL, so changes are missing; start again after"
+              + " --abandon");
     }
   }
 

@@ -58,25 +58,32 @@ final class SourceChecks {
               pg_has_role('pg_signal_backend', 'USAGE'))) need (what, met)
           WHERE datname = current_database() AND NOT met AND NOT r.rolsuper\
           """,
-          "SELECT format('role %I does not own table %s, so it cannot publish it', current_user, c.oid::regclass)"
+          "SELECT format('role %I does not own table %s, so it cannot publish it', current_user,"
+              + " c.oid::regclass)"
               + PUBLISHED
               + " AND NOT pg_has_role(relowner, 'USAGE')",
           "SELECT format('role %I may not read %s', current_user, c.oid::regclass)"
               + Sql.USER_RELATIONS
-              + " AND relkind IN ('r', 'S') AND NOT (has_table_privilege(c.oid, 'SELECT') AND has_schema_privilege(n.oid, 'USAGE'))",
+              + " AND relkind IN ('r', 'S') AND NOT (has_table_privilege(c.oid, 'SELECT') AND"
+              + " has_schema_privilege(n.oid, 'USAGE'))",
           """
           SELECT format('role %I does not own %s of the large objects', current_user, count(*))
           FROM pg_largeobject_metadata WHERE NOT pg_has_role(lomowner, 'USAGE') HAVING count(*) > 0\
           """,
-          "SELECT format('row security hides rows of table %s from role %I; import as a role with BYPASSRLS', c.oid::regclass, current_user)"
+          "SELECT format('row security hides rows of table %s from role %I; import as a role with"
+              + " BYPASSRLS', c.oid::regclass, current_user)"
               + TABLES
               + " AND row_security_active(c.oid)",
-          "SELECT format('table %1$s has no replica identity, so its UPDATE and DELETE would fail at the source once it is published; add a primary key, or run ALTER TABLE %1$s REPLICA IDENTITY FULL', c.oid::regclass)"
+          "SELECT format('table %1$s has no replica identity, so its UPDATE and DELETE would fail"
+              + " at the source once it is published; add a primary key, or run ALTER TABLE %1$s"
+              + " REPLICA IDENTITY FULL', c.oid::regclass)"
               + PUBLISHED
               + " AND relreplident <> 'f' AND NOT EXISTS (SELECT FROM pg_index i WHERE"
               + IDENTITY_INDEX
               + ")",
-          "SELECT format('the replica identity of table %1$s has a generated column, which PostgreSQL does not send; run ALTER TABLE %1$s REPLICA IDENTITY FULL', c.oid::regclass)"
+          "SELECT format('the replica identity of table %1$s has a generated column, which"
+              + " PostgreSQL does not send; run ALTER TABLE %1$s REPLICA IDENTITY FULL',"
+              + " c.oid::regclass)"
               + PUBLISHED
               + " AND EXISTS (SELECT FROM pg_index i JOIN pg_attribute a ON a.attrelid = i.indrelid"
               + " AND a.attnum = ANY (i.indkey) WHERE a.attgenerated <> '' AND"
@@ -101,9 +108,10 @@ final class SourceChecks {
               FROM other_orders WHERE id = 100\
               """,
           OTHER_ORDERS
-              + "SELECT format('column %s.%I sorts by the C library''s locale %s, and at the target by ICU''s, which places spaces and punctuation differently', attrelid::regclass, attname, locale)"
-              + " FROM pg_attribute JOIN other_orders ON id = attcollation WHERE id <> 100"
-              + " AND NOT attisdropped AND attrelid IN (SELECT c.oid"
+              + "SELECT format('column %s.%I sorts by the C library''s locale %s, and at the target"
+              + " by ICU''s, which places spaces and punctuation differently', attrelid::regclass,"
+              + " attname, locale) FROM pg_attribute JOIN other_orders ON id = attcollation WHERE"
+              + " id <> 100 AND NOT attisdropped AND attrelid IN (SELECT c.oid"
               + TABLES
               + ")",
           """
@@ -116,7 +124,8 @@ final class SourceChecks {
             ELSE '; clients that expect the old encoding must set client_encoding' END)
           FROM pg_settings WHERE name = 'server_encoding' AND setting <> 'UTF8'\
           """,
-          "SELECT format('unlogged table %s (%s) is copied during the cut-over, while writes pause', c.oid::regclass, pg_size_pretty(pg_table_size(c.oid)))"
+          "SELECT format('unlogged table %s (%s) is copied during the cut-over, while writes"
+              + " pause', c.oid::regclass, pg_size_pretty(pg_table_size(c.oid)))"
               + TABLES
               + " AND relpersistence = 'u'",
           """
@@ -127,7 +136,8 @@ final class SourceChecks {
           SELECT format('the grants on large objects (%s) are left out; at the target only the owner uses one', count(*))
           FROM pg_largeobject_metadata WHERE lomacl <> acldefault('L', lomowner) HAVING count(*) > 0\
           """,
-          "SELECT format('materialized view %s is refreshed just before the cut-over, not copied', c.oid::regclass)"
+          "SELECT format('materialized view %s is refreshed just before the cut-over, not copied',"
+              + " c.oid::regclass)"
               + Sql.USER_RELATIONS
               + " AND relkind = 'm' AND relispopulated",
           """

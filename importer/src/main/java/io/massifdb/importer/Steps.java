@@ -106,7 +106,8 @@ final class Steps {
     }
     if (gate.isOpen()) {
       throw new ImportException(
-          "this import has cut over, but the source was opened again; what was written there since is not at the target");
+          "this import has cut over, but the source was opened again; what was written there since"
+              + " is not at the target");
     }
     out.line(
         "The import is complete. The source's database keeps its data and refuses all connections."
@@ -118,8 +119,10 @@ final class Steps {
     Server source = servers.source();
     out.line("Checking " + Sql.name(source.database()));
     requireOpen();
-    if (!source.holds("current_setting('server_version_num')::int / 10000 >= " + SOURCE_VERSION_MIN)) {
-      throw new ImportException("the source must be PostgreSQL " + SOURCE_VERSION_MIN + " or later");
+    if (!source.holds(
+        "current_setting('server_version_num')::int / 10000 >= " + SOURCE_VERSION_MIN)) {
+      throw new ImportException(
+          "the source must be PostgreSQL " + SOURCE_VERSION_MIN + " or later");
     }
     if (!servers.targetAdmin().isSuperuser()) {
       throw new ImportException("the import needs a superuser at the target; name one with -U");
@@ -204,7 +207,8 @@ final class Steps {
   private void requireOwnPublication() throws ImportException {
     if (!slot.isPublishedFor(state.id())) {
       throw new ImportException(
-          "the source no longer publishes for this import; drop the target's database and start again");
+          "the source no longer publishes for this import; drop the target's database and start"
+              + " again");
     }
   }
 
@@ -247,7 +251,8 @@ final class Steps {
     } else {
       // Opening the source for this would let a writer in.
       out.line(
-          "Removed the subscription and the slot. If you open the source again, run there: DROP PUBLICATION IF EXISTS "
+          "Removed the subscription and the slot. If you open the source again, run there: DROP"
+              + " PUBLICATION IF EXISTS "
               + slot.name());
     }
     state.complete();
@@ -282,7 +287,8 @@ final class Steps {
     }
     state.discard();
     out.line(
-        "Removed the subscription. The roles and the incomplete database stay at the target; to start again: DROP DATABASE "
+        "Removed the subscription. The roles and the incomplete database stay at the target; to"
+            + " start again: DROP DATABASE "
             + Sql.name(servers.target().database()));
   }
 
@@ -305,7 +311,8 @@ final class Steps {
                 .formatted(slot.name()));
         if (!gate.isOpen()) {
           errors.line(
-              "The source is closed. Run this command again: it finishes the cut-over or opens the source. If the target is lost for good: "
+              "The source is closed. Run this command again: it finishes the cut-over or opens the"
+                  + " source. If the target is lost for good: "
                   + gate.opening());
         }
       }

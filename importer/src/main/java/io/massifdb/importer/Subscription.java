@@ -41,7 +41,8 @@ final class Subscription {
               .formatted(name, Sql.literal(conninfo), name));
     } catch (ImportException e) {
       throw e.during(
-          "subscribing (if the nodes reach the source at another address, pass --source-for-nodes)");
+          "subscribing (if the nodes reach the source at another address, pass"
+              + " --source-for-nodes)");
     }
   }
 

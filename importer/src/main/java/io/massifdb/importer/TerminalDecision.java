@@ -25,7 +25,9 @@ final class TerminalDecision implements Steps.Decision {
   @Override
   public boolean cutOver(Replication replication) throws ImportException {
     out.line(
-        "Type \"" + CONSENT + "\" to close the source and finish, or anything else to leave for now");
+        "Type \""
+            + CONSENT
+            + "\" to close the source and finish, or anything else to leave for now");
     if (answer == null) {
       answer =
           CompletableFuture.supplyAsync(

@@ -31,7 +31,12 @@ final class Trial {
 
   /// @param scratch names the empty database that stands in for a target that cannot be used
   static void run(
-      Servers servers, boolean inPlace, String scratch, Globals globals, SchemaDump dump, Report report)
+      Servers servers,
+      boolean inPlace,
+      String scratch,
+      Globals globals,
+      SchemaDump dump,
+      Report report)
       throws ImportException {
     Server admin = servers.targetAdmin();
     // A run that was killed may have left it.
@@ -66,7 +71,8 @@ final class Trial {
       attempt(statement, this::note, failure -> refused(statement, failure));
     }
     if (consequences > 0) {
-      report.block(Output.count(consequences, "further statement") + " would fail for lack of those");
+      report.block(
+          Output.count(consequences, "further statement") + " would fail for lack of those");
     }
     if (missing.isEmpty()) {
       checkBodies(dump.first());
@@ -108,7 +114,8 @@ final class Trial {
   private void note(SQLWarning notice) {
     ServerErrorMessage message =
         notice instanceof PSQLWarning known ? known.getServerErrorMessage() : null;
-    if (message != null && ("WARNING".equals(message.getSeverity()) || message.getDetail() != null)) {
+    if (message != null
+        && ("WARNING".equals(message.getSeverity()) || message.getDetail() != null)) {
       report.warn("the target says: " + Server.describe(message));
     }
   }

@@ -132,7 +132,8 @@ final class Unreplicated {
     String hex;
     long offset = 0;
     do {
-      String read = "SELECT encode(lo_get('%s', %s, %s), 'hex')".formatted(oid, offset, CHUNK_BYTES);
+      String read =
+          "SELECT encode(lo_get('%s', %s, %s), 'hex')".formatted(oid, offset, CHUNK_BYTES);
       hex = source.value(read);
       String write = "SELECT lo_put('%s', %s, '\\x%s'); ".formatted(oid, offset, hex);
       if (!hex.isEmpty() && !target.value(write + read).equals(hex)) {

@@ -19,8 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,7 +66,8 @@ class ImportTest {
     assertThat(blocks).hasSize(7);
     assertThat(blocks.getFirst().code()).matches("source=.*\nnodes=.*\n");
 
-    String everything = "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1";
+    String everything =
+        "SELECT datname FROM pg_database UNION SELECT rolname FROM pg_roles ORDER BY 1";
     String before = target("massif", everything);
     assertThat(paste(blocks.get(1), "shop"))
         .contains("unlogged table public.sessions", "publication reports is left out")
@@ -109,8 +110,9 @@ class ImportTest {
       statement.execute("SET synchronous_commit = off");
       while (true) {
         statement.execute(
-            "INSERT INTO orders (placed, customer, status, total) VALUES ('2025-03-01', 1, 'paid', 77.77);"
-                + " UPDATE customers SET tags = ARRAY[clock_timestamp()::text] WHERE id = 1");
+            "INSERT INTO orders (placed, customer, status, total) VALUES ('2025-03-01', 1, 'paid',"
+                + " 77.77); UPDATE customers SET tags = ARRAY[clock_timestamp()::text] WHERE id ="
+                + " 1");
         acknowledged++;
         Thread.sleep(50);
       }
@@ -131,13 +133,20 @@ class ImportTest {
             "SELECT * FROM best",
             "SELECT matviewname, ispopulated FROM pg_matviews ORDER BY 1",
             "SELECT md5(lo_get(oid)), pg_get_userbyid(lomowner) FROM pg_largeobject_metadata",
-            "SELECT tgenabled FROM pg_trigger WHERE tgname = 'noted' AND tgrelid = 'customers'::regclass",
+            "SELECT tgenabled FROM pg_trigger WHERE tgname = 'noted' AND tgrelid ="
+                + " 'customers'::regclass",
             "SELECT convalidated FROM pg_constraint WHERE conname = 'at_least_ten'",
-            "SELECT relacl, obj_description(oid, 'pg_class') FROM pg_class WHERE relname = 'customers'",
-            "SELECT rolpassword, rolconnlimit, rolvaliduntil FROM pg_authid WHERE rolname = 'clerk'",
-            "SELECT pg_get_userbyid(roleid), admin_option FROM pg_auth_members WHERE member = 'clerk'::regrole",
-            "SELECT setconfig FROM pg_db_role_setting WHERE setrole = 'clerk'::regrole ORDER BY setdatabase",
-            "SELECT pg_get_userbyid(datdba), has_database_privilege('clerk', oid, 'CREATE'), has_database_privilege('clerk', oid, 'TEMPORARY') FROM pg_database WHERE datname = 'shop'",
+            "SELECT relacl, obj_description(oid, 'pg_class') FROM pg_class WHERE relname ="
+                + " 'customers'",
+            "SELECT rolpassword, rolconnlimit, rolvaliduntil FROM pg_authid WHERE rolname ="
+                + " 'clerk'",
+            "SELECT pg_get_userbyid(roleid), admin_option FROM pg_auth_members WHERE member ="
+                + " 'clerk'::regrole",
+            "SELECT setconfig FROM pg_db_role_setting WHERE setrole = 'clerk'::regrole ORDER BY"
+                + " setdatabase",
+            "SELECT pg_get_userbyid(datdba), has_database_privilege('clerk', oid, 'CREATE'),"
+                + " has_database_privilege('clerk', oid, 'TEMPORARY') FROM pg_database WHERE"
+                + " datname = 'shop'",
             "SELECT current_setting('lock_timeout'), current_setting('intervalstyle')",
             "SELECT nspname FROM pg_namespace WHERE nspname ~* 'import|sales'",
             "SET ROLE clerk; SELECT count(*) FROM customers",
@@ -157,7 +166,8 @@ class ImportTest {
   void theReportNamesWhatWouldNotWork() throws Exception {
     source.sql(
         "massif",
-        "CREATE DATABASE odd TEMPLATE template0 ENCODING LATIN1 LOCALE 'C' LOCALE_PROVIDER icu ICU_LOCALE 'de'");
+        "CREATE DATABASE odd TEMPLATE template0 ENCODING LATIN1 LOCALE 'C' LOCALE_PROVIDER icu"
+            + " ICU_LOCALE 'de'");
     source.load("odd", "obstacles.sql");
     target("massif", "CREATE DATABASE odd");
     target("odd", "CREATE TABLE mine (id int)");
@@ -191,13 +201,18 @@ class ImportTest {
     source.sql("drift", "ALTER TABLE ledger DROP note");
 
     Program.Result late =
-        runWith("Cutting over", () -> source.sql("drift", "CREATE TABLE late ()"), "drift", "--cut-over");
+        runWith(
+            "Cutting over",
+            () -> source.sql("drift", "CREATE TABLE late ()"),
+            "drift",
+            "--cut-over");
     assertThat(late.failed(1)).contains("table public.late is new", "accepts connections again");
     source.sql("drift", "DROP TABLE late");
 
     String prepare = "BEGIN; INSERT INTO ledger VALUES (0, 0); PREPARE TRANSACTION 'open'";
     assertThat(
-            runWith("Cutting over", () -> source.sql("drift", prepare), "drift", "--cut-over").failed(1))
+            runWith("Cutting over", () -> source.sql("drift", prepare), "drift", "--cut-over")
+                .failed(1))
         .contains("prepared transactions first: 'open'", "accepts connections again");
     source.sql("drift", "COMMIT PREPARED 'open'");
 
@@ -245,7 +260,8 @@ class ImportTest {
     String printed = execute(arguments(database), new ByteArrayOutputStream(), person).succeeded();
 
     assertThat(printed).contains("A cut-over was interrupted", "The import is complete");
-    assertThat(target(database, "INSERT INTO ledger DEFAULT VALUES; SELECT id FROM ledger ORDER BY 1"))
+    assertThat(
+            target(database, "INSERT INTO ledger DEFAULT VALUES; SELECT id FROM ledger ORDER BY 1"))
         .isEqualTo("1\n2");
   }
 
@@ -346,7 +362,11 @@ class ImportTest {
         Import.run(
             arguments,
             new Import.Surroundings(
-                ImportSource.ENVIRONMENT, out, errors, terminal, !terminal.equals(Prompter.NOBODY)));
+                ImportSource.ENVIRONMENT,
+                out,
+                errors,
+                terminal,
+                !terminal.equals(Prompter.NOBODY)));
     Program.Result result = new Program.Result(status, out.toString(UTF_8), errors.toString(UTF_8));
     assertThat(result.toString()).doesNotContain(ImportSource.PASSWORD, "SCRAM-SHA-256$");
     return result;

@@ -162,7 +162,8 @@ public final class ConnectionTarget {
   }
 
   /// With the password from the password file, unless it has one.
-  public ConnectionTarget withStoredPassword(Host host, Consumer<String> warnings) throws ShellException {
+  public ConnectionTarget withStoredPassword(Host host, Consumer<String> warnings)
+      throws ShellException {
     String file = values.getOrDefault("passfile", "~/.pgpass");
     for (String address : hasPassword() ? List.<String>of() : addresses) {
       String password =

@@ -1,10 +1,9 @@
 package io.massifdb.sqlengine.execution.plan;
 
-import io.massifdb.catalog.descriptor.Relation;
-import io.massifdb.expression.SqlState;
 import io.massifdb.catalog.CatalogDependencies;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.dependency.StoredText;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.CatalogTypes;
@@ -15,6 +14,7 @@ import io.massifdb.execution.context.PartitionAccess;
 import io.massifdb.execution.flow.Flows;
 import io.massifdb.execution.operator.KnownValues;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;

@@ -317,7 +317,9 @@ public final class DdlDispatcher {
   }
 
   private PlannedStatement planned(Statement.Query query, String sql, Arguments arguments) {
-    return executor.plans().toDefine(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
+    return executor
+        .plans()
+        .toDefine(new ParsedStatement(query, sql, 0, 0, List.of()), arguments.types());
   }
 
   private static List<String> names(PlannedStatement query) {
