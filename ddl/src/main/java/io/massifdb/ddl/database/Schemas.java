@@ -20,16 +20,8 @@ public final class Schemas {
   private Schemas() {}
 
   public static SchemaChange create(Ddl.CreateSchema statement, DdlContext context) {
-    SqlIdentifier given = statement.name();
-    SqlIdentifier role = statement.owner();
-    // A trusted user may name itself although it has no role.
-    String owner =
-        switch (role) {
-          case null -> context.user();
-          case RoleKeyword _ -> context.roleName(role);
-          default -> last(role);
-        };
-    String name = given == null ? owner : last(given);
+    String owner = owner(statement, context);
+    String name = name(statement, context);
     context.requireOnDatabase("create");
     context.requireMember(owner);
     requireUnreserved(name);
@@ -51,6 +43,22 @@ public final class Schemas {
                     name,
                     Owner.named(owner),
                     1)));
+  }
+
+  /// A schema without a name of its own gets that of its owner.
+  public static String name(Ddl.CreateSchema statement, DdlContext context) {
+    SqlIdentifier given = statement.name();
+    return given == null ? owner(statement, context) : last(given);
+  }
+
+  private static String owner(Ddl.CreateSchema statement, DdlContext context) {
+    SqlIdentifier role = statement.owner();
+    // A trusted user may name itself although it has no role.
+    return switch (role) {
+      case null -> context.user();
+      case RoleKeyword _ -> context.roleName(role);
+      default -> last(role);
+    };
   }
 
   public static SchemaChange alter(SqlIdentifier name, AlterAction action, DdlContext context) {

@@ -4,6 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.RangeEntry;
@@ -142,6 +144,11 @@ final class FromPrinter {
   }
 
   private String join(FromItem.Join join) {
+    if (join.usingAlias() != null) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "an alias for the USING of a join is not supported in a stored definition");
+    }
     boolean plain = printer.style == Style.PLAIN;
     List<Resolutions.Merged> merged = entries.merged(join);
     boolean inner = join.kind() == FromItem.Join.Kind.INNER;

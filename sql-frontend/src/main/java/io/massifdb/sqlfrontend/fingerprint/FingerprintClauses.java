@@ -21,7 +21,7 @@ final class FingerprintClauses {
 
   /// A statement with one of these words is left to the parser.
   private static final Set<String> BEYOND =
-      Set.of("with", "system", "grouping", "within", "filter");
+      Set.of("with", "system", "grouping", "within", "filter", "uescape");
 
   /// Parentheses after these words hold type modifiers.
   private static final Set<String> TYPES =

@@ -20,8 +20,8 @@ import java.util.Map;
 /// Text to the tokens of the grammar. [SqlScanner] finds them; this class decodes their values and
 /// raises the lexical errors.
 ///
-/// Differences of kind: words of the grammar that PostgreSQL reserves only in some places (`left`,
-/// `row`, `values` ...) become identifiers here where they cannot be meant as keywords.
+/// A key word becomes an identifier here behind a dot, and so do `left` and `right` before a
+/// parenthesis. The parser finds the other places where a key word is a name.
 public final class Lexer {
   /// Longest identifier in bytes, as PostgreSQL's NAMEDATALEN - 1.
   public static final int IDENTIFIER_BYTES_MAX = 63;
@@ -178,8 +178,10 @@ public final class Lexer {
       return;
     }
     if (prefix == 'u') {
-      text = unescape(text, scanner.start());
-    } else if (scanner.hasEscapes()) {
+      addUnescaped(MassifGrammarConstants.SCONST, text);
+      return;
+    }
+    if (scanner.hasEscapes()) {
       text = Texts.requirePaired(text, SqlState.SYNTAX_ERROR);
     }
     add(MassifGrammarConstants.SCONST, image, text, true);
@@ -273,19 +275,49 @@ public final class Lexer {
     return end;
   }
 
+  /// Adds a U& string or name, together with the UESCAPE clause behind it.
+  private void addUnescaped(int kind, String text) {
+    int start = scanner.start();
+    int end = scanner.end();
+    char escape = '\\';
+    if (scanner.nextToken() == Kind.WORD
+        && sql.substring(scanner.start(), scanner.end()).equalsIgnoreCase("uescape")) {
+      escape = escapeCharacter();
+      end = scanner.end();
+    }
+    scanner.seek(end);
+    String value = unescape(text, escape, start);
+    value = kind == MassifGrammarConstants.IDENT ? truncated(value) : value;
+    SqlToken token = new SqlToken(kind, sql.substring(start, end), value, true, start, end);
+    token.index = tokens.size();
+    tokens.add(token);
+  }
+
+  private char escapeCharacter() {
+    if (scanner.nextToken() != Kind.PLAIN_STRING || !scanner.isClosed()) {
+      throw lexicalError(
+          "UESCAPE must be followed by a simple string literal", scanner.start(), scanner.end());
+    }
+    String text = unquoted(scanner.start(), false);
+    if (!text.matches("[!-~&&[^0-9A-Fa-f+'\"]]")) {
+      throw lexicalError("invalid Unicode escape character", scanner.start(), scanner.end());
+    }
+    return text.charAt(0);
+  }
+
   /// `\XXXX` and `\+XXXXXX` of U& strings.
-  private String unescape(String text, int start) {
+  private String unescape(String text, char escape, int start) {
     StringBuilder result = new StringBuilder();
     int i = 0;
     while (i < text.length()) {
       char c = text.charAt(i);
-      if (c != '\\') {
-        result.append(c);
+      if (c != escape) {
+ result.append(c);
         i++;
         continue;
       }
-      if (i + 1 < text.length() && text.charAt(i + 1) == '\\') {
-        result.append('\\');
+      if (i + 1 < text.length() && text.charAt(i + 1) == escape) {
+ result.append(escape);
         i += 2;
         continue;
       }
@@ -314,15 +346,15 @@ public final class Lexer {
   private void quotedName(String image) {
     requireClosed("quoted identifier");
     int start = scanner.start();
-    String name = truncated(unquoted(start + image.indexOf('"'), false));
+    String name = unquoted(start + image.indexOf('"'), false);
     if (name.isEmpty()) {
       throw lexicalError("zero-length delimited identifier", start, scanner.end());
     }
-    add(
-        MassifGrammarConstants.IDENT,
-        image,
-        image.charAt(0) == '"' ? name : unescape(name, start),
-        true);
+    if (image.charAt(0) == '"') {
+      add(MassifGrammarConstants.IDENT, image, truncated(name), true);
+    } else {
+      addUnescaped(MassifGrammarConstants.IDENT, name);
+    }
   }
 
   private void word(String image) {
@@ -412,16 +444,10 @@ public final class Lexer {
       }
       int before = i == 0 ? -1 : tokens.get(i - 1).kind;
       int behind = i + 1 == tokens.size() ? -1 : tokens.get(i + 1).kind;
-      boolean call = behind == MassifGrammarConstants.LPAREN;
       boolean name =
-          switch (token.kind) {
-            case MassifGrammarConstants.LEFT, MassifGrammarConstants.RIGHT -> call;
-            case MassifGrammarConstants.EXISTS,
-                MassifGrammarConstants.ROW,
-                MassifGrammarConstants.VALUES ->
-                !call;
-            default -> false;
-          };
+          behind == MassifGrammarConstants.LPAREN
+              && (token.kind == MassifGrammarConstants.LEFT
+                  || token.kind == MassifGrammarConstants.RIGHT);
       if (name || before == MassifGrammarConstants.DOT) {
         token.kind = MassifGrammarConstants.IDENT;
       }

@@ -12,7 +12,6 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Expr;
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -122,9 +121,11 @@ final class AlterParser {
   }
 
   private Statement table(ObjectKind kind) throws ParseException {
+    if (in.at(ALL) && in.word(2, "in")) {
+      throw in.unsupported("moving ALL IN TABLESPACE", in.peek(1));
+    }
     boolean ifExists = statements.ifExists();
-    SqlIdentifier name = Only.when(in.accept(ONLY), statements.name());
-    in.accept(STAR);
+    SqlIdentifier name = statements.relation();
     ZoneParser zones = new ZoneParser(statements);
     if (zones.isAhead()) {
       return zones.alterRelation(kind, name, ifExists);
@@ -189,6 +190,20 @@ final class AlterParser {
       case "attach" -> new PartitionParser(statements).attach();
       case "detach" -> new PartitionParser(statements).detach();
       case "inherit" -> throw in.unsupported("INHERIT", first);
+      case "depends" -> throw in.unsupported("DEPENDS ON EXTENSION", first);
+      case "no" -> {
+        if (in.word(1, "depends")) {
+          throw in.unsupported("DEPENDS ON EXTENSION", first);
+        }
+        in.expect("inherit");
+        throw in.unsupported("NO INHERIT", first);
+      }
+      case "of" -> throw in.unsupported("a typed table", first);
+      case "not" -> {
+        in.expect("of");
+        throw in.unsupported("a typed table", first);
+      }
+      case "options" -> throw in.unsupported("OPTIONS of a foreign table", first);
       case "split" -> new AlterAction.SplitAt(points());
       case "unsplit" -> new AlterAction.Unsplit(in.accept("all") ? List.of() : points());
       case "set" -> set(first);
@@ -213,12 +228,7 @@ final class AlterParser {
     TableParser tables = new TableParser(statements);
     if (tables.constraintAhead()) {
       Ddl.TableConstraint added = tables.tableConstraint();
-      boolean notValid = in.at(NOT) && in.peek(2).is("valid");
-      if (notValid) {
-        in.next();
-        in.next();
-      }
-      return new AlterAction.AddConstraint(added, notValid);
+      return new AlterAction.AddConstraint(added, tables.isNotValid());
     }
     in.accept(COLUMN);
     boolean ifNotExists = statements.ifNotExists();
@@ -277,7 +287,7 @@ final class AlterParser {
       case "add" -> addIdentity(column);
       case "restart" -> {
         Long with = null;
-        if (in.accept(WITH) || in.at(ICONST) || in.at(MINUS)) {
+        if (in.accept(WITH) || in.at(ICONST) || in.at(MINUS) || in.at(PLUS)) {
           with = statements.integer();
         }
         yield new AlterAction.SetIdentity(column, null, Ddl.SequenceOptions.restartingAt(with));

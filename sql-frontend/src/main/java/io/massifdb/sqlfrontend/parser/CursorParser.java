@@ -32,7 +32,9 @@ final class CursorParser {
       case "prepare" -> prepare();
       case "execute" -> execute();
       case "deallocate" -> {
-        in.accept("prepare");
+        if (in.peek(2).kind != QueryParser.EOF) {
+ in.accept("prepare");
+ }
         yield new Utility.Deallocate(in.accept(ALL) ? null : statements.word());
       }
       case "declare" -> declare();
@@ -72,7 +74,7 @@ final class CursorParser {
   }
 
   private Statement prepare() throws ParseException {
-    if (in.word(1, "transaction")) {
+    if (in.word(1, "transaction") && in.peek(2).kind == QueryParser.SCONST) {
       throw in.unsupported("two-phase commit by SQL", in.peek(1));
     }
     String name = statements.word();
@@ -140,8 +142,9 @@ final class CursorParser {
     String direction = "forward";
     long count = 1;
     SqlToken first = in.peek(1);
-    switch (first.value) {
-      case "next" -> in.next();
+    // The last word is the cursor, whatever it is called.
+ switch (first.quoted || in.peek(2).kind == QueryParser.EOF ? "" : first.value) {
+ case "next" -> in.next();
       case "prior" -> {
         in.next();
         direction = "backward";

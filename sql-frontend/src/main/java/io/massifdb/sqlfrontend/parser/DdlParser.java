@@ -14,7 +14,6 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Expr;
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.IndexElement;
@@ -79,7 +78,7 @@ final class DdlParser {
       case "unique", "index" -> createIndex();
       case "view", "recursive" -> createView(orReplace, temporary);
       case "materialized" -> new TableParser(statements).createMaterializedView();
-      case "schema" -> createSchema();
+      case "schema" -> new SchemaParser(statements).create();
       case "database" -> createDatabase();
       case "sequence" -> new SequenceParser(statements).create(temporary, unlogged);
       case "role", "user", "group" -> new RoleParser(statements).create();
@@ -107,7 +106,7 @@ final class DdlParser {
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = in.at(ON) ? null : in.SimpleIdentifier();
     in.expect(ON);
-    SqlIdentifier table = Only.when(in.accept(ONLY), statements.name());
+    SqlIdentifier table = statements.relation();
     String method = in.accept(USING) ? statements.word() : "btree";
     List<IndexElement> elements = indexElements(unique || IndexMethod.isInverted(method));
     List<SqlIdentifier> include = List.of();
@@ -155,7 +154,7 @@ final class DdlParser {
   /// @param heedsClass whether an operator class may have an effect
   IndexElement indexElement(boolean heedsClass) throws ParseException {
     SqlToken first = in.peek(1);
-    Expr key = in.CollateExpression();
+    Expr key = in.operand(OperatorPrecedence.Level.COLLATE);
     Statement.Expression expression = statements.withText(first, key, "index expression");
     Expr bare =
         key instanceof Expr.Collate collate && BuiltInCollations.isByCodePoints(collate.collation())
@@ -273,23 +272,6 @@ final class DdlParser {
       return TableProperties.CheckOption.NONE;
     }
     return local ? TableProperties.CheckOption.LOCAL : TableProperties.CheckOption.CASCADED;
-  }
-
-  private Statement createSchema() throws ParseException {
-    in.expect("schema");
-    boolean ifNotExists = statements.ifNotExists();
-    SqlIdentifier name = in.at(EOF) || in.word(1, "authorization") ? null : in.SimpleIdentifier();
-    SqlIdentifier owner = null;
-    if (in.accept("authorization")) {
-      owner = new RoleParser(statements).role();
-    }
-    if (name == null && owner == null) {
-      throw in.syntaxError(in.peek(1));
-    }
-    if (!in.at(EOF)) {
-      throw in.unsupported("CREATE SCHEMA with elements", in.peek(1));
-    }
-    return new Ddl.CreateSchema(name, ifNotExists, owner);
   }
 
   private Statement createDatabase() throws ParseException {

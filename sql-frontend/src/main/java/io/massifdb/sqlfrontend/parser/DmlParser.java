@@ -4,10 +4,10 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.ColumnPart;
 import io.massifdb.sqlfrontend.tree.CurrentOf;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Assignment;
@@ -38,7 +38,7 @@ final class DmlParser {
     SqlIdentifier alias = in.accept(AS) ? in.SimpleIdentifier() : null;
     List<SqlIdentifier> columns = List.of();
     if (in.at(LPAREN) && !in.queryInParentheses()) {
-      columns = insertColumns();
+      columns = targets();
     }
     String overriding = "";
     if (in.accept("overriding")) {
@@ -60,8 +60,30 @@ final class DmlParser {
         table, alias, columns, source, overriding, conflict, returning(), with);
   }
 
-  private List<SqlIdentifier> insertColumns() throws ParseException {
-    return statements.columnList();
+  /// The columns, or parts of columns, that get values.
+  List<SqlIdentifier> targets() throws ParseException {
+    List<SqlIdentifier> targets = new ArrayList<>();
+    in.expect(LPAREN);
+    do {
+      targets.add(columnOrPart());
+    } while (in.accept(COMMA));
+    in.expect(RPAREN);
+    return targets;
+  }
+
+  private SqlIdentifier columnOrPart() throws ParseException {
+    SqlIdentifier column = in.SimpleIdentifier();
+    List<ColumnPart.Step> steps = new ArrayList<>();
+    while (in.at(LBRACKET) || in.at(DOT)) {
+      if (in.next().kind == LBRACKET) {
+        steps.add(new ColumnPart.Subscripts(in.indexes()));
+      } else if (in.at(STAR)) {
+        throw in.unsupported("row expansion by * in a target column", in.peek(1));
+      } else {
+        steps.add(new ColumnPart.Field(in.Label().getSimple()));
+      }
+    }
+    return steps.isEmpty() ? column : new ColumnPart(column, steps);
   }
 
   static String rowName(SqlIdentifier table, @Nullable SqlIdentifier alias) {
@@ -121,9 +143,7 @@ final class DmlParser {
   }
 
   SqlIdentifier target() throws ParseException {
-    SqlIdentifier table = Only.when(in.accept(ONLY), statements.name());
-    in.accept(STAR);
-    return table;
+    return statements.relation();
   }
 
   @Nullable SqlIdentifier alias() throws ParseException {
@@ -151,61 +171,60 @@ final class DmlParser {
     List<Assignment> assignments = new ArrayList<>();
     Map<String, Integer> parts = new LinkedHashMap<>();
     do {
-      if (in.at(LPAREN)) {
-        List<SqlIdentifier> columns = statements.columnList();
-        in.expect(EQ);
-        assignments.add(new Assignment(columns, true, in.Expression()));
-        continue;
-      }
-      SqlIdentifier column = in.SimpleIdentifier();
-      if (in.at(LBRACKET) || in.at(DOT)) {
-        assignPart(row, column, assignments, parts);
-        continue;
-      }
+      SqlToken first = in.peek(1);
+      boolean listed = in.at(LPAREN);
+      List<SqlIdentifier> targets = listed ? targets() : List.of(columnOrPart());
       in.expect(EQ);
-      assignments.add(new Assignment(List.of(column), false, in.Expression()));
+      Expr value = in.Expression();
+      if (targets.stream().noneMatch(ColumnPart.class::isInstance)) {
+        assignments.add(new Assignment(targets, listed, value));
+        continue;
+      }
+      List<Expr> values = listed ? fields(value, targets.size(), first) : List.of(value);
+      for (int i = 0; i < targets.size(); i++) {
+        if (!(targets.get(i) instanceof ColumnPart part)) {
+          assignments.add(new Assignment(List.of(targets.get(i)), false, values.get(i)));
+        } else if (values.get(i) instanceof Expr.Default) {
+          throw in.unsupported("DEFAULT for a part of a column", first);
+        } else {
+          assignPart(row, part, values.get(i), assignments, parts);
+        }
+      }
     } while (in.accept(COMMA));
     return assignments;
   }
 
+  private List<Expr> fields(Expr value, int count, SqlToken at) {
+    if (!(value instanceof Expr.Row row)) {
+      throw in.unsupported("assigning a sub-query to a list with a part of a column", at);
+    }
+    if (row.fields().size() != count) {
+      throw in.invalid("number of columns does not match number of values", at);
+    }
+    return row.fields();
+  }
+
   /// Rewrites `column[i] = value` as an assignment of the whole column with that part changed.
   /// Assignments to further parts of the column nest around it.
-  private void assignPart(
-      String row, SqlIdentifier column, List<Assignment> assignments, Map<String, Integer> parts)
-      throws ParseException {
-
-    int position = column.getParserPosition().getColumnNum();
-    Integer before = parts.get(column.getSimple());
+  private static void assignPart(
+      String row,
+      ColumnPart part,
+      Expr value,
+      List<Assignment> assignments,
+      Map<String, Integer> parts) {
+    Integer before = parts.get(part.getSimple());
     Expr old =
         before == null
-            ? new Expr.ColumnRef(List.of(row, column.getSimple()), position)
+            ? new Expr.ColumnRef(
+                List.of(row, part.getSimple()), part.getParserPosition().getColumnNum())
             : assignments.get(before).value();
-    Assignment whole = new Assignment(List.of(column), false, assigned(old, position));
+    Assignment whole = new Assignment(List.of(part), false, part.assigned(old, value));
     if (before == null) {
-      parts.put(column.getSimple(), assignments.size());
+      parts.put(part.getSimple(), assignments.size());
       assignments.add(whole);
     } else {
       assignments.set(before, whole);
     }
-  }
-
-  /// The old value with the new one in the place that subscripts and fields lead to.
-  private Expr assigned(Expr old, int position) throws ParseException {
-    if (in.accept(LBRACKET)) {
-      List<Expr.Index> indexes = in.indexes();
-      Expr part = new Expr.Subscript(old, indexes, null, position);
-      return new Expr.Subscript(old, indexes, assigned(part, position), position);
-    }
-    if (in.accept(DOT)) {
-      String field = in.Label().getSimple();
-      Expr part = new Expr.Field(old, field, position);
-      return new Expr.WithField(old, field, assigned(part, position), position);
-    }
-    in.expect(EQ);
-    if (in.at(DEFAULT_)) {
-      throw in.unsupported("DEFAULT for a part of a column", in.peek(1));
-    }
-    return in.Expression();
   }
 
   private List<Target> returning() throws ParseException {

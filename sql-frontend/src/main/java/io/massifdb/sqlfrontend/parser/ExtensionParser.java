@@ -57,7 +57,11 @@ final class ExtensionParser {
     if (extension == null) {
       throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
-          .withHint("pg_available_extensions lists the extensions that are built in.")
+          .withHint(
+              name.equals("pgtap")
+                  ? "pgTAP is written in SQL and PL/pgSQL. Load its install script with psql -f"
+                      + " pgtap.sql."
+                  : "pg_available_extensions lists the extensions that are built in.")
           .withPosition(in.position(at));
     }
     return new Ddl.DefineExtension(

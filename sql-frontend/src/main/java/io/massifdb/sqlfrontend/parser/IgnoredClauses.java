@@ -59,7 +59,7 @@ final class IgnoredClauses {
   }
 
   private void setting(@Nullable String name, @Nullable List<String> values) {
-    if (name != null && values != null) {
+    if (name != null && values != null && !values.isEmpty()) {
       IgnoredOptions.setting(name, values.getFirst()).ifPresent(this::add);
     }
   }

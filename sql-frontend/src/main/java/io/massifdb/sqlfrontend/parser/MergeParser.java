@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
+import io.massifdb.sqlfrontend.tree.ColumnPart;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -40,10 +41,7 @@ final class MergeParser {
               source,
               next,
               false,
-              List.of(),
-              null,
-              null,
-              next.position());
+              List.of(), null, null, null, next.position());
     }
     in.expect(ON);
     Expr condition = in.Expression();
@@ -83,7 +81,10 @@ final class MergeParser {
 
   private MergeAction insert() throws ParseException {
     in.expect("insert");
-    List<SqlIdentifier> columns = statements.optionalColumnList();
+    List<SqlIdentifier> columns = in.at(LPAREN) ? new DmlParser(statements).targets() : List.of();
+    if (columns.stream().anyMatch(ColumnPart.class::isInstance)) {
+      throw in.unsupported("a subscript or a field among the columns of MERGE's INSERT", in.peek(0));
+    }
     String overriding = "";
     if (in.accept("overriding")) {
       overriding = in.accept("system") ? "system" : "user";

@@ -54,6 +54,9 @@ final class PolicyParser {
   }
 
   Statement alter() throws ParseException {
+    if (statements.ifExists()) {
+      throw in.unsupported("ALTER POLICY IF EXISTS", in.peek(0));
+    }
     String name = statements.word();
     SqlIdentifier table = table();
     return new Ddl.DefinePolicy(

@@ -114,9 +114,7 @@ final class PublicationParser {
   }
 
   private PublicationChange.Table table() throws ParseException {
-    in.accept("only");
-    SqlIdentifier name = statements.name();
-    in.accept(STAR);
+    SqlIdentifier name = statements.relation();
     List<SqlIdentifier> columns = statements.optionalColumnList();
     Statement.Expression filter = null;
     if (in.accept("where")) {

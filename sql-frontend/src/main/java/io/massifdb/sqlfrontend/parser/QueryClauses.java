@@ -116,9 +116,9 @@ final class QueryClauses {
     Expr yes = new Expr.Literal(Expr.Literal.Kind.BOOLEAN, "true", 0);
     Expr no = new Expr.Literal(Expr.Literal.Kind.BOOLEAN, "false", 0);
     if (in.accept("to")) {
-      yes = in.UnaryExpression();
+      yes = in.signedOperand();
       in.expect("default");
-      no = in.UnaryExpression();
+      no = in.signedOperand();
     }
     in.expect("using");
     return new With.Cycle(keys, mark, yes, no, in.SimpleIdentifier().getSimple());
@@ -137,7 +137,7 @@ final class QueryClauses {
   /// Reads a frame from the word ROWS, RANGE or GROUPS on.
   static WindowSpec.Frame frame(QueryParser in) throws ParseException {
     WindowSpec.Unit unit = WindowSpec.Unit.valueOf(in.next().value.toUpperCase(Locale.ROOT));
-    boolean between = in.accept(QueryParser.BETWEEN);
+    boolean between = in.accept("between");
     WindowSpec.Bound lower = bound(in);
     WindowSpec.Bound upper = new WindowSpec.Bound(WindowSpec.Bound.Kind.CURRENT_ROW, null);
     if (between) {

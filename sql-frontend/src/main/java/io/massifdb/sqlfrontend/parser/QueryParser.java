@@ -8,6 +8,8 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Level;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Place;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammar;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.parser.generated.Token;
@@ -21,6 +23,7 @@ import io.massifdb.sqlfrontend.tree.WindowSpec;
 import io.massifdb.sqlfrontend.tree.With;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,7 @@ public class QueryParser extends MassifGrammar {
   private final List<SqlToken> tokens;
   private final int to;
   private final Nesting nesting;
+  final OperatorPrecedence operators = new OperatorPrecedence(this);
 
   private @Nullable Into into;
   private int parameterCount;
@@ -76,8 +80,13 @@ public class QueryParser extends MassifGrammar {
   @Override
   protected void intoClause() throws ParseException {
     SqlToken first = peek(0);
-    boolean temporary = accept("temporary") || accept("temp");
-    boolean unlogged = !temporary && accept("unlogged");
+    // Each of these words may also be the table's name.
+    if ((word(1, "local") || word(1, "global")) && (word(2, "temporary") || word(2, "temp"))) {
+      next();
+    }
+    boolean named = peek(2).kind == IDENT || peek(2).kind == TABLE;
+    boolean temporary = named && (accept("temporary") || accept("temp"));
+    boolean unlogged = named && !temporary && accept("unlogged");
     accept(TABLE);
     SqlIdentifier name = CompoundIdentifier();
     if (into != null || isInParentheses(first)) {
@@ -258,7 +267,7 @@ public class QueryParser extends MassifGrammar {
   private boolean queryAt(int parenthesis) {
     return switch (kindAt(parenthesis + 1)) {
       case SELECT, WITH, TABLE -> true;
-      case VALUES -> kindAt(parenthesis + 2) == LPAREN;
+      case IDENT -> kindAt(parenthesis + 2) == LPAREN && tokens.get(parenthesis + 1).is("values");
       case LPAREN -> {
         int partner = tokens.get(parenthesis + 1).partner;
         yield partner >= 0
@@ -282,7 +291,69 @@ public class QueryParser extends MassifGrammar {
     return SpecialCalls.ahead(this);
   }
 
+  @Override
+  protected boolean specialTableFunctionAhead() {
+    return at(CAST) || SpecialCalls.aheadInFrom(this);
+  }
+
+  /// Whether one of these tokens stands directly in the parentheses that open at `open`.
+  boolean holds(SqlToken open, Set<Integer> kinds) {
+    for (int i = open.index + 1; i < open.partner; i = Math.max(i, tokens.get(i).partner) + 1) {
+      if (kinds.contains(tokens.get(i).kind)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // ---- key words as names
+
+  @Override
+  protected boolean isBareLabel(int ahead) {
+    return KeyWords.isBareLabel(peek(ahead));
+  }
+
+  @Override
+  protected boolean endsSelectList(int ahead, boolean orItem) {
+    return KeyWords.endsSelectList(peek(ahead)) || (orItem && peek(ahead).kind == COMMA);
+  }
+
+  /// Lets the next word be the name of a function, a parameter, a type or a role.
+  void allowFunctionName() {
+    if (KeyWords.isTypeOrFunctionName(peek(1))) {
+      makeIdentifier();
+    }
+  }
+
+  @Override
+  protected void findFunctionName() {
+    if (KeyWords.isTypeOrFunctionName(peek(1))
+        && switch (peek(2).kind) {
+          case LPAREN -> !at(CURRENT_SCHEMA) || peek(3).kind != RPAREN;
+          case SCONST, EQUALS_GREATER, COLON_EQUALS -> true;
+          default -> false;
+        }) {
+      makeIdentifier();
+    }
+  }
+
+  @Override
+  protected void requireFunctionName(SqlIdentifier name) {
+    if (name.names.size() == 1 && KeyWords.isNoFunctionName(peek(0))) {
+      throw syntaxError(peek(1));
+    }
+  }
+
   // ---- types and literals
+
+  @Override
+  protected SqlType columnType() throws ParseException {
+    SqlType type = dataType();
+    if (at(COLLATE)) {
+      throw unsupported("COLLATE in a column definition list", peek(1));
+    }
+    return type;
+  }
 
   @Override
   protected SqlType dataType() {
@@ -349,8 +420,40 @@ public class QueryParser extends MassifGrammar {
   // ---- calls and operators
 
   @Override
+  protected Expr expression(boolean selectItem) throws ParseException {
+    enter();
+    Expr expression = operators.read(Level.OR, selectItem ? Place.SELECT_ITEM : Place.ANYWHERE);
+    leave(expression);
+    return expression;
+  }
+
+  @Override
+  protected Expr signedOperand() throws ParseException {
+    return operand(Level.SIGN);
+  }
+
+  /// Reads an operand that needs parentheses around operators looser than this.
+  Expr operand(Level loosest) throws ParseException {
+    if (at(NOT) || at(OP)) {
+      throw syntaxError(peek(1));
+    }
+    return word(1, "operator") && peek(2).kind == LPAREN ? PrimaryExpression() : operators.read(loosest, Place.ANYWHERE);
+  }
+
+  @Override
+  protected boolean sortOperator() {
+    boolean qualified = word(1, "operator") && peek(2).kind == LPAREN && accept("operator");
+    SqlToken operator = qualified ? (SqlToken) qualifiedOperator() : operatorName();
+    boolean builtIn = operator.schema == null || operator.schema.equals(SystemSchemas.PG_CATALOG);
+    if (!builtIn || !(operator.value.equals("<") || operator.value.equals(">"))) {
+      throw unsupported("ORDER BY with USING and an operator other than < or >", operator);
+    }
+    return operator.value.equals(">");
+  }
+
+  @Override
   protected Expr sessionValue(Token word, @Nullable Token precision) {
-    String name = ((SqlToken) word).value.equals("user") ? "current_user" : identifier(word);
+    String name = identifier(word);
     Expr value = Expr.Call.of(name, List.of(), word.beginColumn, Expr.Call.Flag.SQL_SYNTAX);
     if (precision == null) {
       return value;
@@ -366,8 +469,7 @@ public class QueryParser extends MassifGrammar {
     return new Expr.Cast(value, new SqlType(kind, digits, -1, null), precision.beginColumn);
   }
 
-  @Override
-  protected String symbol(Token operator, boolean negated) {
+  String symbol(Token operator, boolean negated) {
     String symbol =
         switch (operator.kind) {
           case LIKE -> "~~";
@@ -379,8 +481,7 @@ public class QueryParser extends MassifGrammar {
   }
 
   /// A minus before a number makes a negative literal.
-  @Override
-  protected Expr prefix(Token operator, Expr operand) {
+  Expr prefix(Token operator, Expr operand) {
     if (operator.kind == MINUS && operand instanceof Expr.Literal number && number.isNumber()) {
       String text = number.text();
       return new Expr.Literal(
@@ -391,8 +492,7 @@ public class QueryParser extends MassifGrammar {
     return binary(operator, null, operand);
   }
 
-  @Override
-  protected Token qualifiedOperator() {
+  Token qualifiedOperator() {
     SqlToken first = (SqlToken) getToken(0);
     expect(LPAREN);
     SqlToken symbol = operatorName();
@@ -423,8 +523,7 @@ public class QueryParser extends MassifGrammar {
     return symbol;
   }
 
-  @Override
-  protected Expr binary(Token operator, @Nullable Expr left, Expr right) {
+  Expr binary(Token operator, @Nullable Expr left, Expr right) {
     return new Expr.Operator(
         ((SqlToken) operator).stored ? SystemSchemas.PG_CATALOG : ((SqlToken) operator).schema,
         symbol(operator, false),
@@ -433,8 +532,7 @@ public class QueryParser extends MassifGrammar {
         operator.beginColumn);
   }
 
-  @Override
-  protected Expr like(
+  Expr like(
       Token operator, boolean negated, Expr left, Expr pattern, @Nullable Expr escape) {
     int position = operator.beginColumn;
     List<Expr> arguments = escape == null ? List.of(pattern) : List.of(pattern, escape);
@@ -473,21 +571,7 @@ public class QueryParser extends MassifGrammar {
     return SpecialCalls.read(this, peek(0));
   }
 
-  @Override
-  protected Expr normalized(Expr operand, boolean negated) {
-    SqlToken first = peek(0);
-    int position = first.beginColumn;
-    String form = first.is("normalized") ? "nfc" : first.value;
-    if (!first.is("normalized")) {
-      next();
-    }
-    List<Expr> arguments = List.of(operand, Expr.Literal.string(form, position));
-    Expr test = Expr.Call.of("is_normalized", arguments, position, Expr.Call.Flag.SQL_SYNTAX);
-    return negated ? new Expr.Not(test, position) : test;
-  }
-
-  @Override
-  protected Expr overlaps(Token operator, Expr left, Expr right) {
+  Expr overlaps(Token operator, Expr left, Expr right) {
     if (!(left instanceof Expr.Row first && first.fields().size() == 2)
         || !(right instanceof Expr.Row second && second.fields().size() == 2)) {
       throw invalid("wrong number of parameters on either side of OVERLAPS expression", operator);
@@ -514,6 +598,9 @@ public class QueryParser extends MassifGrammar {
     enter();
     With with = at(WITH) ? WithClause() : null;
     SqlToken verb = peek(1);
+    if (verb.is("merge")) {
+      throw unsupported("MERGE in a WITH query", verb);
+    }
     Changes reader = changes;
     boolean change = verb.is("insert") || verb.is("update") || verb.is("delete");
     Statement body =

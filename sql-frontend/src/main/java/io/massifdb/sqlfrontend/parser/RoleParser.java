@@ -45,7 +45,8 @@ final class RoleParser {
     if (in.at(CURRENT_USER) || in.at(SESSION_USER) || in.at(CURRENT_ROLE)) {
       return new RoleKeyword(in.Label());
     }
-    return in.SimpleIdentifier();
+    in.allowFunctionName();
+ return in.SimpleIdentifier();
   }
 
   Statement create() throws ParseException {
@@ -55,6 +56,7 @@ final class RoleParser {
   }
 
   Statement alter() throws ParseException {
+    boolean isGroup = in.word(0, "group");
     SqlIdentifier name = in.accept(ALL) ? null : role();
     SqlIdentifier database = null;
     if (in.accept(IN)) {
@@ -67,8 +69,15 @@ final class RoleParser {
       }
       return new SessionParser(statements).defaultSetting(Ddl.ObjectKind.ROLE, name, database);
     }
+    if (isGroup && in.word(2, "user") && (in.word(1, "add") || in.word(1, "drop"))) {
+      boolean drops = in.next().is("drop");
+      in.next();
+      roles(members);
+      return new Ddl.GrantRole(drops, false, List.of(name), List.copyOf(members), false, true);
+    }
     if (in.accept("rename")) {
       in.expect(TO);
+      in.allowFunctionName();
       return new Ddl.Alter(
           Ddl.ObjectKind.ROLE,
           name,
@@ -146,6 +155,8 @@ final class RoleParser {
       }
       case "role", "user" -> roles(members);
       case "admin" -> roles(administrators);
+      case "sysid" -> throw in.unsupported("SYSID", word);
+      case "unencrypted" -> throw in.unsupported("UNENCRYPTED PASSWORD", word);
       default -> throw in.syntaxError(word);
     }
   }

@@ -53,7 +53,8 @@ final class RoutineParser {
     }
     int depth = 1;
     for (int i = at + 2; i < tokens.size(); i++) {
-      depth += tokens.get(i).is("case") ? 1 : tokens.get(i).is("end") ? -1 : 0;
+      boolean isAlias = tokens.get(i - 1).kind == AS;
+      depth += isAlias ? 0 : tokens.get(i).kind == CASE ? 1 : tokens.get(i).kind == END ? -1 : 0;
       if (depth == 0) {
         return i;
       }
@@ -64,7 +65,7 @@ final class RoutineParser {
   Statement call() throws ParseException {
     in.next();
     SqlToken first = in.peek(1);
-    if (!(in.Expression() instanceof Expr.Call call)) {
+    if (!(in.PrimaryExpression() instanceof Expr.Call call)) {
       throw in.syntaxError(first);
     }
     return new Utility.Call(call);
@@ -89,8 +90,8 @@ final class RoutineParser {
 
   Statement create(boolean orReplace) throws ParseException {
     Word word = requireNonNull(SignatureParser.word(in.next()));
-    SqlIdentifier name = statements.name();
-    if (word == Word.AGGREGATE) {
+    SqlIdentifier name = statements.routineName();
+ if (word == Word.AGGREGATE) {
       return new Ddl.DefineRoutine(aggregate(orReplace, name));
     }
     List<Parameter> parameters = signatures.parameters();
@@ -163,6 +164,9 @@ final class RoutineParser {
       return;
     }
     in.accept("external");
+    if (in.word(1, "depends") || (in.word(1, "no") && in.word(2, "depends"))) {
+      throw in.unsupported("DEPENDS ON EXTENSION", in.peek(1));
+    }
     SqlToken word = in.next();
     switch (word.value) {
       case "immutable", "stable", "volatile" -> put("volatility", word.value, word);
@@ -187,7 +191,7 @@ final class RoutineParser {
         put("leakproof", "false", word);
       }
       case "parallel", "cost", "rows" -> put(word.value, statements.optionValue(), word);
-      case "window", "transform", "support", "depends" ->
+      case "window", "transform", "support" ->
           throw in.unsupported(word.value.toUpperCase(Locale.ROOT) + " in a routine", word);
       case "language" -> {
         requireCreating(creating, word);
@@ -217,17 +221,6 @@ final class RoutineParser {
   }
 
   private Setting setting() throws ParseException {
-    int last = 2;
-    while (in.peek(last + 1).image.equals(".")) {
-      last += 2;
-    }
-    if (in.word(1, "set") && in.word(last + 1, "from")) {
-      in.next();
-      String name = String.join(".", statements.name().names);
-      in.next();
-      in.expect("current");
-      return new Setting(name, List.of());
-    }
     var set =
         (Ddl.AlterSettings)
             new SessionParser(statements).defaultSetting(Ddl.ObjectKind.ROLE, null, null);
@@ -280,8 +273,8 @@ final class RoutineParser {
     SqlIdentifier name =
         in.peek(1).image.startsWith("'")
             ? new SqlIdentifier(statements.string(), SqlParserPos.ZERO)
-            : statements.name();
-    if (in.at(LPAREN)) {
+            : statements.routineName();
+ if (in.at(LPAREN)) {
       var _ = signatures.parameters();
     }
     return name;

@@ -3,6 +3,7 @@ package io.massifdb.sqlfrontend.parser;
 import static io.massifdb.sqlfrontend.parser.StatementParser.requireNoConflict;
 import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 
+import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Ddl;
@@ -98,6 +99,10 @@ final class SequenceParser {
     } else if (in.accept("sequence")) {
       in.expect("name");
       sequenceName = name(sequenceName);
+    } else if (in.word(1, "logged") || in.word(1, "unlogged")) {
+      if (in.next().is("unlogged")) {
+        statements.ignored.add(Ignored.UNLOGGED.of("UNLOGGED"));
+      }
     } else if (in.accept("restart")) {
       restart();
     } else {
@@ -115,7 +120,7 @@ final class SequenceParser {
   }
 
   private void restart() {
-    boolean hasValue = in.accept(WITH) || in.at(ICONST) || in.at(MINUS);
+    boolean hasValue = in.accept(WITH) || in.at(ICONST) || in.at(MINUS) || in.at(QueryParser.PLUS);
     Long value = hasValue ? Long.valueOf(statements.integer()) : null;
     if (restart && !Objects.equals(restartWith, value)) {
       throw StatementParser.conflictingOptions();

@@ -50,8 +50,8 @@ final class SessionParser {
       }
       case "savepoint" -> new Utility.Savepoint(statements.word());
       case "release" -> {
-        in.accept("savepoint");
-        yield new Utility.Release(statements.word());
+        savepointWord();
+ yield new Utility.Release(statements.word());
       }
       default -> rollback();
     };
@@ -63,10 +63,17 @@ final class SessionParser {
     }
     work();
     if (in.accept(TO)) {
-      in.accept("savepoint");
-      return new Utility.RollbackTo(statements.word());
+      savepointWord();
+ return new Utility.RollbackTo(statements.word());
     }
     return new Utility.Rollback(chain());
+  }
+
+  /// A savepoint may be called `savepoint`.
+  private void savepointWord() {
+    if (in.peek(2).kind != EOF) {
+      in.accept("savepoint");
+    }
   }
 
   private void work() {
@@ -190,8 +197,12 @@ final class SessionParser {
       throw in.syntaxError(verb);
     }
     SqlToken first = in.peek(1);
-    if (set() instanceof Utility.SetVariable set && !set.local()) {
+    Statement read = set();
+    if (read instanceof Utility.SetVariable set && !set.local()) {
       return new Ddl.AlterSettings(kind, role, database, set.name(), set.values());
+    }
+    if (read instanceof Utility.SetTransaction) {
+      throw in.unsupported("SET TRANSACTION as a stored setting", first);
     }
     throw in.syntaxError(first);
   }
@@ -212,15 +223,7 @@ final class SessionParser {
   }
 
   private Statement set() throws ParseException {
-    if (in.accept("transaction")) {
-      return transactionModes(false);
-    }
-    if (in.accept("session", "characteristics")) {
-      in.expect(AS);
-      in.expect("transaction");
-      return transactionModes(true);
-    }
-    if (in.accept("constraints")) {
+    if (acceptKeyWord("constraints")) {
       List<SqlIdentifier> names = in.accept(ALL) ? List.of() : statements.names();
       boolean deferred = in.accept("deferred");
       if (!deferred) {
@@ -228,35 +231,59 @@ final class SessionParser {
       }
       return new Utility.SetConstraints(names, deferred);
     }
-    boolean local = in.accept("local");
-    if (!local
-        && in.word(1, "session")
-        && !in.word(2, "authorization")
-        && in.peek(2).kind != EQ
-        && in.peek(2).kind != TO) {
-      in.next();
+    boolean local = acceptKeyWord("local");
+    if (!local && !in.word(2, "authorization") && !in.word(2, "characteristics")) {
+      acceptKeyWord("session");
     }
-    if (in.peek(2).kind != DOT && in.accept("transaction")) {
+    if (acceptKeyWord("transaction")) {
       return transactionModes(false);
+    }
+    if (in.accept("session", "characteristics")) {
+      if (local) {
+        throw in.unsupported("SET LOCAL SESSION CHARACTERISTICS", in.peek(0));
+      }
+      in.expect(AS);
+      in.expect("transaction");
+      return transactionModes(true);
+    }
+    if (in.peek(2).kind == SCONST && in.word(1, "catalog")) {
+      throw in.unsupported("changing the current database", in.peek(1));
+    }
+    if (in.peek(2).kind == SCONST && in.accept("schema")) {
+      return new Utility.SetVariable("search_path", value(), local);
+    }
+    if (in.accept("xml", "option")) {
+      if (!in.word(1, "document") && !in.word(1, "content")) {
+        throw in.syntaxError(in.peek(1));
+      }
+      return new Utility.SetVariable("xmloption", value(), local);
     }
     if (in.accept("time", "zone")) {
       return timeZone(local);
     }
-    if (in.accept("names")) {
-      return new Utility.SetVariable("client_encoding", value(), local);
+    if (acceptKeyWord("names")) {
+      return new Utility.SetVariable("client_encoding", in.at(EOF) ? null : value(), local);
     }
     if (in.accept("session", "authorization")) {
       return new Utility.SetVariable("session_authorization", value(), local);
     }
-    int afterRole = in.peek(2).kind;
-    if (afterRole != TO && afterRole != EQ && afterRole != DOT && in.accept("role")) {
+    if (acceptKeyWord("role")) {
       return new Utility.SetVariable("role", value(), local);
     }
     String name = variable();
+    if (in.accept("from", "current")) {
+      return new Utility.SetVariable(name, List.of(), local);
+    }
     if (!in.accept(TO)) {
       in.expect(EQ);
     }
     return new Utility.SetVariable(name, values(), local);
+  }
+
+  /// Reads a word behind SET, unless it is the name of a parameter or a part of one.
+  private boolean acceptKeyWord(String word) {
+    int behind = in.peek(2).kind;
+    return behind != TO && behind != EQ && behind != DOT && behind != FROM && in.accept(word);
   }
 
   private Statement transactionModes(boolean session) {

@@ -50,7 +50,7 @@ final class SignatureParser {
     if (word == Word.OPERATOR) {
       return new OperatorParser(statements).name();
     }
-    SqlIdentifier name = statements.name();
+    SqlIdentifier name = statements.routineName();
     return new Name(word, name, in.at(LPAREN) ? parameters() : null);
   }
 
@@ -96,7 +96,7 @@ final class SignatureParser {
   private boolean isNameAhead() {
     SqlToken first = in.peek(1);
     SqlToken second = in.peek(2);
-    return (second.kind == IDENT || second.is("in") || second.is("variadic"))
+    return (second.kind == IDENT || KeyWords.isTypeOrFunctionName(second) || second.is("in") || second.is("variadic"))
         && (first.quoted || !TWO_WORDS.matcher(first.value + " " + second.value).matches());
   }
 

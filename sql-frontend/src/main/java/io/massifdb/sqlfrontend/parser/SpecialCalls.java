@@ -1,17 +1,38 @@
 package io.massifdb.sqlfrontend.parser;
 
 import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Level;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Place;
 import io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /// Calls with words between their arguments, turned into plain calls: EXTRACT, POSITION, SUBSTRING,
 /// OVERLAY, TRIM, COLLATION FOR.
 final class SpecialCalls {
+  private static final Set<Integer> INNER_WORDS =
+      Set.of(
+          MassifGrammarConstants.AS,
+          MassifGrammarConstants.FOR,
+          MassifGrammarConstants.FROM,
+          MassifGrammarConstants.IN,
+          MassifGrammarConstants.SIMILAR);
+
   private SpecialCalls() {}
+
+  /// In FROM, a plain list of arguments behind most of these words calls a user's function.
+  static boolean aheadInFrom(QueryParser in) {
+    return ahead(in)
+        && switch (in.peek(1).value) {
+          case "extract", "position", "substring", "overlay" -> in.holds(in.peek(2), INNER_WORDS);
+          case "normalize" -> in.holds(in.peek(2), Set.of(MassifGrammarConstants.COMMA));
+          default -> true;
+        };
+  }
 
   static boolean ahead(QueryParser in) {
     SqlToken word = in.peek(1);
@@ -24,7 +45,10 @@ final class SpecialCalls {
       return false;
     }
     return switch (word.value) {
-      case "extract", "position", "substring", "overlay", "trim", "normalize" -> true;
+      case "extract", "position", "trim", "normalize" -> true;
+      case "substring" -> hasPlainArgument(in);
+      case "overlay" -> in.holds(in.peek(2), Set.of(MassifGrammarConstants.PLACING, MassifGrammarConstants.COMMA)) && hasPlainArgument(in);
+      case "treat" -> in.holds(in.peek(2), Set.of(MassifGrammarConstants.AS));
       case "xmlelement",
           "xmlexists",
           "xmlforest",
@@ -38,10 +62,18 @@ final class SpecialCalls {
     };
   }
 
+  /// Without arguments, or with named ones, the call is an ordinary one.
+  private static boolean hasPlainArgument(QueryParser in) {
+    return in.peek(3).kind != MassifGrammarConstants.RPAREN
+        && !in.holds(
+            in.peek(2),
+            Set.of(MassifGrammarConstants.EQUALS_GREATER, MassifGrammarConstants.COLON_EQUALS));
+  }
+
   /// Reads from the parenthesis on.
   static Expr read(QueryParser in, SqlToken word) throws ParseException {
     int pos = word.beginColumn;
-    if (word.value.startsWith("xml")) {
+    if (word.value.startsWith("xml") || word.is("treat")) {
       throw in.unsupported(word.value.toUpperCase(Locale.ROOT), word);
     }
     if (word.is("collation")) {
@@ -75,21 +107,21 @@ final class SpecialCalls {
   }
 
   private static Expr position(QueryParser in, int pos) throws ParseException {
-    Expr part = in.OperatorExpression();
+    Expr part = in.operators.read(Level.IS, Place.BEFORE_WORD);
     in.expect(MassifGrammarConstants.IN);
-    Expr whole = in.OperatorExpression();
+    Expr whole = in.operators.read(Level.IS, Place.BEFORE_WORD);
     return call("position", List.of(whole, part), pos);
   }
 
   private static Expr substring(QueryParser in, int pos) throws ParseException {
     List<Expr> arguments = new ArrayList<>();
-    arguments.add(in.OperatorExpression());
+    arguments.add(in.Expression());
     if (in.accept(MassifGrammarConstants.COMMA)) {
       arguments.addAll(in.ExpressionList());
       return Expr.Call.of("substring", arguments, pos);
     }
     if (in.accept(MassifGrammarConstants.SIMILAR)) {
-      arguments.add(in.OperatorExpression());
+      arguments.add(in.Expression());
       in.expect("escape");
       arguments.add(in.Expression());
       return call("substring", arguments, pos);

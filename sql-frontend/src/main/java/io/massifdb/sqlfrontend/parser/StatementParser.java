@@ -5,13 +5,18 @@ import static io.massifdb.sqlfrontend.parser.generated.MassifGrammarConstants.*;
 import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.lexer.SqlScanner;
 import io.massifdb.sqlfrontend.lexer.SqlToken;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Level;
+import io.massifdb.sqlfrontend.parser.OperatorPrecedence.Place;
 import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.JobStatement;
+import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.QueryExpr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
@@ -32,10 +37,13 @@ final class StatementParser {
   /// Whether the statement has AS OF SYSTEM TIME.
   final boolean readsThePast;
 
+  private SqlToken start;
+
   StatementParser(String sql, List<SqlToken> tokens, int from, int to, boolean readsThePast) {
     this.readsThePast = readsThePast;
     this.in = new QueryParser(sql, tokens, from, to);
     this.ignored = new IgnoredClauses(this);
+    this.start = in.peek(1);
     this.in.changes(this::change);
   }
 
@@ -131,6 +139,7 @@ final class StatementParser {
 
   private Statement anyStatement() throws ParseException {
     SqlToken first = in.peek(1);
+    start = first;
     if (first.kind == LPAREN || first.is("select") || first.is("values") || first.is("table")) {
       return into(first, readQuery());
     }
@@ -181,11 +190,9 @@ final class StatementParser {
         in.next();
         yield new UtilityParser(this).owned(true);
       }
-      case "import", "security", "load" ->
-          throw new SqlException(
-                  SqlState.FEATURE_NOT_SUPPORTED,
-                  first.image.toUpperCase(java.util.Locale.ROOT) + " is not supported")
-              .withPosition(in.position(first));
+      case "import" -> throw in.unsupported("IMPORT FOREIGN SCHEMA", first);
+      case "security" -> throw in.unsupported("SECURITY LABEL", first);
+      case "load" -> throw in.unsupported("LOAD", first);
       default -> throw in.syntaxError(first);
     };
   }
@@ -272,6 +279,33 @@ final class StatementParser {
     return name;
   }
 
+  /// A table's name with the ONLY before it, or the star behind it that means nothing.
+  SqlIdentifier relation() throws ParseException {
+    boolean only = in.accept(ONLY);
+    boolean enclosed = only && in.accept(LPAREN);
+    SqlIdentifier name = name();
+    if (enclosed) {
+      in.expect(RPAREN);
+    }
+    in.accept(STAR);
+    return Only.when(only, name);
+  }
+
+  /// The name of a routine, for which more key words are allowed than for that of a table.
+  SqlIdentifier routineName() throws ParseException {
+    in.allowFunctionName();
+    SqlIdentifier name = name();
+    if (in.at(LPAREN)) {
+      in.requireFunctionName(name);
+    }
+    return name;
+  }
+
+  /// The text of the innermost statement up to the last token read.
+  String textRead() {
+    return in.textSince(start);
+  }
+
   String word() throws ParseException {
     return in.SimpleIdentifier().getSimple();
   }
@@ -305,9 +339,14 @@ final class StatementParser {
   }
 
   /// An expression that cannot contain AND, NOT, IN and the like.
-  Statement.Expression defaultValue() throws ParseException {
+  ///
+  /// @param type of the column or the domain, which owns a COLLATE behind the expression
+  Statement.Expression defaultValue(SqlType type) throws ParseException {
     SqlToken first = in.peek(1);
-    return withText(first, in.ComparisonExpression(), "DEFAULT expression");
+    // A name that only the catalog knows may be that of a domain over text.
+    boolean collatable = type.isCollatable() || type.kind() == TypeKind.NAMED;
+    Expr value = in.operators.read(Level.IS, collatable ? Place.DEFAULT_OF_TEXT : Place.DEFAULT);
+    return withText(first, value, "DEFAULT expression");
   }
 
   /// Pairs an expression with its text. Sub-queries are rejected, because the server embeds such
@@ -320,18 +359,11 @@ final class StatementParser {
   }
 
   boolean ifExists() {
-    if (in.word(1, "if")) {
-      in.next();
-      in.expect("exists");
-      return true;
-    }
-    return false;
+    return in.accept("if", "exists");
   }
 
   boolean ifNotExists() {
-    if (in.word(1, "if")) {
-      in.next();
-      in.expect(NOT);
+    if (in.accept("if", "not")) {
       in.expect("exists");
       return true;
     }
@@ -386,6 +418,7 @@ final class StatementParser {
       in.next();
       return "-" + in.next().value;
     }
+    in.accept(PLUS);
     SqlToken token = in.next();
     if (token.kind == EOF || token.kind == RPAREN || token.kind == COMMA) {
       throw in.syntaxError(token);

@@ -16,6 +16,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.TableLike;
 import io.massifdb.sqlfrontend.tree.PartitionClauses;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Statement.Query;
+import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,6 +31,10 @@ final class TableParser {
   private final StatementParser statements;
   private final QueryParser in;
   private TableProperties.OnCommit onCommit = TableProperties.OnCommit.KEEP;
+  private boolean notValid;
+
+  /// Whether a constraint of the table is being read, and not one of a column.
+  private boolean ofTable;
 
   TableParser(StatementParser statements) {
     this.statements = statements;
@@ -40,6 +45,9 @@ final class TableParser {
     in.expect(TABLE);
     boolean ifNotExists = statements.ifNotExists();
     SqlIdentifier name = statements.name();
+    if (in.word(1, "of")) {
+      throw in.unsupported("a typed table", in.peek(1));
+    }
     boolean columnsAhead = in.at(LPAREN) && !plainColumnList();
     if (!columnsAhead && !in.word(1, "partition")) {
       return createTableAs(name, ifNotExists, temporary, unlogged, false);
@@ -155,7 +163,7 @@ final class TableParser {
       int after = in.peek(i + 1).kind;
       if (after == RPAREN) {
         SqlToken next = in.peek(i + 2);
-        return next.kind == AS || next.kind == ON || next.kind == WITH || next.kind == USING;
+        return next.kind == AS || next.kind == ON || next.kind == WITH || next.kind == USING || next.is("without") || next.is("tablespace");
       }
       if (after != COMMA) {
         return false;
@@ -182,14 +190,15 @@ final class TableParser {
     List<SqlIdentifier> columns = statements.optionalColumnList();
     Ddl.TableOptions options = new Ddl.TableOptions(unlogged, tail());
     in.expect(AS);
+    if (!materialized && in.word(1, "execute")) {
+      String head = statements.textRead();
+      Statement execute = new CursorParser(statements).statement("execute");
+      return new Utility.CreateTableAsExecute(head, (Utility.Execute) execute, withData());
+    }
     SqlToken first = in.peek(1);
     Query query = statements.query();
     String text = statements.sourceText(in.textSince(first));
-    boolean withData = true;
-    if (in.accept(WITH)) {
-      withData = !in.accept("no");
-      in.expect("data");
-    }
+    boolean withData = withData();
     return new Ddl.CreateTableAs(
         name,
         ifNotExists,
@@ -201,6 +210,15 @@ final class TableParser {
         text,
         withData,
         options);
+  }
+
+  private boolean withData() {
+    if (!in.accept(WITH)) {
+      return true;
+    }
+    boolean withData = !in.accept("no");
+    in.expect("data");
+    return withData;
   }
 
   boolean constraintAhead() {
@@ -292,7 +310,7 @@ final class TableParser {
                   + "\"",
               first);
         }
-        column.defaultValue = statements.defaultValue();
+        column.defaultValue = statements.defaultValue(column.type);
       }
       case PRIMARY -> {
         in.next();
@@ -316,6 +334,9 @@ final class TableParser {
         }
       }
       default -> {
+        if (in.word(1, "options") && in.peek(2).kind == LPAREN) {
+          throw in.unsupported("OPTIONS of a foreign table", first);
+        }
         if (!in.word(1, "generated")) {
           if (name != null) {
             throw in.syntaxError(first);
@@ -397,6 +418,20 @@ final class TableParser {
 
   /// CONSTRAINT name and what follows, or the constraint alone.
   TableConstraint tableConstraint() throws ParseException {
+    notValid = false;
+    ofTable = true;
+    TableConstraint constraint = constraintWithTiming();
+    notValid |= in.accept("not", "valid");
+    ofTable = false;
+    return constraint;
+  }
+
+  /// Whether the last table constraint has NOT VALID. That means nothing for a new table.
+  boolean isNotValid() {
+    return notValid;
+  }
+
+  private TableConstraint constraintWithTiming() throws ParseException {
     SqlIdentifier name = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
     SqlToken first = in.peek(1);
     return switch (first.kind) {
@@ -418,7 +453,15 @@ final class TableParser {
         List<SqlIdentifier> columns = statements.columnList();
         yield unique(name, columns, notDistinct);
       }
-      case CHECK -> check(name);
+      case CHECK -> {
+        TableConstraint check = check(name);
+        do {
+          if (timing().isDeferrable()) {
+            throw in.unsupported("a DEFERRABLE check constraint", first);
+          }
+        } while (in.accept("no", "inherit"));
+        yield check;
+      }
       case FOREIGN -> {
         in.next();
         in.expect("key");
@@ -479,6 +522,8 @@ final class TableParser {
         in.next();
         in.next();
         deferrable = StatementParser.requireNoConflict(deferrable, false);
+      } else if (ofTable && in.accept("not", "valid")) {
+        notValid = true;
       } else if (in.accept(DEFERRABLE)) {
         deferrable = StatementParser.requireNoConflict(deferrable, true);
       } else if (in.accept(INITIALLY)) {

@@ -49,7 +49,7 @@ final class TriggerParser {
     if (!in.accept("procedure")) {
       in.expect("function");
     }
-    SqlIdentifier function = statements.name();
+    SqlIdentifier function = statements.routineName();
     List<String> arguments = arguments();
     if (constraint && orReplace) {
       throw in.unsupported("CREATE OR REPLACE CONSTRAINT TRIGGER", first);

@@ -22,8 +22,9 @@ final class TypeNames {
   private TypeNames() {}
 
   static Read read(QueryParser in) {
+    in.allowFunctionName();
     SqlToken first = in.next();
-    if (first.kind != MassifGrammarConstants.IDENT) {
+    if (first.kind != MassifGrammarConstants.IDENT || first.is("between")) {
       throw in.syntaxError(first);
     }
     return readAfter(in, first);
@@ -65,9 +66,9 @@ final class TypeNames {
     boolean qualified = parts.size() > 1;
     String name = word.value;
     if (qualified && !SystemSchemas.isSystem(parts.get(parts.size() - 2))) {
-      return new Read(SqlType.named(parts), false);
-    }
-    if (word.quoted) {
+      return new Read(modified(in, SqlType.named(parts)), false);
+ }
+ if (word.quoted) {
       return new Read(
           modified(in, named(in, word, name.equals("char") ? "\"char\"" : name, parts)), false);
     }
@@ -75,10 +76,8 @@ final class TypeNames {
       case "serial", "serial4" -> new Read(SqlType.INT4, true);
       case "bigserial", "serial8" -> new Read(SqlType.INT8, true);
       case "smallserial", "serial2" -> new Read(SqlType.INT2, true);
-      case "double" -> {
-        in.expect("precision");
-        yield new Read(SqlType.FLOAT8, false);
-      }
+      case "double" ->
+          new Read(in.accept("precision") ? SqlType.FLOAT8 : SqlType.named(parts), false);
       case "character", "char", "nchar", "national" ->
           new Read(character(in, name, qualified), false);
       case "varchar" -> new Read(withLength(in, SqlType.VARCHAR), false);
@@ -237,6 +236,9 @@ final class TypeNames {
   }
 
   private static SqlType modified(QueryParser in, SqlType type) {
+    if (type.kind() == TypeKind.NAMED && in.at(MassifGrammarConstants.LPAREN)) {
+      throw in.unsupported("a modifier of the type \"" + in.peek(0).value + "\"", in.peek(0));
+    }
     if (!in.at(MassifGrammarConstants.LPAREN) || in.peek(2).kind != MassifGrammarConstants.ICONST) {
       return type;
     }
@@ -260,7 +262,7 @@ final class TypeNames {
           withLength(in, type.kind() == TypeKind.TEXT ? SqlType.VARCHAR : type);
       case TIMESTAMPTZ, TIMESTAMP, TIME, TIMETZ ->
           new SqlType(type.kind(), Math.min(modifiers(in).getFirst(), 6), -1, null);
-      case NAMED -> type;
+      
       default ->
           throw new SqlException(
                   SqlState.SYNTAX_ERROR,
@@ -306,11 +308,12 @@ final class TypeNames {
     }
     switch (word.value) {
       case "bit", "varbit", "double", "character", "char", "nchar", "national" -> {
-        while (in.peek(i).is("precision") || in.peek(i).is("varying") || in.peek(i).is("char")) {
+        while (in.peek(i).is("precision") || in.peek(i).is("varying") || in.peek(i).is("char") || in.peek(i).is("character")) {
           i++;
         }
       }
       case "timestamp", "time", "varchar", "numeric", "decimal", "interval", "float", "bpchar" -> {}
+      case "timestamptz", "timetz", "dec" -> {}
       default -> {
         return false;
       }

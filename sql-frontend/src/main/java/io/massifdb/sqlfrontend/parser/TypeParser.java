@@ -86,11 +86,15 @@ final class TypeParser {
     Statement.Expression defaultValue = null;
     List<TableConstraint.Check> checks = new ArrayList<>();
     while (!in.at(EOF)) {
+      if (in.at(CONSTRAINT) && in.peek(3).kind == DEFAULT_) {
+        in.next();
+        var _ = statements.word(); // PostgreSQL keeps no name for a default either
+      }
       if (in.accept(COLLATE)) {
         base = collated(base);
       } else if (in.accept(DEFAULT_)) {
         SqlToken first = in.peek(1);
-        defaultValue = statements.defaultValue();
+        defaultValue = statements.defaultValue(base);
         defaultText = StatementParser.requireNoConflict(defaultText, in.textSince(first));
       } else {
         SqlIdentifier constraint = in.accept(CONSTRAINT) ? in.SimpleIdentifier() : null;
@@ -111,6 +115,9 @@ final class TypeParser {
 
   private TableConstraint.Check check(@org.jspecify.annotations.Nullable SqlIdentifier name)
       throws ParseException {
+    if (in.at(QueryParser.DEFERRABLE) || in.at(QueryParser.INITIALLY)) {
+      throw in.unsupported("deferring a constraint of a domain", in.peek(1));
+    }
     in.expect(CHECK);
     in.expect(LPAREN);
     Statement.Expression condition = statements.expression("check constraint");
@@ -142,7 +149,12 @@ final class TypeParser {
             in.expect(TO);
             yield new TypeChange.Rename(name, false, statements.word());
           }
-          case "set" -> setSchema(name, false);
+          case "set" -> {
+            if (in.at(LPAREN)) {
+              throw in.unsupported("changing the properties of a base type", word);
+            }
+            yield setSchema(name, false);
+          }
           case "owner" -> setOwner(name, false);
           default -> throw in.syntaxError(word);
         };
@@ -155,12 +167,12 @@ final class TypeParser {
     boolean ifExists = verb.is("drop") && statements.ifExists();
     String field = in.SimpleIdentifier().getSimple();
     return switch (verb.value) {
-      case "add" -> new FieldChange.Add(field, TypeNames.read(in).type());
+      case "add" -> new FieldChange.Add(field, fieldType());
       case "drop" -> new FieldChange.Drop(field, ifExists);
       case "alter" -> {
         in.accept("set", "data");
         in.expect("type");
-        yield new FieldChange.SetType(field, TypeNames.read(in).type());
+        yield new FieldChange.SetType(field, fieldType());
       }
       case "rename" -> {
         in.expect(TO);
@@ -168,6 +180,14 @@ final class TypeParser {
       }
       default -> throw in.syntaxError(verb);
     };
+  }
+
+  private SqlType fieldType() {
+    SqlType type = TypeNames.read(in).type();
+    if (in.at(COLLATE)) {
+      throw in.unsupported("COLLATE in ALTER TYPE", in.peek(1));
+    }
+    return type;
   }
 
   private TypeChange addLabel(SqlIdentifier name) {

@@ -9,7 +9,6 @@ import io.massifdb.sqlfrontend.parser.generated.ParseException;
 import io.massifdb.sqlfrontend.tree.AsOf;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.GrantedPrivilege;
-import io.massifdb.sqlfrontend.tree.Only;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
@@ -57,8 +56,7 @@ final class UtilityParser {
     in.accept(TABLE);
     List<SqlIdentifier> tables = new ArrayList<>();
     do {
-      tables.add(Only.when(in.accept(ONLY), statements.name()));
-      in.accept(STAR);
+      tables.add(statements.relation());
     } while (in.accept(COMMA));
     boolean restart = in.accept("restart", "identity");
     if (!restart) {
@@ -73,6 +71,10 @@ final class UtilityParser {
     String querySql = "";
     AsOf past = null;
     List<SqlIdentifier> columns = List.of();
+    Map<String, String> options = new LinkedHashMap<>();
+    if (in.peek(2).kind == IDENT && in.accept("binary")) {
+      options.put("format", "binary");
+    }
     if (in.accept(LPAREN)) {
       SqlToken first = in.peek(1);
       query = statements.statement();
@@ -97,7 +99,9 @@ final class UtilityParser {
     if (!in.accept("stdin") && !in.accept("stdout")) {
       throw in.unsupported("COPY with a file or program on the server", in.peek(1));
     }
-    Map<String, String> options = new LinkedHashMap<>();
+    if (in.accept("using", "delimiters")) {
+      options.put("delimiter", statements.string());
+    }
     in.accept(WITH);
     if (in.accept(LPAREN)) {
       do {
@@ -128,12 +132,13 @@ final class UtilityParser {
   }
 
   private void oldCopyOptions(Map<String, String> options) {
-    while (!in.at(EOF)) {
-      SqlToken option = in.next();
+ while (!in.at(EOF) && !in.at(WHERE)) {
+ SqlToken option = in.next();
       switch (option.value) {
         case "binary", "csv" ->
             options.merge("format", option.value, StatementParser::requireNoConflict);
-        case "header", "freeze" ->
+        case "force" -> forcedColumns(options);
+ case "header", "freeze" ->
             options.merge(option.value, "true", StatementParser::requireNoConflict);
         case "delimiter", "delimiters", "null", "quote", "escape", "encoding" -> {
           in.accept(AS);
@@ -145,12 +150,24 @@ final class UtilityParser {
     }
   }
 
+  /// FORCE QUOTE, FORCE NOT NULL or FORCE NULL, whose first word is read.
+  private void forcedColumns(Map<String, String> options) {
+    String name = in.accept("quote") ? "force_quote" : in.accept(NOT) ? "force_not_null" : "force_null";
+    if (!name.equals("force_quote")) {
+      in.expect(NULL);
+    }
+    List<String> columns = new ArrayList<>();
+    do {
+      columns.add(name.equals("force_quote") && in.accept(STAR) ? "*" : in.expect(IDENT).value);
+    } while (in.accept(COMMA));
+    options.merge(name, String.join(",", columns), StatementParser::requireNoConflict);
+  }
+
   private Statement lock() throws ParseException {
     in.accept(TABLE);
     List<SqlIdentifier> tables = new ArrayList<>();
     do {
-      tables.add(Only.when(in.accept(ONLY), statements.name()));
-      in.accept(STAR);
+      tables.add(statements.relation());
     } while (in.accept(COMMA));
     StringBuilder mode = new StringBuilder();
     if (in.accept(IN)) {
@@ -244,6 +261,9 @@ final class UtilityParser {
     List<SqlIdentifier> roles = new ArrayList<>();
     do {
       SqlToken first = in.next();
+      if (first.is("alter") && in.word(1, "system")) {
+        throw in.unsupported("the privilege ALTER SYSTEM", first);
+      }
       if (first.value.equals("all")) {
         in.accept("privileges");
       }
@@ -288,7 +308,7 @@ final class UtilityParser {
     }
     boolean cascade = statements.cascade();
     if (kind == null) {
-      return new Ddl.GrantRole(revoke, adminOnly, roles, grantees, withOption);
+      return new Ddl.GrantRole(revoke, adminOnly, roles, grantees, withOption, false);
     }
     var grant =
         new Ddl.Grant(revoke, grantOnly, privileges, kind, objects, grantees, withOption, cascade);
@@ -330,6 +350,15 @@ final class UtilityParser {
   }
 
   private String objectKind() {
+    if (in.word(1, "large") && in.word(2, "object")) {
+      throw in.unsupported("a privilege on a large object", in.peek(1));
+    }
+    if (in.word(1, "foreign")) {
+      throw in.unsupported("a privilege on a foreign data wrapper or server", in.peek(1));
+    }
+    if (in.word(1, "parameter") && in.peek(2).kind == IDENT) {
+      throw in.unsupported("a privilege on a parameter", in.peek(1));
+    }
     if (in.accept(ALL)) {
       return "all " + in.next().value;
     }
@@ -339,8 +368,8 @@ final class UtilityParser {
     SqlToken word = in.peek(1);
     return switch (word.value) {
       case "procedure", "routine" -> {
-        in.next();
-        yield "function";
+        boolean named = in.peek(2).kind == IDENT || KeyWords.isTypeOrFunctionName(in.peek(2));
+        yield named && in.accept(IDENT) ? "function" : "table";
       }
       case "schema",
           "database",
@@ -350,9 +379,9 @@ final class UtilityParser {
           "tablespace",
           "type",
           "domain" -> {
-        if (in.peek(2).kind == IDENT) {
-          in.next();
-          yield word.value;
+        if (in.peek(2).kind == IDENT || KeyWords.isTypeOrFunctionName(in.peek(2))) {
+ in.next();
+ yield word.value;
         }
         yield "table";
       }

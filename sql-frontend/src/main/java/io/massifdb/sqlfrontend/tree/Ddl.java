@@ -45,7 +45,7 @@ public sealed interface Ddl extends Statement {
       case ConfigureZone _ -> "CONFIGURE ZONE";
       case Comment _ -> "COMMENT";
       case Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
-      case GrantRole grant -> grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";
+      case GrantRole grant -> grant.altersGroup() ? "ALTER ROLE" : grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";
       case AlterSettings alter -> "ALTER " + alter.kind();
       case GrantByDefault _ -> "ALTER DEFAULT PRIVILEGES";
       case Owned owned -> owned.newOwner() == null ? "DROP OWNED" : "REASSIGN OWNED";
@@ -249,9 +249,26 @@ public sealed interface Ddl extends Statement {
   record RefreshMaterializedView(SqlIdentifier name, boolean concurrently, boolean withData)
       implements Ddl {}
 
+  /// @param elements in the order in which they run
   record CreateSchema(
-      @Nullable SqlIdentifier name, boolean ifNotExists, @Nullable SqlIdentifier owner)
+      @Nullable SqlIdentifier name,
+      boolean ifNotExists,
+      @Nullable SqlIdentifier owner,
+      List<SchemaElement> elements)
       implements Ddl {}
+
+  /// A statement within CREATE SCHEMA.
+  record SchemaElement(SchemaElement.Kind kind, Ddl statement, String sql) {
+    /// Elements run in this order, so that one may refer to a later one of an earlier kind.
+    public enum Kind {
+      SEQUENCE,
+      TABLE,
+      VIEW,
+      INDEX,
+      TRIGGER,
+      GRANT
+    }
+  }
 
   /// @param asOf the time at which the template is read; null for the present
   record CreateDatabase(
@@ -539,6 +556,8 @@ public sealed interface Ddl extends Statement {
 
   /// GRANT or REVOKE of membership in roles.
   ///
+  /// @param altersGroup whether it is written as ALTER GROUP, which the command tag tells
+  ///
   /// @param optionOnly REVOKE ADMIN OPTION FOR
   /// @param withOption WITH ADMIN OPTION
   record GrantRole(
@@ -546,8 +565,9 @@ public sealed interface Ddl extends Statement {
       boolean optionOnly,
       List<SqlIdentifier> roles,
       List<SqlIdentifier> grantees,
-      boolean withOption)
-      implements Ddl {}
+ boolean withOption,
+ boolean altersGroup)
+ implements Ddl {}
 
   /// DROP OWNED BY, or REASSIGN OWNED BY ... TO.
   ///

@@ -51,12 +51,15 @@ public sealed interface FromItem extends Node {
   }
 
   /// A CROSS JOIN is an inner one without a condition.
+  ///
+  /// @param usingAlias the name of `USING (…) AS name`, which has only the merged columns
   record Join(
       Kind kind,
       FromItem left,
       FromItem right,
       boolean natural,
       List<String> using,
+      @Nullable String usingAlias,
       @Nullable Expr on,
       @Nullable Alias alias,
       int position)
@@ -69,7 +72,7 @@ public sealed interface FromItem extends Node {
     }
 
     public Join withAlias(Alias other) {
-      return new Join(kind, left, right, natural, using, on, other, position);
+      return new Join(kind, left, right, natural, using, usingAlias, on, other, position);
     }
   }
 }

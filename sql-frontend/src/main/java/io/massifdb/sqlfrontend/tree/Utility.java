@@ -28,6 +28,7 @@ public sealed interface Utility extends Statement {
       case Explain _ -> "EXPLAIN";
       case Prepare _ -> "PREPARE";
       case Execute _ -> "EXECUTE";
+      case CreateTableAsExecute _ -> "CREATE TABLE AS";
       case Deallocate it -> it.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE";
       case DeclareCursor _ -> "DECLARE CURSOR";
       case Fetch it -> it.move() ? "MOVE" : "FETCH";
@@ -187,6 +188,11 @@ public sealed interface Utility extends Statement {
       Map<String, String> options,
       @Nullable AsOf asOf)
       implements Utility {}
+
+  /// CREATE TABLE AS with the query of a prepared statement, which only the session knows.
+  ///
+  /// @param head the statement's text up to and with AS
+  record CreateTableAsExecute(String head, Execute execute, boolean withData) implements Utility {}
 
   record LockTable(List<SqlIdentifier> tables, String mode, boolean nowait) implements Utility {}
 

@@ -10,6 +10,7 @@ import io.massifdb.pgwire.ResultSink;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
 import io.massifdb.sqlengine.execution.portal.Arguments;
+import io.massifdb.sqlengine.execution.portal.Portal;
 import io.massifdb.sqlengine.session.resources.SessionResources;
 import io.massifdb.sqlengine.state.audit.AuditEvent.Kind;
 import io.massifdb.sqlengine.state.authorization.AccessRule;
@@ -29,6 +30,7 @@ import io.massifdb.sqlengine.statement.job.JobCommands;
 import io.massifdb.sqlengine.statement.job.ShowJobsCommand;
 import io.massifdb.sqlengine.statement.prepared.StatementPreparer;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
@@ -201,6 +203,8 @@ public final class CommandRunner {
           new CommandHandler(PRIVILEGES_OF_PLAN, () -> execute(it, arguments, describeRows))
               .returning(() -> prepared.find(it.name()).map(this::columns).orElse(List.of()))
               .sendingOwnTag();
+      case Utility.CreateTableAsExecute it ->
+          new CommandHandler(PRIVILEGES_OF_PLAN, () -> createTableAs(it)).sendingOwnTag();
       case Utility.Deallocate it -> forAnyRole(() -> prepared.deallocate(it.name()));
       case Utility.DeclareCursor it ->
           new CommandHandler(PRIVILEGES_OF_PLAN, () -> cursors.declare(it, parsed, arguments));
@@ -303,6 +307,16 @@ public final class CommandRunner {
       CommandHandler handler = handler(command, arguments, describeRows);
       transaction.audit().run(command, handler.audit, () -> run(command.statement(), handler));
     }
+  }
+
+  private void createTableAs(Utility.CreateTableAsExecute create) {
+    Portal query = prepared.bind(create.execute());
+    ParsedStatement parsed = query.statement().parsed();
+    if (parsed == null || !(parsed.statement() instanceof Statement.Query)) {
+      throw new SqlException(SqlState.WRONG_OBJECT_TYPE, "prepared statement is not a SELECT");
+    }
+    String sql = create.head() + " " + parsed.sql() + (create.withData() ? "" : " WITH NO DATA");
+    run(SqlParser.parseOne(sql), query.arguments(), false);
   }
 
   private void changeOwner(Utility.AlterLargeObject alter) {

@@ -15,13 +15,15 @@ import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// The default settings that a session gets at login, and the statements that set them. In order of
 /// precedence: the client's request, the role in this database, the role, the database.
 public final class DefaultSettings {
   private DefaultSettings() {}
 
-  public static SchemaChange alter(Ddl.AlterSettings statement, DdlContext context) {
+  /// @param current gives the value that a parameter has in the session, for FROM CURRENT
+  public static SchemaChange alter(Ddl.AlterSettings statement, DdlContext context, UnaryOperator<String> current) {
     String name = statement.name();
     if (name == null) {
       return Databases.set(statement, null, null, context);
@@ -32,7 +34,7 @@ public final class DefaultSettings {
           SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
     }
     List<String> values = statement.values();
-    String value = values == null ? null : SessionSettings.joined(name, values);
+    String value = values == null ? null : values.isEmpty() ? current.apply(name) : SessionSettings.joined(name, values);
     if (value != null && definition != null && !SettingDefinition.namesUser(name)) {
       var _ = definition.normalise(value);
     }

@@ -41,6 +41,10 @@ public final class SettingCommands {
   public void set(Utility.SetVariable set) {
     transaction.ensure();
     List<String> values = set.values();
+    if (values != null && values.isEmpty()) {
+      setFromCurrent(set);
+      return;
+    }
     switch (set.name().toLowerCase(Locale.ROOT)) {
       case SettingDefinition.ROLE, SettingDefinition.SESSION -> setUser(set);
       case "transaction_isolation" -> {
@@ -67,6 +71,16 @@ public final class SettingCommands {
           results.ignored(Ignored.SUPERUSER_SETTING.of("parameter", set.name()));
         }
       }
+    }
+  }
+
+  /// Gives the present value the lifetime of this SET.
+  private void setFromCurrent(Utility.SetVariable set) {
+    String value = settings.checked(set.name(), List.of()).value();
+    if (SettingDefinition.namesUser(set.name())) {
+      user.set(set.name(), value, set.local());
+    } else if (!set.name().startsWith("transaction_")) {
+      settings.set(set.name(), value, set.local());
     }
   }
 

@@ -167,7 +167,7 @@ public final class DdlDispatcher {
               .locking(null);
       case Ddl.AlterSettings it ->
           new DdlHandler(
-                  role -> role.alterSettings(it), context -> DefaultSettings.alter(it, context))
+                  role -> role.alterSettings(it), context -> DefaultSettings.alter(it, context, this::currentSetting))
               .audited(auditOf(it.kind()));
       case Ddl.CreateRole it ->
           new DdlHandler(
@@ -308,6 +308,10 @@ public final class DdlDispatcher {
           SqlState.ACTIVE_SQL_TRANSACTION, "CREATE DATABASE cannot run inside a transaction block");
     }
     return Databases.create(create, context);
+  }
+
+  private String currentSetting(String name) {
+    return executor.routines().setting(name, List.of()).value();
   }
 
   private String verifier(String password) {

@@ -8,6 +8,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.grant.DefaultGrants;
@@ -138,6 +139,7 @@ public final class DdlRunner {
     switch (statement) {
       case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
       case Ddl.Alter alter when alter.splits() -> split(alter);
+      case Ddl.CreateSchema create when !create.elements().isEmpty() -> createSchema(create, parsed.sql());
       default ->
           transaction
               .schema()
@@ -382,6 +384,25 @@ public final class DdlRunner {
         && !(statement instanceof Ddl.Alter alter
             && (alter.actions().size() > 1
                 || alter.actions().getFirst() instanceof Ddl.AlterAction.AddColumn));
+  }
+
+  private void createSchema(Ddl.CreateSchema create, String sql) {
+    transaction.schema().runDdl(() -> changeCatalog(create, false, sql, Arguments.NONE));
+    DdlContext context = contexts.current();
+    new SchemaElements(session, transaction, context.schemaNamed(Schemas.name(create, context)))
+        .run(create.elements(), this::runElement);
+  }
+
+  /// An element is audited like the same statement by itself, so that it cannot hide a GRANT.
+  private void runElement(Ddl.SchemaElement element) {
+    Ddl statement = element.statement();
+    Runnable change = () -> changeCatalog(statement, false, element.sql(), Arguments.NONE);
+    transaction
+        .audit()
+        .run(
+            new ParsedStatement(statement, element.sql(), 0, 0, List.of()),
+            handler(statement).audit(),
+            () -> transaction.schema().runDdl(change));
   }
 
   private void truncateWithTriggers(Ddl.Truncate statement) {

@@ -35,19 +35,22 @@ final class InsertBinder {
   private final Statement.Insert insert;
   private final Scope outer;
   private final DmlTarget target;
+  private final InsertedParts parts;
   private final InsertedRow row;
 
   InsertBinder(Statement.Insert insert, Scope outer) {
     this.insert = insert;
     this.outer = outer;
     this.target = new DmlTarget(insert.table(), insert.alias(), "insert into", outer.child());
-    this.row = new InsertedRow(target, insert.columns(), insert.overriding(), outer.binding());
+    this.parts = new InsertedParts(insert.columns(), target);
+    this.row = new InsertedRow(target, parts.columns(), insert.overriding(), outer.binding());
   }
 
   BoundStatement bind() {
     List<ColumnDescriptor> written = InsertedRow.written(target.table());
     BoundQuery source = source(written.stream().map(ColumnDescriptor::name).toList());
     if (target.isDefinition()) {
+      parts.requireNone("in a stored definition");
       outer.binding().resolutions().noteInsertedColumns(insert, row.named());
       // The printer needs the target's entry even if no clause reads it.
       var _ = target.input(outer.child());
@@ -88,6 +91,7 @@ final class InsertBinder {
       return query(
           rows.rows(), row.complete(rows.values().stream().map(Value::rex).toList()), names);
     }
+    parts.requireNone("with a query");
     OpenQuery query = QueryBinder.bind(source, outer);
     List<Value> values = query.values();
     row.setWidth(values.size(), i -> values.get(i).position());
@@ -109,7 +113,7 @@ final class InsertBinder {
         new ExpressionBinder(scope.in(single ? Clause.SINGLE_VALUES : Clause.VALUES));
     List<List<RexNode>> rows = new ArrayList<>(values.rows().size());
     for (List<Expr> cells : values.rows()) {
-      List<@Nullable Value> bound = InsertedRow.bind(cells, expressions);
+      List<@Nullable Value> bound = InsertedRow.bind(parts.values(cells), expressions);
       if (rows.isEmpty()) {
         row.setWidth(bound.size(), i -> InsertedRow.position(bound.get(i)));
       } else {

@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.algebra.TypeFactory;
 import io.massifdb.sqlfrontend.bind.expression.ExpressionBinder;
+import io.massifdb.sqlfrontend.bind.scope.Attribute;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Column;
@@ -45,6 +46,11 @@ public final class Joins {
     if (join.natural() || !join.using().isEmpty()) {
       UsingColumns using = new UsingColumns(join, left.names(), right.names(), scope);
       Rows rows = rows(left.rows(), right.rows(), using.condition(), type);
+      String alias = join.usingAlias();
+      if (alias != null) {
+        List<Attribute> merged = using.columns().subList(0, join.using().size());
+        both = both.plus(Namespace.of(RangeEntry.of(alias, join, merged, rows.columns(), null)));
+      }
       return new Source(rows, both.withColumns(using.columns()));
     }
     Expr on = join.on();

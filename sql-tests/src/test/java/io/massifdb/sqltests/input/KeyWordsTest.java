@@ -1,0 +1,171 @@
+package io.massifdb.sqltests.input;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.massifdb.expression.SqlException;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// Puts each key word of PostgreSQL, and each other word that our parsers know, wherever a name may
+/// stand, and compares with PostgreSQL.
+///
+/// `-Dmassif.corpus.accept=true` writes the list of the words that only MassifDB takes.
+@Tag("slow")
+final class KeyWordsTest {
+  @RegisterExtension static final Servers SERVERS = new Servers();
+
+  private static final Path FOLDER = Path.of("src/test/resources/key-words");
+  private static final Path PARSERS =
+      Path.of("../sql-frontend/src/main/java/io/massifdb/sqlfrontend");
+  private static final Pattern LITERAL = Pattern.compile("\"([a-z_]{2,})\"");
+
+  /// What a tree holds besides its meaning: the quotes in its texts, and the lengths of its parts.
+  private static final Pattern SPELLING = Pattern.compile("[\" ]|position=\\d+");
+
+  /// Without quotes, these mean something of their own as a function or a type.
+  private static final Set<String> OWN_MEANING = Set.of("current_schema", "event_trigger", "serial", "bigserial", "smallserial");
+
+  /// @param category a letter of `pg_get_keywords()`; U for a word that it does not list
+  private record Word(String text, boolean isKeyWord, char category, boolean isBareLabel) {
+    boolean isName(String kindOfPlace) {
+      return switch (kindOfPlace) {
+        case "column" -> category == 'U' || category == 'C';
+        case "function" -> category == 'U' || category == 'T';
+        case "role" -> category != 'R';
+        case "bare" -> isBareLabel;
+        default -> true;
+      };
+    }
+  }
+
+  @Test
+  void aWordIsANameWhereverPostgresqlTakesIt() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    Map<String, Set<String>> onlyHere = new TreeMap<>();
+    try (ByteClient postgres = SERVERS.postgres()) {
+      postgres.values("SET log_min_messages = fatal");
+      List<Word> words = words(postgres);
+      for (String line : Files.readAllLines(FOLDER.resolve("places.txt"))) {
+        if (line.isBlank() || line.startsWith("#")) {
+          continue;
+        }
+        String[] place = line.split(": ", 2);
+        for (Word word : words) {
+          String sql = place[1].replace("@", word.text());
+          // PostgreSQL parses the whole string first, and then stops at the division.
+          boolean theirs = !word.isKeyWord() || postgres.query("SELECT 1 / 0; " + sql).state().equals("22012");
+          Optional<String> ours = meaning(sql);
+          if (theirs && ours.isEmpty()) {
+            wrong.add("refused: " + sql);
+          } else if (!theirs && ours.isPresent()) {
+            onlyHere.computeIfAbsent(place[1], _ -> new TreeSet<>()).add(word.text());
+          } else if (theirs
+              && word.isName(place[0])
+              && !OWN_MEANING.contains(word.text())
+              && !ours.equals(meaning(place[1].replace("@", '"' + word.text() + '"')))) {
+            wrong.add("not read as a name: " + sql);
+          }
+        }
+      }
+    }
+    assertThat(wrong).isEmpty();
+    requireKnown(onlyHere);
+  }
+
+  @Test
+  void aWordNamesAVariableWhereverPostgresqlTakesIt() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    try (ByteClient postgres = SERVERS.postgres();
+        ByteClient massif = SERVERS.massif()) {
+      for (Word word : words(postgres)) {
+        for (String body :
+            List.of(
+                "DECLARE @ int := 1; BEGIN @ := @ + 1; SELECT @ * 2 INTO @; ASSERT @ = 4; END",
+                "DECLARE n int := 0; BEGIN <<@>> FOR @ IN 1..3 LOOP n := n + @; EXIT @ WHEN n > 2;"
+                    + " END LOOP @; ASSERT n = 3; END")) {
+          String sql = "DO $$ " + body.replace("@", word.text()) + " $$";
+          if (postgres.query(sql).error().isEmpty() && !massif.query(sql).error().isEmpty()) {
+            wrong.add(sql);
+          }
+        }
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void theListOfKeyWordsAndTheirQuotingArePostgresqls() throws IOException {
+    try (ByteClient postgres = SERVERS.postgres();
+        ByteClient massif = SERVERS.massif()) {
+      String all = String.join(",", words(postgres).stream().map(Word::text).toList());
+      for (String sql :
+          List.of(
+              "SELECT k::text FROM pg_get_keywords() k ORDER BY word",
+              "SELECT quote_ident(w) || format(' %I', w) FROM string_to_table('"
+                  + all
+                  + "', ',') w ORDER BY w")) {
+        assertThat(massif.values(sql)).isEqualTo(postgres.values(sql));
+      }
+    }
+  }
+
+  /// Returns the parse tree as text, or the error of a well-formed statement.
+  private static Optional<String> meaning(String sql) {
+    try {
+      String tree = SqlParser.parseOne(sql).statement().toString();
+      return Optional.of(SPELLING.matcher(tree).replaceAll(""));
+    } catch (SqlException e) {
+      String state = e.state().code();
+      return state.equals("42601") ? Optional.empty() : Optional.of(state);
+    }
+  }
+
+  /// Earlier releases took these words, so they stay. No others may join them unseen.
+  private static void requireKnown(Map<String, Set<String>> onlyHere) throws IOException {
+    Map<String, List<String>> placesByWords = new TreeMap<>();
+    onlyHere.forEach((place, words) ->
+        placesByWords.computeIfAbsent(String.join(" ", words), _ -> new ArrayList<>()).add(place));
+    StringBuilder text = new StringBuilder();
+    placesByWords.forEach((words, places) ->
+        text.append(words).append("\n  ").append(String.join("\n  ", places)).append('\n'));
+    Path known = FOLDER.resolve("taken-only-here.txt");
+    if (Boolean.getBoolean("massif.corpus.accept")) {
+      Files.writeString(known, text);
+    }
+    assertThat(text.toString()).isEqualTo(Files.readString(known));
+  }
+
+  private static List<Word> words(ByteClient postgres) throws IOException {
+    Map<String, Word> words = new TreeMap<>();
+    for (String folder : List.of("parser", "plpgsql")) {
+      try (Stream<Path> files = Files.list(PARSERS.resolve(folder))) {
+        for (Path file : files.toList()) {
+          LITERAL
+              .matcher(Files.readString(file))
+              .results()
+              .forEach(it -> words.put(it.group(1), new Word(it.group(1), false, 'U', true)));
+        }
+      }
+    }
+    String listed = "SELECT concat(catcode, barelabel, word) FROM pg_get_keywords()";
+    for (String row : postgres.values(listed)) {
+      words.put(row.substring(2), new Word(row.substring(2), true, row.charAt(0), row.charAt(1) == 't'));
+    }
+    assertThat(words).containsKeys("select", "backup", "elsif");
+    return List.copyOf(words.values());
+  }
+}
