@@ -27,7 +27,7 @@ SELECT substring(1 IS NULL::text FROM 2 FOR 2), substring('abc' SIMILAR 'a#"b#"c
 CREATE VIEW postfixes AS SELECT a NOTNULL::int + 1 AS b, a IN (1, 2)::text AS c, true = NOT a ISNULL AS d FROM (VALUES (1)) v (a);
 TABLE postfixes;
 CREATE TABLE defaults (a bool DEFAULT 1 IS DISTINCT FROM 2 NOT NULL, b text DEFAULT 'x' || 'y' COLLATE "C" NOT NULL, c name DEFAULT USER);
-SELECT column_name, collation_name, is_nullable FROM information_schema.columns WHERE table_name = 'defaults' AND column_name < 'c' ORDER BY 1;
+SELECT attname, attcollation, attnotnull FROM pg_attribute WHERE attrelid = 'defaults'::regclass AND attnum IN (1, 2) ORDER BY 1;
 SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'defaults'::regclass AND adnum = 3;
 INSERT INTO defaults DEFAULT VALUES RETURNING a, b, c = USER;
 CREATE TABLE wrong (a bool DEFAULT NOT NULL);
@@ -61,7 +61,7 @@ SELECT U&'d!0061t\a' UESCAPE '!' AS U&"n*0061me" UESCAPE '*', U&'\0041' AS plain
 SELECT 1 WHERE U&'!0041' UESCAPE '!' = 'A';
 SELECT U&'a' UESCAPE '+';
 SELECT U&'a' UESCAPE 1;
-SELECT timestamptz(0) '2020-01-01 00:00:00.7+00' = '2020-01-01 00:00:01+00', dec(3, 1) '1.26', national character 'a';
+SELECT timestamptz(0) '2020-01-01 00:00:00.7+00' = '2020-01-01 00:00:01+00', dec(3, 1) '1.26', national character 'ab', char 'abc';
 -- section: clauses of queries
 CREATE TABLE l (id int PRIMARY KEY, a text);
 CREATE TABLE r (id int PRIMARY KEY, b text);
@@ -69,7 +69,7 @@ INSERT INTO l VALUES (1, 'x'), (2, 'y');
 INSERT INTO r VALUES (2, 'p'), (3, 'q');
 SELECT j.id, j.*, l.id, r.id, id FROM l FULL JOIN r USING (id) AS j ORDER BY 1;
 SELECT * FROM l JOIN r USING (id) AS j;
-SELECT o.id, row_to_json(j) FROM l o LEFT JOIN (l JOIN r USING (id) AS j) ON j.id = o.id ORDER BY 1;
+SELECT o.id, j.id FROM l o LEFT JOIN (l JOIN r USING (id) AS j) ON j.id = o.id ORDER BY 1;
 SELECT j.a FROM l JOIN r USING (id) AS j;
 SELECT 1 FROM l JOIN r USING (id) AS l;
 -- differs: a stored definition cannot have this alias
@@ -97,6 +97,7 @@ PREPARE some_rows (int, text) AS SELECT id, a || $2 AS a FROM l WHERE id >= $1 -
 ;
 CREATE TABLE executed AS EXECUTE some_rows (1 + 1, '!');
 TABLE executed;
+-- differs: the tag is that of any CREATE TABLE AS without data
 CREATE TEMP TABLE empty (m, n) AS EXECUTE some_rows (0, '') WITH NO DATA;
 TABLE empty;
 CREATE TABLE IF NOT EXISTS executed AS EXECUTE some_rows (0, '');

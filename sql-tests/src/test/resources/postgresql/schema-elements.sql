@@ -37,7 +37,7 @@ SELECT current_user = session_user;
 ALTER DEFAULT PRIVILEGES FOR ROLE se_keeper GRANT SELECT ON TABLES TO se_guest;
 CREATE SCHEMA "Odd, ""name""" AUTHORIZATION se_keeper CREATE TABLE t (id int);
 SELECT has_table_privilege('se_guest', '"Odd, ""name""".t', 'SELECT');
-ALTER DEFAULT PRIVILEGES FOR ROLE se_keeper REVOKE ALL ON SCHEMAS FROM se_keeper;
+ALTER DEFAULT PRIVILEGES FOR ROLE se_keeper REVOKE CREATE ON SCHEMAS FROM se_keeper;
 CREATE SCHEMA shed AUTHORIZATION se_keeper CREATE TABLE t (id int);
 SET ROLE se_guest;
 CREATE SCHEMA shed CREATE TABLE t (id int);

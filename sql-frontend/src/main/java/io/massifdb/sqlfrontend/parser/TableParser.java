@@ -65,6 +65,9 @@ final class TableParser {
         likes.add(like(columns.size()));
       } else if (constraintAhead()) {
         constraints.add(tableConstraint());
+        if (notValid && !(constraints.getLast() instanceof TableConstraint.Check || constraints.getLast() instanceof TableConstraint.Reference)) {
+          throw in.unsupported("NOT VALID for a key or an exclusion constraint", in.peek(0));
+        }
       } else {
         ColumnDefinition column = parent == null ? column() : columnOptions();
         columns.add(column);

@@ -134,7 +134,8 @@ final class TypeNames {
       return withLength(in, SqlType.VARCHAR);
     }
     SqlType type = withLength(in, SqlType.CHAR);
-    return type.precision() < 0 ? SqlType.character(1) : type;
+    // As the type of a constant, `char` has no length.
+    return type.precision() < 0 && !in.at(MassifGrammarConstants.SCONST) ? SqlType.character(1) : type;
   }
 
   private static SqlType bits(QueryParser in, boolean qualified) {

@@ -40,8 +40,18 @@ final class SqlParserTest {
   /// The answers are those of PostgreSQL 15 to the same text.
   @Test
   void errorsSayWhatAndWhere() {
+    run("errors.txt");
+  }
+
+  /// PostgreSQL's grammar has these forms, so none of them is a syntax error.
+  @Test
+  void whatIsLeftOutIsNamed() {
+    run("unsupported.txt");
+  }
+
+  private static void run(String script) {
     ScriptRunner.run(
-        Path.of("src/test/resources/parser/errors.txt"),
+        Path.of("src/test/resources/parser", script),
         directive -> {
           try {
             return SqlParser.parse(directive.input()).toString();

@@ -42,6 +42,10 @@ final class SchemaElements {
     for (Ddl.SchemaElement element : elements) {
       requireInSchema(element.statement());
       runner.accept(element);
+      // A view that reads a temporary table has gone to the temporary schema.
+      if (element.statement() instanceof Ddl.CreateView view && !exists(view.name())) {
+        throw temporary();
+      }
     }
     return true;
   }
@@ -64,16 +68,23 @@ final class SchemaElements {
   private void requireNew(SqlIdentifier name, boolean temporary) {
     requireResolvedHere(name);
     if (temporary) {
-      throw new SqlException(
-          SqlState.INVALID_TABLE_DEFINITION,
-          "cannot create temporary relation in non-temporary schema");
+      throw temporary();
     }
+  }
+
+  private static SqlException temporary() {
+    return new SqlException(
+        SqlState.INVALID_TABLE_DEFINITION, "cannot create temporary relation in non-temporary schema");
+  }
+
+  private boolean exists(SqlIdentifier name) {
+    return transaction.catalog().relation(session.databaseId(), schema.name(), name.names.getLast()).isPresent();
   }
 
   private void requireExisting(SqlIdentifier table) {
     requireResolvedHere(table);
     String name = table.names.getLast();
-    if (transaction.catalog().relation(session.databaseId(), schema.name(), name).isEmpty()) {
+    if (!exists(table)) {
       throw new SqlException(
           SqlState.UNDEFINED_TABLE,
           "relation \"" + schema.name() + "." + name + "\" does not exist");
