@@ -312,12 +312,12 @@ public final class Lexer {
     while (i < text.length()) {
       char c = text.charAt(i);
       if (c != escape) {
- result.append(c);
+        result.append(c);
         i++;
         continue;
       }
       if (i + 1 < text.length() && text.charAt(i + 1) == escape) {
- result.append(escape);
+        result.append(escape);
         i += 2;
         continue;
       }

@@ -33,8 +33,8 @@ final class CursorParser {
       case "execute" -> execute();
       case "deallocate" -> {
         if (in.peek(2).kind != QueryParser.EOF) {
- in.accept("prepare");
- }
+          in.accept("prepare");
+        }
         yield new Utility.Deallocate(in.accept(ALL) ? null : statements.word());
       }
       case "declare" -> declare();
@@ -143,8 +143,8 @@ final class CursorParser {
     long count = 1;
     SqlToken first = in.peek(1);
     // The last word is the cursor, whatever it is called.
- switch (first.quoted || in.peek(2).kind == QueryParser.EOF ? "" : first.value) {
- case "next" -> in.next();
+    switch (first.quoted || in.peek(2).kind == QueryParser.EOF ? "" : first.value) {
+      case "next" -> in.next();
       case "prior" -> {
         in.next();
         direction = "backward";

@@ -41,7 +41,11 @@ final class MergeParser {
               source,
               next,
               false,
-              List.of(), null, null, null, next.position());
+              List.of(),
+              null,
+              null,
+              null,
+              next.position());
     }
     in.expect(ON);
     Expr condition = in.Expression();
@@ -83,7 +87,8 @@ final class MergeParser {
     in.expect("insert");
     List<SqlIdentifier> columns = in.at(LPAREN) ? new DmlParser(statements).targets() : List.of();
     if (columns.stream().anyMatch(ColumnPart.class::isInstance)) {
-      throw in.unsupported("a subscript or a field among the columns of MERGE's INSERT", in.peek(0));
+      throw in.unsupported(
+          "a subscript or a field among the columns of MERGE's INSERT", in.peek(0));
     }
     String overriding = "";
     if (in.accept("overriding")) {

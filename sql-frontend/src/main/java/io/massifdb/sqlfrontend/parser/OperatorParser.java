@@ -46,7 +46,16 @@ final class OperatorParser {
         case "function", "procedure" -> function = new RoutineParser(statements).supportFunction();
         case "leftarg", "rightarg" ->
             operands.put(word.value, new SignatureParser(statements).type());
-        case "commutator", "negator", "restrict", "join", "hashes", "merges", "sort1", "sort2", "ltcmp", "gtcmp" -> {
+        case "commutator",
+            "negator",
+            "restrict",
+            "join",
+            "hashes",
+            "merges",
+            "sort1",
+            "sort2",
+            "ltcmp",
+            "gtcmp" -> {
           statements.ignored.add(Ignored.OPERATOR_OPTION.of(word.value.toUpperCase(Locale.ROOT)));
           new RoutineParser(statements).skipValue();
         }

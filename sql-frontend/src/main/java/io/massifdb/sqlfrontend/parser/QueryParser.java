@@ -437,7 +437,9 @@ public class QueryParser extends MassifGrammar {
     if (at(NOT) || at(OP)) {
       throw syntaxError(peek(1));
     }
-    return word(1, "operator") && peek(2).kind == LPAREN ? PrimaryExpression() : operators.read(loosest, Place.ANYWHERE);
+    return word(1, "operator") && peek(2).kind == LPAREN
+        ? PrimaryExpression()
+        : operators.read(loosest, Place.ANYWHERE);
   }
 
   @Override
@@ -532,8 +534,7 @@ public class QueryParser extends MassifGrammar {
         operator.beginColumn);
   }
 
-  Expr like(
-      Token operator, boolean negated, Expr left, Expr pattern, @Nullable Expr escape) {
+  Expr like(Token operator, boolean negated, Expr left, Expr pattern, @Nullable Expr escape) {
     int position = operator.beginColumn;
     List<Expr> arguments = escape == null ? List.of(pattern) : List.of(pattern, escape);
     Expr right =

@@ -46,7 +46,7 @@ final class RoleParser {
       return new RoleKeyword(in.Label());
     }
     in.allowFunctionName();
- return in.SimpleIdentifier();
+    return in.SimpleIdentifier();
   }
 
   Statement create() throws ParseException {

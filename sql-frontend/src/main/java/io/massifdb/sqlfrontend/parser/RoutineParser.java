@@ -91,7 +91,7 @@ final class RoutineParser {
   Statement create(boolean orReplace) throws ParseException {
     Word word = requireNonNull(SignatureParser.word(in.next()));
     SqlIdentifier name = statements.routineName();
- if (word == Word.AGGREGATE) {
+    if (word == Word.AGGREGATE) {
       return new Ddl.DefineRoutine(aggregate(orReplace, name));
     }
     List<Parameter> parameters = signatures.parameters();
@@ -274,7 +274,7 @@ final class RoutineParser {
         in.peek(1).image.startsWith("'")
             ? new SqlIdentifier(statements.string(), SqlParserPos.ZERO)
             : statements.routineName();
- if (in.at(LPAREN)) {
+    if (in.at(LPAREN)) {
       var _ = signatures.parameters();
     }
     return name;

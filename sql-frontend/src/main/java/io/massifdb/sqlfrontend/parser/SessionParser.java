@@ -51,7 +51,7 @@ final class SessionParser {
       case "savepoint" -> new Utility.Savepoint(statements.word());
       case "release" -> {
         savepointWord();
- yield new Utility.Release(statements.word());
+        yield new Utility.Release(statements.word());
       }
       default -> rollback();
     };
@@ -64,7 +64,7 @@ final class SessionParser {
     work();
     if (in.accept(TO)) {
       savepointWord();
- return new Utility.RollbackTo(statements.word());
+      return new Utility.RollbackTo(statements.word());
     }
     return new Utility.Rollback(chain());
   }

@@ -96,7 +96,10 @@ final class SignatureParser {
   private boolean isNameAhead() {
     SqlToken first = in.peek(1);
     SqlToken second = in.peek(2);
-    return (second.kind == IDENT || KeyWords.isTypeOrFunctionName(second) || second.is("in") || second.is("variadic"))
+    return (second.kind == IDENT
+            || KeyWords.isTypeOrFunctionName(second)
+            || second.is("in")
+            || second.is("variadic"))
         && (first.quoted || !TWO_WORDS.matcher(first.value + " " + second.value).matches());
   }
 

@@ -47,7 +47,9 @@ final class SpecialCalls {
     return switch (word.value) {
       case "extract", "position", "trim", "normalize" -> true;
       case "substring" -> hasPlainArgument(in);
-      case "overlay" -> in.holds(in.peek(2), Set.of(MassifGrammarConstants.PLACING, MassifGrammarConstants.COMMA)) && hasPlainArgument(in);
+      case "overlay" ->
+          in.holds(in.peek(2), Set.of(MassifGrammarConstants.PLACING, MassifGrammarConstants.COMMA))
+              && hasPlainArgument(in);
       case "treat" -> in.holds(in.peek(2), Set.of(MassifGrammarConstants.AS));
       case "xmlelement",
           "xmlexists",

@@ -65,7 +65,9 @@ final class TableParser {
         likes.add(like(columns.size()));
       } else if (constraintAhead()) {
         constraints.add(tableConstraint());
-        if (notValid && !(constraints.getLast() instanceof TableConstraint.Check || constraints.getLast() instanceof TableConstraint.Reference)) {
+        if (notValid
+            && !(constraints.getLast() instanceof TableConstraint.Check
+                || constraints.getLast() instanceof TableConstraint.Reference)) {
           throw in.unsupported("NOT VALID for a key or an exclusion constraint", in.peek(0));
         }
       } else {
@@ -166,7 +168,12 @@ final class TableParser {
       int after = in.peek(i + 1).kind;
       if (after == RPAREN) {
         SqlToken next = in.peek(i + 2);
-        return next.kind == AS || next.kind == ON || next.kind == WITH || next.kind == USING || next.is("without") || next.is("tablespace");
+        return next.kind == AS
+            || next.kind == ON
+            || next.kind == WITH
+            || next.kind == USING
+            || next.is("without")
+            || next.is("tablespace");
       }
       if (after != COMMA) {
         return false;

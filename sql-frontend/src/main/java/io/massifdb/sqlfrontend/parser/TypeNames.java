@@ -24,6 +24,9 @@ final class TypeNames {
   static Read read(QueryParser in) {
     in.allowFunctionName();
     SqlToken first = in.next();
+    if (first.is("setof") && in.at(MassifGrammarConstants.IDENT)) {
+      throw in.unsupported("SETOF outside of the result of a function", first);
+    }
     if (first.kind != MassifGrammarConstants.IDENT || first.is("between")) {
       throw in.syntaxError(first);
     }
@@ -67,8 +70,8 @@ final class TypeNames {
     String name = word.value;
     if (qualified && !SystemSchemas.isSystem(parts.get(parts.size() - 2))) {
       return new Read(modified(in, SqlType.named(parts)), false);
- }
- if (word.quoted) {
+    }
+    if (word.quoted) {
       return new Read(
           modified(in, named(in, word, name.equals("char") ? "\"char\"" : name, parts)), false);
     }
@@ -135,7 +138,9 @@ final class TypeNames {
     }
     SqlType type = withLength(in, SqlType.CHAR);
     // As the type of a constant, `char` has no length.
-    return type.precision() < 0 && !in.at(MassifGrammarConstants.SCONST) ? SqlType.character(1) : type;
+    return type.precision() < 0 && !in.at(MassifGrammarConstants.SCONST)
+        ? SqlType.character(1)
+        : type;
   }
 
   private static SqlType bits(QueryParser in, boolean qualified) {
@@ -263,7 +268,7 @@ final class TypeNames {
           withLength(in, type.kind() == TypeKind.TEXT ? SqlType.VARCHAR : type);
       case TIMESTAMPTZ, TIMESTAMP, TIME, TIMETZ ->
           new SqlType(type.kind(), Math.min(modifiers(in).getFirst(), 6), -1, null);
-      
+
       default ->
           throw new SqlException(
                   SqlState.SYNTAX_ERROR,
@@ -309,7 +314,10 @@ final class TypeNames {
     }
     switch (word.value) {
       case "bit", "varbit", "double", "character", "char", "nchar", "national" -> {
-        while (in.peek(i).is("precision") || in.peek(i).is("varying") || in.peek(i).is("char") || in.peek(i).is("character")) {
+        while (in.peek(i).is("precision")
+            || in.peek(i).is("varying")
+            || in.peek(i).is("char")
+            || in.peek(i).is("character")) {
           i++;
         }
       }

@@ -132,13 +132,13 @@ final class UtilityParser {
   }
 
   private void oldCopyOptions(Map<String, String> options) {
- while (!in.at(EOF) && !in.at(WHERE)) {
- SqlToken option = in.next();
+    while (!in.at(EOF) && !in.at(WHERE)) {
+      SqlToken option = in.next();
       switch (option.value) {
         case "binary", "csv" ->
             options.merge("format", option.value, StatementParser::requireNoConflict);
         case "force" -> forcedColumns(options);
- case "header", "freeze" ->
+        case "header", "freeze" ->
             options.merge(option.value, "true", StatementParser::requireNoConflict);
         case "delimiter", "delimiters", "null", "quote", "escape", "encoding" -> {
           in.accept(AS);
@@ -152,7 +152,8 @@ final class UtilityParser {
 
   /// FORCE QUOTE, FORCE NOT NULL or FORCE NULL, whose first word is read.
   private void forcedColumns(Map<String, String> options) {
-    String name = in.accept("quote") ? "force_quote" : in.accept(NOT) ? "force_not_null" : "force_null";
+    String name =
+        in.accept("quote") ? "force_quote" : in.accept(NOT) ? "force_not_null" : "force_null";
     if (!name.equals("force_quote")) {
       in.expect(NULL);
     }
@@ -380,8 +381,8 @@ final class UtilityParser {
           "type",
           "domain" -> {
         if (in.peek(2).kind == IDENT || KeyWords.isTypeOrFunctionName(in.peek(2))) {
- in.next();
- yield word.value;
+          in.next();
+          yield word.value;
         }
         yield "table";
       }

@@ -45,7 +45,8 @@ public sealed interface Ddl extends Statement {
       case ConfigureZone _ -> "CONFIGURE ZONE";
       case Comment _ -> "COMMENT";
       case Grant grant -> grant.revoke() ? "REVOKE" : "GRANT";
-      case GrantRole grant -> grant.altersGroup() ? "ALTER ROLE" : grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";
+      case GrantRole grant ->
+          grant.altersGroup() ? "ALTER ROLE" : grant.revoke() ? "REVOKE ROLE" : "GRANT ROLE";
       case AlterSettings alter -> "ALTER " + alter.kind();
       case GrantByDefault _ -> "ALTER DEFAULT PRIVILEGES";
       case Owned owned -> owned.newOwner() == null ? "DROP OWNED" : "REASSIGN OWNED";
@@ -565,9 +566,9 @@ public sealed interface Ddl extends Statement {
       boolean optionOnly,
       List<SqlIdentifier> roles,
       List<SqlIdentifier> grantees,
- boolean withOption,
- boolean altersGroup)
- implements Ddl {}
+      boolean withOption,
+      boolean altersGroup)
+      implements Ddl {}
 
   /// DROP OWNED BY, or REASSIGN OWNED BY ... TO.
   ///

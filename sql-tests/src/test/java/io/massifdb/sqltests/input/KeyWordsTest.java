@@ -37,7 +37,8 @@ final class KeyWordsTest {
   private static final Pattern SPELLING = Pattern.compile("[\" ]|position=\\d+");
 
   /// Without quotes, these mean something of their own as a function or a type.
-  private static final Set<String> OWN_MEANING = Set.of("current_schema", "event_trigger", "serial", "bigserial", "smallserial");
+  private static final Set<String> OWN_MEANING =
+      Set.of("current_schema", "event_trigger", "serial", "bigserial", "smallserial");
 
   /// @param category a letter of `pg_get_keywords()`; U for a word that it does not list
   private record Word(String text, boolean isKeyWord, char category, boolean isBareLabel) {
@@ -67,7 +68,8 @@ final class KeyWordsTest {
         for (Word word : words) {
           String sql = place[1].replace("@", word.text());
           // PostgreSQL parses the whole string first, and then stops at the division.
-          boolean theirs = !word.isKeyWord() || postgres.query("SELECT 1 / 0; " + sql).state().equals("22012");
+          boolean theirs =
+              !word.isKeyWord() || postgres.query("SELECT 1 / 0; " + sql).state().equals("22012");
           Optional<String> ours = meaning(sql);
           if (theirs && ours.isEmpty()) {
             wrong.add("refused: " + sql);
@@ -163,7 +165,8 @@ final class KeyWordsTest {
     }
     String listed = "SELECT concat(catcode, barelabel, word) FROM pg_get_keywords()";
     for (String row : postgres.values(listed)) {
-      words.put(row.substring(2), new Word(row.substring(2), true, row.charAt(0), row.charAt(1) == 't'));
+      words.put(
+          row.substring(2), new Word(row.substring(2), true, row.charAt(0), row.charAt(1) == 't'));
     }
     assertThat(words).containsKeys("select", "backup", "elsif");
     return List.copyOf(words.values());

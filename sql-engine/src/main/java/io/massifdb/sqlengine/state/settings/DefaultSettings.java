@@ -23,7 +23,8 @@ public final class DefaultSettings {
   private DefaultSettings() {}
 
   /// @param current gives the value that a parameter has in the session, for FROM CURRENT
-  public static SchemaChange alter(Ddl.AlterSettings statement, DdlContext context, UnaryOperator<String> current) {
+  public static SchemaChange alter(
+      Ddl.AlterSettings statement, DdlContext context, UnaryOperator<String> current) {
     String name = statement.name();
     if (name == null) {
       return Databases.set(statement, null, null, context);
@@ -34,7 +35,10 @@ public final class DefaultSettings {
           SqlState.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"");
     }
     List<String> values = statement.values();
-    String value = values == null ? null : values.isEmpty() ? current.apply(name) : SessionSettings.joined(name, values);
+    String value =
+        values == null
+            ? null
+            : values.isEmpty() ? current.apply(name) : SessionSettings.joined(name, values);
     if (value != null && definition != null && !SettingDefinition.namesUser(name)) {
       var _ = definition.normalise(value);
     }

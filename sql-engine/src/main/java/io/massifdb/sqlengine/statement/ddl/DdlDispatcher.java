@@ -167,7 +167,8 @@ public final class DdlDispatcher {
               .locking(null);
       case Ddl.AlterSettings it ->
           new DdlHandler(
-                  role -> role.alterSettings(it), context -> DefaultSettings.alter(it, context, this::currentSetting))
+                  role -> role.alterSettings(it),
+                  context -> DefaultSettings.alter(it, context, this::currentSetting))
               .audited(auditOf(it.kind()));
       case Ddl.CreateRole it ->
           new DdlHandler(

@@ -139,7 +139,8 @@ public final class DdlRunner {
     switch (statement) {
       case Ddl.Truncate truncate -> truncateWithTriggers(truncate);
       case Ddl.Alter alter when alter.splits() -> split(alter);
-      case Ddl.CreateSchema create when !create.elements().isEmpty() -> createSchema(create, parsed.sql());
+      case Ddl.CreateSchema create when !create.elements().isEmpty() ->
+          createSchema(create, parsed.sql());
       default ->
           transaction
               .schema()

@@ -74,11 +74,15 @@ final class SchemaElements {
 
   private static SqlException temporary() {
     return new SqlException(
-        SqlState.INVALID_TABLE_DEFINITION, "cannot create temporary relation in non-temporary schema");
+        SqlState.INVALID_TABLE_DEFINITION,
+        "cannot create temporary relation in non-temporary schema");
   }
 
   private boolean exists(SqlIdentifier name) {
-    return transaction.catalog().relation(session.databaseId(), schema.name(), name.names.getLast()).isPresent();
+    return transaction
+        .catalog()
+        .relation(session.databaseId(), schema.name(), name.names.getLast())
+        .isPresent();
   }
 
   private void requireExisting(SqlIdentifier table) {
