@@ -37,10 +37,10 @@ final class OperatorPrecedence {
     SIGN,
     CAST;
 
-    private static final List<Level> ALL = List.of(values());
+    private static final List<Level> ORDER = List.of(values());
 
     Level tighter() {
-      return ALL.get(ordinal() + 1);
+      return ORDER.get(ORDER.indexOf(this) + 1);
     }
   }
 
@@ -156,19 +156,20 @@ final class OperatorPrecedence {
       case CARET -> Level.POWER;
       case COLLATE -> Level.COLLATE;
       case TYPECAST -> Level.CAST;
-      case LIKE, ILIKE, IN, SIMILAR, IDENT -> {
-        if (isPredicate(ahead)) {
-          yield Level.PREDICATE;
-        }
-        if (isQualifiedOperator(ahead)) {
-          yield Level.OTHER;
-        }
-        yield in.word(ahead, "at") && in.word(ahead + 1, "time") && in.word(ahead + 2, "zone")
-            ? Level.TIME_ZONE
-            : null;
-      }
+      case LIKE, ILIKE, IN, SIMILAR, IDENT -> levelOfWord(ahead);
       default -> null;
     };
+  }
+
+  private @Nullable Level levelOfWord(int ahead) {
+    if (isPredicate(ahead)) {
+      return Level.PREDICATE;
+    }
+    if (isQualifiedOperator(ahead)) {
+      return Level.OTHER;
+    }
+    boolean zone = in.word(ahead, "at") && in.word(ahead + 1, "time") && in.word(ahead + 2, "zone");
+    return zone ? Level.TIME_ZONE : null;
   }
 
   /// SIMILAR without TO is a word of SUBSTRING.
