@@ -110,11 +110,8 @@ DROP SCHEMA IF EXISTS app;
 DROP TABLE IF EXISTS nosuch, c1;
 DROP TABLE c2, nosuch;
 SELECT count(*) FROM c2;
--- differs: not supported yet
 CREATE SCHEMA s1 CREATE TABLE inside (id int) CREATE VIEW iv AS SELECT 1 AS x;
--- differs: not supported yet
 SELECT count(*) FROM s1.inside;
--- differs: not supported yet
 DROP TABLE s1.iv;
 -- section: search path
 CREATE SCHEMA one;

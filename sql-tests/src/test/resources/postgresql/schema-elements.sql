@@ -74,5 +74,6 @@ SELECT count(*) FROM pg_namespace WHERE nspname = 'shed';
 SHOW search_path;
 DO $$ BEGIN CREATE SCHEMA shed CREATE TABLE t (id int) CREATE VIEW v AS SELECT 1 AS one; END $$;
 TABLE shed.v;
-DROP OWNED BY se_keeper, se_guest CASCADE;
+DROP OWNED BY se_keeper CASCADE;
+DROP OWNED BY se_guest CASCADE;
 DROP ROLE se_keeper, se_guest;

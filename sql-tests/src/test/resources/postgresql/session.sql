@@ -55,9 +55,7 @@ EXECUTE p2(20, 'twenty');
 EXECUTE p2('21', upper('x'));
 EXECUTE nosuch;
 SELECT name, parameter_types FROM pg_prepared_statements ORDER BY name;
--- differs: not supported yet
 CREATE TABLE pt AS EXECUTE p(4);
--- differs: not supported yet
 SELECT * FROM pt;
 DEALLOCATE p;
 DEALLOCATE p;
