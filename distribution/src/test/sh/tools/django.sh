@@ -16,16 +16,6 @@ shift 3
 here=$(cd "$(dirname "$0")" && pwd)
 . "$here/debian.sh"
 
-fetch_tests() {
-  local apt=(-qq -o "Dir::Etc::SourceList=$work/source.sources" -o Dir::Etc::SourceParts=-
-    -o "Dir::State::Lists=$work/lists" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache=)
-  mkdir -p "$work/lists/partial"
-  sed 's/^Types: deb$/Types: deb-src/' /etc/apt/sources.list.d/debian.sources >"$work/source.sources"
-  apt-get "${apt[@]}" update
-  (cd "$work" && apt-get "${apt[@]}" source --download-only --tar-only python-django)
-  tar -xf "$work"/python-django_*.orig.tar.* -C "$work" --strip-components=1 --wildcards --no-wildcards-match-slash '*/tests'
-}
-
 # Prints the labels of the tests that fail, or of their class if it cannot be set up.
 failures() { # NAME PORT LABEL...
   local log=$work/$1.log port=$2
@@ -63,7 +53,7 @@ expected() { # LABEL...
 }
 
 install_packages python3-django python3-psycopg2
-[ -d "$work/tests" ] || fetch_tests
+[ -d "$work/tests" ] || unpack_tests python-django tests
 failures massifdb "$massifdb" "$@" >"$work/massifdb.failed"
 mapfile -t failed <"$work/massifdb.failed"
 : >"$work/postgresql.failed"
