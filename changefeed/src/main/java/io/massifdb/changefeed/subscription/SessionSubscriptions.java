@@ -31,10 +31,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Runs one session's statements on subscriptions, in its transaction. Confined to the session's
 /// thread.
 final class SessionSubscriptions implements SubscriptionStatements.OfSession {
+  private static final Logger LOG = LoggerFactory.getLogger(SessionSubscriptions.class);
+
   private final SubscriptionServices services;
   private final SessionContext session;
   private final ResultSink results;
@@ -43,6 +47,9 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
 
   /// The jobs that the open transaction has created.
   private final List<Long> newJobs = new ArrayList<>();
+
+  /// The jobs whose subscription the open transaction has disabled, dropped or given another job.
+  private final List<Long> oldJobs = new ArrayList<>();
 
   private boolean hasChanges;
 
@@ -64,9 +71,23 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     if (hasChanges) {
       if (committed) {
         newJobs.forEach(services.jobs()::adopt);
+        oldJobs.forEach(this::cancelIfPaused);
       }
       newJobs.clear();
+      oldJobs.clear();
       hasChanges = false;
+    }
+  }
+
+  /// A running job ends by itself. If this fails, the cluster cancels the paused one a bit later.
+  private void cancelIfPaused(long id) {
+    try {
+      if (services.jobs().find(id).filter(it -> it.status() == JobStatus.PAUSED).isPresent()
+          && !Each.any(services.read(SubscriptionStore::all), it -> it.jobId() == id)) {
+        services.jobs().cancel(id);
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("the job of a subscription was not cancelled: id={}", id, e);
     }
   }
 
@@ -192,6 +213,9 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
           case SubscriptionChange.Create _, SubscriptionChange.SetOwner _ ->
               throw new AssertionError("handled before: " + change.tag());
         };
+    if (old.isEnabled() && (next == null || next.jobId() != old.jobId())) {
+      oldJobs.add(old.jobId());
+    }
     if (next != null) {
       store().put(next);
     }

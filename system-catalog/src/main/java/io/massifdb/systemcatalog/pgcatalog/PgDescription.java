@@ -21,6 +21,7 @@ import io.massifdb.systemcatalog.database.DomainConstraint;
 import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.KeyValues;
@@ -28,6 +29,7 @@ import io.massifdb.systemcatalog.table.ObjectLookup;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,8 @@ public final class PgDescription extends CatalogTable {
   private static final int OBJSUBID = 2;
   private static final int DESCRIPTION = 3;
   private static final long TYPES = 1247;
+  private static final long SUBSCRIPTIONS = 6100;
+  private static final long FIRST_USER_OID = 16_384;
   private static final Map<String, Long> CATALOGS =
       Map.of("cast", 2605L, "collation", 3456L, "publication", 6104L);
 
@@ -65,6 +69,32 @@ public final class PgDescription extends CatalogTable {
           .set("objsubid", description.column())
           .set("description", description.text());
     }
+  }
+
+  /// Reading the subscriptions costs a request, which a read by the oids of known objects saves.
+  @Override
+  protected List<List<@Nullable Object>> withUnshared(
+      List<List<@Nullable Object>> rows, SystemContext context, @Nullable KeyValues values) {
+    Set<Object> oids = values instanceof KeyValues.OneOf(Set<Object> asked) ? asked : null;
+    if (oids != null
+        && oids.stream().noneMatch(it -> it instanceof Long oid && isUnknown(oid, context))) {
+      return rows;
+    }
+    List<List<@Nullable Object>> all = new ArrayList<>(rows);
+    for (SubscriptionStatus it : context.state().subscriptions()) {
+      if (it.comment() != null
+          && it.databaseId() == context.databaseId()
+          && (oids == null || oids.contains(it.id()))) {
+        all.add(Arrays.<@Nullable Object>asList(it.id(), SUBSCRIPTIONS, 0L, it.comment()));
+      }
+    }
+    return all;
+  }
+
+  private static boolean isUnknown(long oid, SystemContext context) {
+    return oid >= FIRST_USER_OID
+        && context.catalog().schema(oid).isEmpty()
+        && new DatabaseView(context).owners(oid).isEmpty();
   }
 
   /// The comment on an object or on a column of it, or null.

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The system tables about subscriptions and their replication origins.
 public final class SubscriptionCatalog extends ListedTable {
-  /// The oid of `pg_subscription`.
-  public static final long OID = 6100;
 
   private final Filler filler;
 
@@ -49,15 +47,18 @@ public final class SubscriptionCatalog extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    if (name().equals("pg_subscription")
+        && rows.isWanted("subconninfo")
+        && !isSuperuser(database)) {
+      throw Rights.denied("table", "pg_subscription");
+    }
     for (SubscriptionStatus subscription : database.state().subscriptions()) {
       filler.fill(rows, subscription, database);
     }
   }
 
   private static void definition(RowSet rows, SubscriptionStatus it, DatabaseView database) {
-    if (rows.isWanted("subconninfo") && !isSuperuser(database)) {
-      throw Rights.denied("table", "pg_subscription");
-    }
+
     rows.add()
         .set("oid", it.id())
         .set("subdbid", it.databaseId())
@@ -94,6 +95,7 @@ public final class SubscriptionCatalog extends ListedTable {
         rows.add()
             .set("subid", it.id())
             .set("subname", it.name())
+            .set("missing_deletes", worker.counts().missingDeletes())
             .set("apply_lag", lag == null ? null : new Interval(0, 0, lag));
     if (worker.processId() != 0) {
       SubscriptionStatus.Stream stream = worker.stream();
@@ -120,8 +122,7 @@ public final class SubscriptionCatalog extends ListedTable {
         .set("subid", it.id())
         .set("subname", it.name())
         .set("apply_error_count", counts.applyErrors())
-        .set("sync_error_count", counts.syncErrors())
-        .set("confl_delete_missing", counts.missingDeletes());
+        .set("sync_error_count", counts.syncErrors());
   }
 
   private static boolean isSuperuser(DatabaseView database) {

@@ -88,7 +88,7 @@ public abstract class CatalogTable extends ListedTable {
   @Override
   public final List<List<@Nullable Object>> rows(SystemContext context, List<Integer> ordinals) {
     Cache cache = Cache.of(context);
-    return forSession(whole(cache).all(), context, ordinals);
+    return withUnshared(forSession(whole(cache).all(), context, ordinals), context, null);
   }
 
   @Override
@@ -111,7 +111,15 @@ public abstract class CatalogTable extends ListedTable {
         part(object, cache).addMatches(column, values, found);
       }
     }
-    return forSession(found, context, ordinals);
+    return withUnshared(forSession(found, context, ordinals), context, values);
+  }
+
+  /// Adds the rows about objects that lie outside the catalog, which are built for each read.
+  ///
+  /// @param values of the key by which the table is read; null if it is read whole
+  protected List<List<@Nullable Object>> withUnshared(
+      List<List<@Nullable Object>> rows, SystemContext context, @Nullable KeyValues values) {
+    return rows;
   }
 
   private IndexedRows builtIn() {

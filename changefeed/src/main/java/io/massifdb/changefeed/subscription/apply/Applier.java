@@ -66,11 +66,6 @@ public final class Applier {
     }
   }
 
-  /// Makes the next changes use new plans, which know the tables' present statistics.
-  public void forgetPlans() {
-    prepared.clear();
-  }
-
   /// Applies the changes. Each table must have one description throughout.
   ///
   /// @throws ApplyException for a conflict

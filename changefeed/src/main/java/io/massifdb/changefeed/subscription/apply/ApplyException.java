@@ -30,9 +30,13 @@ public final class ApplyException extends RuntimeException {
 
   /// Whether the error is about the change or its table, so that it would come again at once.
   public static boolean isAboutChange(SqlException error) {
-    SqlState state = error.state();
-    return !state.code().matches("(08|40|53|57|58)...")
-        && !state.equals(SqlState.OBJECT_IN_USE)
-        && !state.equals(SqlState.LOCK_NOT_AVAILABLE);
+    return !isTransient(error.state());
+  }
+
+  /// Whether an error with this state usually passes by itself.
+  public static boolean isTransient(SqlState state) {
+    return state.code().matches("(08|40|53|57|58)...")
+        || state.equals(SqlState.OBJECT_IN_USE)
+        || state.equals(SqlState.LOCK_NOT_AVAILABLE);
   }
 }

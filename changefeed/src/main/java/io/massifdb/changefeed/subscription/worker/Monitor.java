@@ -1,8 +1,10 @@
 package io.massifdb.changefeed.subscription.worker;
 
+import io.massifdb.changefeed.subscription.apply.ApplyException;
 import io.massifdb.changefeed.subscription.store.WorkerReport;
 import io.massifdb.cluster.job.JobProgress;
 import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -63,23 +65,33 @@ final class Monitor {
   }
 
   /// Notes that everything before a position and a time of the publisher is applied.
+  ///
+  /// @param micros 0 if unknown
   void reached(long lsn, long micros) {
-    appliedMicros = Math.max(appliedMicros, micros);
+    appliedMicros = micros == 0 ? appliedMicros : micros;
     SubscriptionStatus.Failure last = failure;
     if (last != null && lsn > last.lsn()) {
       failure = null;
     }
   }
 
-  /// Forgets an error of the copy or the connection, once the worker has made progress again.
-  void progressed() {
-    reached(1, 0);
+  /// Forgets an error that a new connection has overcome, since the copy that follows may be long.
+  void connected() {
+    SubscriptionStatus.Failure last = failure;
+    if (last != null && ApplyException.isTransient(new SqlState(last.sqlState()))) {
+      failure = null;
+    }
   }
 
   /// @param lsn the commit position of the transaction at fault; 0 if there is none
   void failed(SqlException error, long lsn, long nowMicros) {
     (copying ? syncErrors : applyErrors).incrementAndGet();
     metrics.failed();
+    show(error, lsn, nowMicros);
+  }
+
+  /// Shows an error without counting it.
+  void show(SqlException error, long lsn, long nowMicros) {
     failure = new SubscriptionStatus.Failure(error.state().code(), text(error), nowMicros, lsn);
   }
 

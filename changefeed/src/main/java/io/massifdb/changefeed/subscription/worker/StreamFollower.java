@@ -34,7 +34,7 @@ final class StreamFollower implements Applier.Listener {
   private static final int BUFFER_CHANGES_MAX = 8192;
   private static final int BUFFER_BYTES_MAX = 4 << 20;
   private static final long GROUP_NANOS = 100_000_000;
-  private static final long PLANS_NANOS = 10_000_000_000L;
+
   private static final Backoff IDLE =
       Backoff.exponential("subscription-poll", Duration.ofMillis(1), Duration.ofMillis(20));
 
@@ -53,7 +53,9 @@ final class StreamFollower implements Applier.Listener {
   private int bufferBytes;
   private Origin origin;
   private long skipLsn;
-  private long plannedNanos;
+
+  /// Whether nothing has arrived since the last keepalive.
+  private boolean quiet;
 
   /// The commit position of the transaction that is arriving; 0 between transactions.
   private long arrivingLsn;
@@ -190,6 +192,7 @@ final class StreamFollower implements Applier.Listener {
   }
 
   private void receive(Message message, int bytes) {
+    quiet = false;
     switch (message) {
       case Message.Begin(long lsn) -> begin(lsn);
       case Message.Commit(long endLsn, long micros) -> end(endLsn, micros);
@@ -281,23 +284,26 @@ final class StreamFollower implements Applier.Listener {
     }
     if (group == null) {
       stream.confirm(lsn);
-      attempt.monitor.reached(lsn, micros);
+      // A publisher also sends keepalives in the middle of its backlog, with the present time.
+      if (quiet) {
+        attempt.monitor.reached(lsn, micros);
+      }
     } else {
       group.endLsn = Math.max(group.endLsn, lsn);
-      group.endMicros = micros;
     }
+    quiet = true;
   }
 
   private void flush() {
     Group open = requireNonNull(group);
     if (!open.isOpenLocally) {
       session.run("BEGIN");
+      // One statement of the publisher arrives as many, between which a deferrable key may not
+      // hold.
+      session.run("SET CONSTRAINTS ALL DEFERRED");
       open.isOpenLocally = true;
     }
-    if (clock.monotonicNanos() - plannedNanos > PLANS_NANOS) {
-      plannedNanos = clock.monotonicNanos();
-      applier.forgetPlans();
-    }
+
     if (!buffer.isEmpty()) {
       applier.apply(buffer);
       buffer.clear();

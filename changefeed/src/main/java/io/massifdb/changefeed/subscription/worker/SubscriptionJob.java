@@ -122,7 +122,24 @@ public final class SubscriptionJob implements JobRunner {
     }
 
     /// Returns the definition, or null if this is no longer its job.
+    ///
+    /// It waits out an unreachable range, which would else use up the attempts of a job that runs
+    /// for months.
     private @Nullable Subscription current() {
+      for (int attempt = 1; ; attempt++) {
+        try {
+          return stored();
+        } catch (RuntimeException e) {
+          if (!JobErrors.isTransient(e)) {
+            throw e;
+          }
+        }
+        run.check();
+        Pauses.pause(services.clock(), RETRY, attempt);
+      }
+    }
+
+    private @Nullable Subscription stored() {
       return services
           .read(store -> Optional.ofNullable(store.find(id)))
           .filter(it -> it.jobId() == run.id())
@@ -164,25 +181,13 @@ public final class SubscriptionJob implements JobRunner {
       while (!Pauses.await(clock, future, LOOK)
           && (limit == null || clock.monotonicNanos() - began < limit.toNanos())) {
         run.check();
-        if (isRevised(known)) {
+        Subscription now = current();
+        if (now == null || now.revision() != known.revision()) {
           return;
         }
         if (clock.monotonicNanos() - reportedNanos >= REPORT_NANOS) {
           report();
         }
-      }
-    }
-
-    /// An unreachable range must not use up the attempts of a job that runs for months.
-    private boolean isRevised(Subscription known) {
-      try {
-        Subscription now = current();
-        return now == null || now.revision() != known.revision();
-      } catch (RuntimeException e) {
-        if (!JobErrors.isTransient(e)) {
-          throw e;
-        }
-        return false;
       }
     }
 

@@ -9,6 +9,7 @@ import io.massifdb.changefeed.subscription.source.Publishers;
 import io.massifdb.changefeed.subscription.source.SourceTable;
 import io.massifdb.changefeed.subscription.store.SubscribedTable;
 import io.massifdb.changefeed.subscription.store.SubscriptionStore;
+import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.Pauses;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.lock.LockMode;
@@ -66,6 +67,7 @@ final class TableCopies {
               "massif_%d_sync_%d"
                   .formatted(
                       attempt.subscription.id(), attempt.services.transactions().now().value()));
+      attempt.monitor.connected();
       copyAll(snapshot, published(snapshot));
     }
     attempt.monitor.copying(false);
@@ -99,6 +101,9 @@ final class TableCopies {
                   copyWaiting(snapshot, sources);
                 } catch (RuntimeException e) {
                   failures.add(e);
+                  if (!attempt.isStopped()) {
+                    attempt.monitor.show(JobErrors.toSql(e), 0, attempt.services.nowMicros());
+                  }
                 } catch (AssertionError | StackOverflowError | OutOfMemoryError e) {
                   failures.add(new IllegalStateException(e));
                 } finally {
@@ -138,7 +143,6 @@ final class TableCopies {
               (e.context() == null ? "" : e.context() + "\n") + "while copying \"" + name + "\"");
         }
         attempt.monitor.copied(copied.incrementAndGet(), tableCount);
-        attempt.monitor.progressed();
       }
     }
   }

@@ -140,7 +140,9 @@ public final class ArrayType implements DataType {
     if (depth < 0 || depth > 6) {
       throw BinaryFormat.malformed("invalid array header");
     }
-    if (element != type.elementType().oid()) {
+    // The oids of users' types differ between clusters, so only those of built-in ones must agree.
+    int expected = type.elementType().oid();
+    if (element != expected && isBuiltIn(element) && isBuiltIn(expected)) {
       throw new SqlException(SqlState.DATATYPE_MISMATCH, "wrong element type");
     }
     List<Integer> dimensions = new ArrayList<>();
@@ -176,5 +178,9 @@ public final class ArrayType implements DataType {
       throw BinaryFormat.malformed("invalid length of an element");
     }
     return length < 0 ? null : BinaryFormat.decode(in.readBytes(length), type, encoding);
+  }
+
+  private static boolean isBuiltIn(int oid) {
+    return Integer.toUnsignedLong(oid) < 10_000;
   }
 }

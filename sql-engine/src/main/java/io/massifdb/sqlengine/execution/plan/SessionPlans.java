@@ -324,18 +324,33 @@ public final class SessionPlans {
 
   /// Plans an internal statement that reads the given rows. The plan is not cached.
   public PlannedStatement over(StoredRows rows, String sql) {
-    return over(rows, sql, transaction::catalog);
-  }
 
-  /// Like [#over(StoredRows, String)], under a variant of the transaction's catalog.
-  public PlannedStatement over(StoredRows rows, String sql, Supplier<CatalogSnapshot> catalog) {
     return locked(() ->
         planTree(
             SqlParser.parseOne(StoredText.resolved(sql)),
             key(sql, List.of(), Viewer.SERVER),
-            catalog.get(),
+            transaction.catalog(),
             rows,
             RunValues.NONE));
+  }
+
+  /// Plans an internal statement that finds a table's rows by the given ones, under a catalog that
+  /// need not be the transaction's. It ignores statistics, which may be from a time when the table
+  /// was empty, so the plan looks each row up however the table grows. The plan is not cached.
+  public PlannedStatement lookingUp(StoredRows rows, String sql, CatalogSnapshot catalog) {
+    return statementPlanner
+        .withoutStatistics()
+        .plan(
+            SqlParser.parseOne(StoredText.resolved(sql)),
+            catalog,
+            session.databaseId(),
+            session.searchPath().all(),
+            List.of(),
+            PlannerSettings.DEFAULT,
+            null,
+            rows,
+            Variables.NONE,
+            new CatalogDependencies());
   }
 
   /// Plans under a catalog that need not be the transaction's. The plan is not cached.

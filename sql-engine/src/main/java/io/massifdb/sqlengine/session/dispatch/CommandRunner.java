@@ -41,7 +41,6 @@ import io.massifdb.sqlfrontend.tree.Utility.ClusterSettingStatement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -236,9 +235,7 @@ public final class CommandRunner {
           new CommandHandler(ITEM_BY_ITEM, () -> changeOwner(it)).audited(Kind.PRIVILEGE);
       case Utility.DefineSubscription(SubscriptionChange it) ->
           new CommandHandler(
-                  role ->
-                      role.superuser(
-                          it.tag().split(" ", 2)[0].toLowerCase(Locale.ROOT) + " subscriptions"),
+                  role -> role.superuser("create or change subscriptions"),
                   () -> resources.subscriptions().run(it, contexts.current()))
               .audited(Kind.DDL);
       case Utility.Listen it ->

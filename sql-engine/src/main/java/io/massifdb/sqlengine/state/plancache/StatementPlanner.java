@@ -57,6 +57,11 @@ public final class StatementPlanner {
     this.statistics = statistics;
   }
 
+  /// Returns a planner that takes every table for a large one.
+  public StatementPlanner withoutStatistics() {
+    return new StatementPlanner(systemTables, Statistics.UNKNOWN);
+  }
+
   public Statistics statistics() {
     return statistics;
   }

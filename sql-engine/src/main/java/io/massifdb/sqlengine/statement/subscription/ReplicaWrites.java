@@ -125,10 +125,8 @@ public final class ReplicaWrites {
     List<String> names = IntStream.range(0, types.size()).mapToObj(i -> "v" + i).toList();
     return executor
         .plans()
-        .over(
-            new StoredRows(ROWS_NAME, names, types),
-            sql,
-            () -> forReplica(table, Trigger::forEachRow));
+        .lookingUp(
+            new StoredRows(ROWS_NAME, names, types), sql, forReplica(table, Trigger::forEachRow));
   }
 
   /// Runs a plan of [#planWrite], and returns how many rows it has changed.
