@@ -28,6 +28,7 @@ import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.RoleKeyword;
 import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -356,7 +357,7 @@ public record DdlContext(
       Optional.ofNullable(part.statedCollation())
           .ifPresent(new CatalogCollations(catalog, databaseId)::requireInItsSchema);
     }
-    return CatalogTypes.resolve(type, order(), rights());
+    return CatalogTypes.resolve(type, order(), ListedRelations.ALL, rights());
   }
 
   /// Returns a table, and throws if the name is undefined or belongs to a view or sequence.

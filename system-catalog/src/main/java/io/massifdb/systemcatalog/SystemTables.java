@@ -27,27 +27,28 @@ import io.massifdb.systemcatalog.informationschema.InformationCatalogName;
 import io.massifdb.systemcatalog.informationschema.InformationCharacterSets;
 import io.massifdb.systemcatalog.informationschema.InformationCheckConstraints;
 import io.massifdb.systemcatalog.informationschema.InformationCollations;
-import io.massifdb.systemcatalog.informationschema.InformationColumnPrivileges;
 import io.massifdb.systemcatalog.informationschema.InformationColumns;
 import io.massifdb.systemcatalog.informationschema.InformationConstraintUsage;
-import io.massifdb.systemcatalog.informationschema.InformationDomains;
+import io.massifdb.systemcatalog.informationschema.InformationDependencies;
 import io.massifdb.systemcatalog.informationschema.InformationEnabledRoles;
 import io.massifdb.systemcatalog.informationschema.InformationKeyColumnUsage;
 import io.massifdb.systemcatalog.informationschema.InformationParameters;
+import io.massifdb.systemcatalog.informationschema.InformationPrivileges;
 import io.massifdb.systemcatalog.informationschema.InformationReferentialConstraints;
 import io.massifdb.systemcatalog.informationschema.InformationRoles;
-import io.massifdb.systemcatalog.informationschema.InformationRoutinePrivileges;
 import io.massifdb.systemcatalog.informationschema.InformationRoutines;
 import io.massifdb.systemcatalog.informationschema.InformationSchemata;
 import io.massifdb.systemcatalog.informationschema.InformationSequences;
 import io.massifdb.systemcatalog.informationschema.InformationTableConstraints;
-import io.massifdb.systemcatalog.informationschema.InformationTablePrivileges;
 import io.massifdb.systemcatalog.informationschema.InformationTables;
 import io.massifdb.systemcatalog.informationschema.InformationTriggeredColumns;
 import io.massifdb.systemcatalog.informationschema.InformationTriggers;
+import io.massifdb.systemcatalog.informationschema.InformationTypeDescriptors;
+import io.massifdb.systemcatalog.informationschema.InformationTypes;
 import io.massifdb.systemcatalog.informationschema.InformationViews;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.pgcatalog.PgAggregate;
+import io.massifdb.systemcatalog.pgcatalog.PgAmop;
 import io.massifdb.systemcatalog.pgcatalog.PgAttrdef;
 import io.massifdb.systemcatalog.pgcatalog.PgAttribute;
 import io.massifdb.systemcatalog.pgcatalog.PgAuthMembers;
@@ -79,6 +80,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgRewrite;
 import io.massifdb.systemcatalog.pgcatalog.PgSequence;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgSettings;
+import io.massifdb.systemcatalog.pgcatalog.PgShdepend;
 import io.massifdb.systemcatalog.pgcatalog.PgShdescription;
 import io.massifdb.systemcatalog.pgcatalog.PgTables;
 import io.massifdb.systemcatalog.pgcatalog.PgTimezones;
@@ -87,6 +89,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgType;
 import io.massifdb.systemcatalog.pgcatalog.PgViews;
 import io.massifdb.systemcatalog.replication.PgReplicationSlots;
 import io.massifdb.systemcatalog.replication.PgStatReplication;
+import io.massifdb.systemcatalog.replication.PgStatReplicationSlots;
 import io.massifdb.systemcatalog.replication.PublicationCatalog;
 import io.massifdb.systemcatalog.replication.SubscriptionCatalog;
 import io.massifdb.systemcatalog.statistics.StatisticsViews;
@@ -117,24 +120,27 @@ public final class SystemTables implements SystemRelations {
           "pg_rules",
           "pg_seclabel",
           "pg_seclabels",
-          "pg_shdepend",
           "pg_shseclabel",
           "pg_stat_progress_analyze",
           "pg_stat_progress_basebackup",
           "pg_stat_progress_cluster",
           "pg_stat_progress_vacuum",
-          "pg_stat_replication_slots",
+          
           "pg_stat_slru",
           "pg_stat_user_functions",
           "pg_stat_wal_receiver",
           "pg_stat_xact_user_functions",
           "pg_statistic_ext",
+"pg_statistic_ext_data",
+"pg_stats_ext",
+"pg_stats_ext_exprs",
           "pg_transform",
           "pg_user_mapping",
           "pg_user_mappings");
 
   private static final List<String> EMPTY_INFORMATION =
-      List.of("domain_constraints", "foreign_tables", "user_defined_types");
+      List.of("_pg_foreign_data_wrappers", "_pg_foreign_servers", "_pg_foreign_table_columns", "_pg_foreign_tables", "_pg_user_mappings",
+"column_options", "foreign_data_wrapper_options", "foreign_data_wrappers", "foreign_server_options", "foreign_servers", "foreign_table_options", "foreign_tables", "transforms", "user_mapping_options", "user_mappings");
 
   private static final SystemTables STANDARD = new SystemTables();
 
@@ -181,6 +187,11 @@ public final class SystemTables implements SystemRelations {
     tables.addAll(ExtensionCatalog.tables());
     tables.addAll(SearchCatalog.tables());
     tables.addAll(information());
+    tables.addAll(InformationCollations.tables());
+    tables.addAll(InformationDependencies.tables());
+    tables.addAll(InformationPrivileges.tables());
+    tables.addAll(InformationTypes.tables());
+    tables.addAll(InformationTypeDescriptors.tables());
     EMPTY.forEach(name -> tables.add(new EmptyTable(name)));
     EMPTY_INFORMATION.forEach(
         name -> tables.add(new EmptyTable(SystemSchemas.INFORMATION_SCHEMA, name)));
@@ -207,6 +218,7 @@ public final class SystemTables implements SystemRelations {
         new PgDepend(),
         PgDescription.TABLE,
         new PgRewrite(),
+        new PgShdepend(),
         new PgDatabase(),
         new PgDbRoleSetting(),
         new PgDefaultAcl(),
@@ -223,6 +235,7 @@ public final class SystemTables implements SystemRelations {
         new PgStatActivity(),
         new PgStatSsl(),
         new PgReplicationSlots(),
+        new PgStatReplicationSlots(),
         new PgStatReplication(),
         new PgLocks(),
         new MassifLockWaits(),
@@ -249,7 +262,7 @@ public final class SystemTables implements SystemRelations {
     return List.of(
         PgOpclass.classes(),
         PgOpclass.families(),
-        new FixedTable("pg_amop"),
+        new PgAmop(),
         new FixedTable("pg_am"),
         new PgCollation(),
         new PgRange(),
@@ -263,11 +276,10 @@ public final class SystemTables implements SystemRelations {
         new InformationSchemata(),
         new InformationTables(),
         new InformationColumns(),
-        new InformationDomains(),
+        
         new InformationRoutines(),
         new InformationParameters(),
-        new InformationRoutinePrivileges("routine_privileges", false),
-        new InformationRoutinePrivileges("role_routine_grants", true),
+        
         new InformationTriggers(),
         new InformationTriggeredColumns(),
         new InformationViews(),
@@ -279,13 +291,9 @@ public final class SystemTables implements SystemRelations {
         new InformationReferentialConstraints(),
         new InformationCheckConstraints(),
         new InformationCharacterSets(),
-        new InformationCollations(),
+        
         new InformationEnabledRoles(),
         new InformationRoles("applicable_roles", false),
-        new InformationRoles("administrable_role_authorizations", true),
-        new InformationTablePrivileges("table_privileges", false),
-        new InformationTablePrivileges("role_table_grants", true),
-        new InformationColumnPrivileges("column_privileges", false),
-        new InformationColumnPrivileges("role_column_grants", true));
+        new InformationRoles("administrable_role_authorizations", true));
   }
 }

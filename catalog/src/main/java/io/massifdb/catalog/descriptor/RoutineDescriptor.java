@@ -1,5 +1,6 @@
 package io.massifdb.catalog.descriptor;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.catalog.routine.RoutineBody;
@@ -96,7 +97,7 @@ public record RoutineDescriptor(
     }
     for (SqlType type : types) {
       SqlType named = type.isArray() && type.domain() == null ? type.elementWithDomain() : type;
-      if (named.user() != null && named.catalogOid() != named.kind().oid()) {
+      if (named.user() != null && named.catalogOid() >= SystemSchemas.FIRST_USER_OID) {
         ids.add((long) named.catalogOid());
       }
     }

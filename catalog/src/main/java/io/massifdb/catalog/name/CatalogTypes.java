@@ -13,6 +13,7 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -31,29 +32,29 @@ public final class CatalogTypes {
 
   /// Resolves a type name from the parser; other types are returned unchanged. Throws 42704 if
   /// there is no such type, and 42501 if the role may not use its schema.
-  public static SqlType resolve(SqlType type, SearchOrder order, Rights role) {
-    return resolve(type, order, schema -> order.requireUsage(schema, role));
+  public static SqlType resolve(SqlType type, SearchOrder order, SystemRowTypes system, Rights role) {
+    return resolve(type, order, system, schema -> order.requireUsage(schema, role));
   }
 
   /// @param usage is told each schema on which the author of the name needs USAGE
-  public static SqlType resolve(SqlType type, SearchOrder order, Consumer<SchemaDescriptor> usage) {
+  public static SqlType resolve(SqlType type, SearchOrder order, SystemRowTypes system, Consumer<SchemaDescriptor> usage) {
     CatalogSnapshot catalog = order.catalog();
     long databaseId = order.databaseId();
     Collation stated = type.statedCollation();
     if (stated != null && stated.isByCodePoints()) {
-      SqlType plain = resolve(type.withCollation(null), order, usage);
+      SqlType plain = resolve(type.withCollation(null), order, system, usage);
       return new CatalogCollations(catalog, databaseId).declared(plain, stated.name());
     }
     SqlType element = type.element();
     if (element != null && element.kind() == TypeKind.NAMED) {
-      return arrayOf(resolve(element, order, usage));
+      return arrayOf(resolve(element, order, system, usage));
     }
     if (type.user() instanceof RowType row && !row.isNamed()) {
       return SqlType.row(
           RowType.of(
               row.fields().stream()
                   .map(
-                      field -> new RowType.Field(field.name(), resolve(field.type(), order, usage)))
+                      field -> new RowType.Field(field.name(), resolve(field.type(), order, system, usage)))
                   .toList()));
     }
     if (!(type.user() instanceof UserType.Name name)) {
@@ -74,8 +75,19 @@ public final class CatalogTypes {
     if (ofElements != null) {
       return arrayOf(definedBy(ofElements));
     }
-    throw new SqlException(
-        SqlState.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist");
+    return SearchOrder.first(order.schemas(name.parts()), schema -> ofSystem(schema, name.parts().getLast(), system))
+        .orElseThrow(() -> OmittedNames.noType(name.parts(), name.name()));
+  }
+
+  /// The row type of a system relation, or the type of its arrays.
+  private static Optional<SqlType> ofSystem(String schema, String name, SystemRowTypes system) {
+    return system
+        .rowType(schema, name)
+        .map(SqlType::row)
+        .or(() ->
+            name.startsWith("_")
+                ? system.rowType(schema, name.substring(1)).map(it -> arrayOf(SqlType.row(it)))
+                : Optional.empty());
   }
 
   /// The user's type or table that the name of a type means, unless a built-in type comes first.

@@ -13,12 +13,15 @@ import io.massifdb.ddl.grant.GrantAuthority;
 import io.massifdb.ddl.grant.Grants;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.OmittedNames;
+import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The entry point of this package. Its methods are pure.
@@ -123,7 +126,7 @@ public final class Routines {
       try {
         routine = Signatures.existing(name, context);
       } catch (SqlException e) {
-        if (!drop.ifExists() || !isAboutMissing(e.state())) {
+        if (!drop.ifExists() || !(isAboutMissing(e.state()) || hasOmittedType(name))) {
           throw e;
         }
         change = change.with(new SchemaChange.Notice("00000", e.getMessage() + ", skipping"));
@@ -157,6 +160,16 @@ public final class Routines {
   /// Whether the error says that the routine, or a type in its signature, does not exist.
   private static boolean isAboutMissing(SqlState state) {
     return state.equals(SqlState.UNDEFINED_FUNCTION) || state.equals(SqlState.UNDEFINED_OBJECT);
+  }
+
+  /// No routine has a parameter of a type that MassifDB leaves out.
+  private static boolean hasOmittedType(RoutineChange.Name routine) {
+    return Stream.ofNullable(routine.parameters())
+        .flatMap(List::stream)
+        .filter(it -> it.type().column().isEmpty())
+        .map(it -> it.type().type())
+        .map(it -> it.isArray() ? it.elementType() : it)
+        .anyMatch(it -> it.user() instanceof UserType.Name name && OmittedNames.isType(name.parts()));
   }
 
   private static SchemaChange grant(

@@ -2,11 +2,14 @@ package io.massifdb.ddl.routine;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogNames;
+import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.systemcatalog.SystemTables;
@@ -15,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A system table has no row type that a signature could keep. So an SQL function that returns its
-/// rows, as monitoring tools define for `pg_stat_activity`, gets an output for each column.
+/// Before format 13 a signature cannot keep the row type of a system table. An SQL function that
+/// returns such rows, as monitoring tools define for `pg_stat_activity`, then gets an output for each
+/// column, and keeps that form when it is replaced.
 final class SystemResults {
   private SystemResults() {}
 
@@ -31,7 +35,7 @@ final class SystemResults {
       return create;
     }
     SystemTable table = table(name.parts(), context);
-    if (table == null) {
+    if (table == null || (context.values().isActive(FormatFeature.TOOL_FUNCTIONS) && !replacesSpelledOut(create, context))) {
       return create;
     }
     RoutineParameter.Mode mode =
@@ -50,6 +54,15 @@ final class SystemResults {
         create.returnsSet(),
         create.body(),
         create.options());
+  }
+
+  private static boolean replacesSpelledOut(RoutineChange.Create create, DdlContext given) {
+    DdlContext context = given.forCreating(create.name(), false);
+    List<SqlType> inputs = Each.map(Signatures.parameters(create.parameters(), context), RoutineParameter::type);
+    String schema = context.targetSchema(create.name()).name();
+    return Each.any(
+        context.catalog().routines(context.databaseId(), schema, DdlContext.last(create.name())),
+        it -> CatalogRoutines.areSame(it.inputTypes(), inputs) && it.parameters().size() > inputs.size());
   }
 
   /// Returns the system table of this name, or null if there is none or a user's type or table

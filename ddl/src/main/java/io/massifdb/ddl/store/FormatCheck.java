@@ -4,19 +4,25 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.codec.DescriptorFormatCodec;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,10 +51,32 @@ final class FormatCheck {
     if (hasCompositeKey(descriptor)) {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_TYPES);
     }
+    for (SqlType type : typesOf(descriptor)) {
+      if (hasSystemRow(type)) {
+        feature = FormatFeature.later(feature, FormatFeature.TOOL_FUNCTIONS);
+      }
+    }
     if (isViewWithDefault(descriptor)) {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_OBJECTS);
     }
     return feature;
+  }
+
+  private static List<SqlType> typesOf(Descriptor descriptor) {
+    return switch (descriptor) {
+      case TableDescriptor table -> Each.map(table.columns(), ColumnDescriptor::type);
+      case RoutineDescriptor routine ->
+          Stream.concat(
+                  routine.parameters().stream().map(RoutineParameter::type),
+                  Stream.of(routine.result()))
+              .toList();
+      default -> List.of();
+    };
+  }
+
+  private static boolean hasSystemRow(SqlType type) {
+    RowType row = (type.isArray() ? type.elementType() : type).row();
+    return row != null && row.isOfSystem();
   }
 
   private static boolean hasCompositeKey(Descriptor descriptor) {
@@ -94,8 +122,12 @@ final class FormatCheck {
   /// name.
   private static FormatFeature featureOf(SqlType written) {
     SqlType type = written.isArray() ? written.elementType() : written;
-    SqlType builtIn =
-        type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
+    if (type.user() instanceof UserType.Name name
+        && name.parts().size() == 2
+        && ListedRelations.ALL.relation(name.parts().getFirst(), name.parts().getLast()).isPresent()) {
+      return FormatFeature.TOOL_FUNCTIONS;
+    }
+    SqlType builtIn = type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
     return builtIn == null ? FormatFeature.BASE : builtIn.feature();
   }
 

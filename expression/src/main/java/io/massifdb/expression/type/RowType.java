@@ -12,6 +12,8 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
   /// Set in the oid of the array of a table's row type, so that a table needs no second id.
   private static final int TABLE_ARRAY = 1 << 30;
 
+  private static final int FIRST_USER_OID = 16_384;
+
   /// One field; a name may come twice.
   public record Field(String name, SqlType type) {}
 
@@ -36,6 +38,11 @@ public record RowType(int oid, int arrayOid, String name, List<Field> fields) im
 
   public boolean isOfTable() {
     return (arrayOid & TABLE_ARRAY) != 0;
+  }
+
+  /// Whether it is the row type of a system relation, which no descriptor defines.
+  public boolean isOfSystem() {
+    return isOfTable() && oid < FIRST_USER_OID;
   }
 
   public boolean isNamed() {

@@ -241,7 +241,7 @@ public record SqlType(
     if (!(user instanceof RowType row)) {
       return List.of();
     }
-    List<Long> ids = new ArrayList<>(row.isOfTable() ? List.of((long) row.oid()) : List.of());
+    List<Long> ids = new ArrayList<>(row.isOfTable() && !row.isOfSystem() ? List.of((long) row.oid()) : List.of());
     row.types().forEach(field -> ids.addAll(field.rowTypeTables()));
     return ids;
   }
@@ -412,6 +412,9 @@ public record SqlType(
       return FormatFeature.APPLICATION_TYPES;
     }
     FormatFeature feature = element == null ? kind.feature() : element.feature();
+    if (user instanceof RowType ofTable && ofTable.isOfSystem()) {
+      feature = FormatFeature.TOOL_FUNCTIONS;
+    }
     RowType row = row();
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
       feature = FormatFeature.later(feature, field.feature());

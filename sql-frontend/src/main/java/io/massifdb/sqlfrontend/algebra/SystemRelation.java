@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.algebra;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.RowType;
@@ -24,6 +25,12 @@ public record SystemRelation(
   public static SystemRelation of(SequenceDescriptor sequence, String schema) {
     return new SystemRelation(
         schema, sequence.name(), (int) sequence.id(), false, false, OF_SEQUENCE);
+  }
+
+  /// The type that `pg_class.reltype` refers to. Like that of a user's table, it has the table's oid.
+  public RowType namedRowType() {
+    String shown = schema.equals(SystemSchemas.PG_CATALOG) ? name : schema + "." + name;
+    return RowType.ofTable(oid, shown, rowType().fields());
   }
 
   public RowType rowType() {

@@ -27,10 +27,13 @@ import io.massifdb.sqlfrontend.algebra.Clusters;
 import io.massifdb.sqlfrontend.bind.Binder;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.context.SqlBodies;
+import io.massifdb.sqlfrontend.bind.result.BoundStatement;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.Printed.Shape;
 import io.massifdb.sqlfrontend.lexer.Lexer;
+import io.massifdb.sqlfrontend.parser.SqlParser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Statement;
 import java.util.ArrayList;
@@ -290,19 +293,36 @@ public final class Deparser {
             .visibleColumns().stream().map(ColumnDescriptor::name).toList();
   }
 
+  /// The result columns of a view's query.
+  ///
+  /// @throws SqlException if the query does not bind
+  public List<Heading> headings(TableDescriptor view) {
+    String text = migrated(Definition.queryOf(view));
+    return headings((Statement.Query) SqlParser.parseOne(text).statement());
+  }
+
+  /// The result columns of a query, which need not be able to run yet.
+  public List<Heading> headings(Statement.Query query) {
+    Binder binder = new Binder(context, Clusters.create(), new Resolutions());
+    return casts().during(() -> binder.bind(query)).statement() instanceof BoundStatement.Select select
+        ? select.query().columns()
+        : List.of();
+  }
+
+  private UserCasts casts() {
+    return context
+        .catalog()
+        .database(context.databaseId())
+        .map(DatabaseDescriptor::casts)
+        .orElse(new UserCasts(List.of()));
+  }
+
   /// Notes in the resolutions what the nodes of one of the definition's trees mean.
   public void bind(Definition definition, DefinitionTree tree, Resolutions resolutions) {
-    UserCasts casts =
-        context
-            .catalog()
-            .database(context.databaseId())
-            .map(DatabaseDescriptor::casts)
-            .orElse(new UserCasts(List.of()));
     Binder binder = new Binder(contextOf(definition), Clusters.create(), resolutions);
     try {
       Statement statement = tree.statement();
-      var _ =
-          casts.during(() ->
+      var _ = casts().during(() ->
               statement != null
                   ? binder.bind(statement)
                   : bind(definition, requireNonNull(tree.expression()), binder));

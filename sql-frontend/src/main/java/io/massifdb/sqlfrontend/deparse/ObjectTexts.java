@@ -179,7 +179,11 @@ final class ObjectTexts {
       return of(type.elementWithDomain()) + "[]";
     }
     if (type.user() instanceof UserType.Name) {
-      return of(CatalogTypes.resolve(type, context.order(), _ -> {}));
+      return of(CatalogTypes.resolve(type, context.order(), context.systemTables(), _ -> {}));
+    }
+    if (stores && type.user() instanceof RowType row && row.isOfSystem() && !row.name().contains(".")) {
+      // A user's type of the same name may be created later.
+      return SystemSchemas.PG_CATALOG + "." + row.name();
     }
     Relation defined = type.user() == null ? null : find(type.catalogOid());
     if (defined == null && type.row() != null) {

@@ -251,7 +251,7 @@ class IgnoredClausesTest {
   void unknownStartUpParametersAndUntrackedTablesWarn() throws SQLException {
     try (Connection connection = CLUSTER.connect(0, "massif", "massif?options=-c%20nosuch=1")) {
       assertThat(states(connection.getWarnings())).containsExactly(WARNING);
-      assertThat(notices(connection, "SELECT * FROM pg_shdepend")).containsExactly(WARNING);
+      assertThat(notices(connection, "SELECT * FROM pg_largeobject")).containsExactly(WARNING);
     }
   }
 

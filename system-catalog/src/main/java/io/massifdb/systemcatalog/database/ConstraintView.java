@@ -1,9 +1,12 @@
 package io.massifdb.systemcatalog.database;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.CheckConstraint;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -66,7 +69,8 @@ public sealed interface ConstraintView {
     }
   }
 
-  record Reference(long oid, TableDescriptor table, ForeignKey foreignKey)
+  /// @param parentOid of the parent's constraint if a partition has the key from there; else 0
+  record Reference(long oid, TableDescriptor table, ForeignKey foreignKey, long parentOid)
       implements ConstraintView {
     @Override
     public String name() {
@@ -80,10 +84,30 @@ public sealed interface ConstraintView {
   }
 
   /// Returns the constraints that the SQL standard knows: all but EXCLUDE.
-  static List<ConstraintView> standardOf(TableDescriptor table) {
-    return of(table).stream()
+  static List<ConstraintView> standardOf(TableDescriptor table, CatalogSnapshot catalog) {
+    return withInherited(table, catalog).stream()
         .filter(it -> !(it instanceof KeyConstraint key && key.key().index().excludes()))
         .toList();
+  }
+
+  /// Also returns the foreign keys that a partition has from its ancestors. Only those store them.
+  static List<ConstraintView> withInherited(TableDescriptor table, CatalogSnapshot catalog) {
+    List<ConstraintView> constraints = of(table);
+    TableDescriptor parent = PartitionTree.parent(catalog, table);
+    if (parent == null) {
+      return constraints;
+    }
+    // The numbers of the checks count up from 0, and these count down.
+    int number = SyntheticOids.NUMBER_MAX;
+    for (ConstraintView above : withInherited(parent, catalog)) {
+      if (above instanceof Reference it
+          && !Each.any(table.foreignKeys(), own -> PartitionTree.isCopy(table, own, parent, it.foreignKey()))) {
+        ForeignKey key =
+            it.foreignKey().withColumns(id -> PartitionTree.columnIds(parent, List.of(id), table).getFirst(), id -> id);
+        constraints.add(new Reference(SyntheticOids.of(table.id(), number--), table, key, it.oid()));
+      }
+    }
+    return constraints;
   }
 
   static List<ConstraintView> of(TableDescriptor table) {
@@ -98,7 +122,7 @@ public sealed interface ConstraintView {
       constraints.add(new Check(SyntheticOids.of(table.id(), number++), table, check));
     }
     for (ForeignKey foreignKey : table.foreignKeys()) {
-      constraints.add(new Reference(foreignKey.oid(), table, foreignKey));
+      constraints.add(new Reference(foreignKey.oid(), table, foreignKey, 0));
     }
     return constraints;
   }

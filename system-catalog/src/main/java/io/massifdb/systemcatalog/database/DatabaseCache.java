@@ -1,6 +1,7 @@
 package io.massifdb.systemcatalog.database;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.systemcatalog.dependency.DependencyGraph;
 import io.massifdb.systemcatalog.dependency.Referenced;
@@ -22,6 +23,7 @@ final class DatabaseCache {
 
   private final DatabaseView database;
   private final ConcurrentMap<Long, RelationView> relations = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Long, ViewSources> sources = new ConcurrentHashMap<>();
   private volatile @Nullable Set<Extension> extensionsInUse;
 
   private DatabaseCache(DatabaseView database) {
@@ -42,6 +44,15 @@ final class DatabaseCache {
       relations.put(oid, view);
     }
     return view;
+  }
+
+  ViewSources sources(TableDescriptor view) {
+    ViewSources found = sources.get(view.id());
+    if (found == null) {
+      found = ViewSources.of(view, database.catalog());
+      sources.put(view.id(), found);
+    }
+    return found;
   }
 
   /// The extensions that tables and views depend on.

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /// take time that grows with the schema. Immutable.
 public final class DatabaseView {
   public static final long BOOTSTRAP_ROLE = 10;
-  static final Owner SYSTEM_OWNER = Owner.named("postgres");
+  static final Owner SYSTEM_OWNER = Owner.ofRole(BOOTSTRAP_ROLE);
 
   /// A user-defined or system schema.
   public record SchemaView(long oid, String name, Owner owner) {}
@@ -100,6 +100,16 @@ public final class DatabaseView {
   /// The extensions that tables and views depend on. The first call for a snapshot visits them all.
   public Set<Extension> extensionsInUse() {
     return cache().extensionsInUse();
+  }
+
+  /// Where the columns of a view or a materialized view come from.
+  public ViewSources sources(TableDescriptor view) {
+    return cache().sources(view);
+  }
+
+  /// Whether the schema holds the temporary tables of another session.
+  public boolean isOtherTemporary(String schema) {
+    return CatalogNames.isForeignTemporary(schema, context().searchPath());
   }
 
   /// Prints definitions for the session.
@@ -331,7 +341,7 @@ public final class DatabaseView {
 
   public Optional<ConstraintView> constraint(long oid) {
     return owningTables(oid)
-        .flatMap(table -> ConstraintView.of(table).stream())
+        .flatMap(table -> ConstraintView.withInherited(table, catalog).stream())
         .filter(it -> it.oid() == oid)
         .findFirst();
   }

@@ -1,11 +1,16 @@
 package io.massifdb.systemcatalog.database;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.publication.PublishedTable;
+import io.massifdb.sqlfrontend.bind.result.Heading;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -13,7 +18,7 @@ import java.util.regex.Pattern;
 /// to read; ours only name the definitions, so that a scan of a catalog prints none.
 public final class NodeTrees {
   private static final Pattern NODE =
-      Pattern.compile("\\{([A-Z_]+) :owner (\\d{1,18}) :number (\\d{1,9})\\}");
+      Pattern.compile("\\{([A-Z_]+) :owner (\\d{1,18}) :number (\\d{1,9})[ }]");
 
   private static final String ROW_FILTER = "ROW_FILTER";
 
@@ -27,6 +32,24 @@ public final class NodeTrees {
         + " :number "
         + definition.number()
         + "}";
+  }
+
+  /// The action of a view's rule. It has the fields of PostgreSQL's target list from which PostgREST
+  /// learns the keys and relationships of views.
+  public static String action(TableDescriptor view, DatabaseView database) {
+    Map<Integer, Heading.Origin> origins = database.sources(view).origins();
+    List<String> targets = new ArrayList<>();
+    for (ColumnDescriptor column : view.visibleColumns()) {
+      Heading.Origin origin = origins.get(column.id());
+      TableDescriptor table = origin == null ? null : database.table(origin.tableId()).orElse(null);
+      targets.add(
+          "{TARGETENTRY :resno " + view.columnNumber(column.id())
+              + " :resorigtbl " + (table == null ? 0 : table.id())
+              + " :resorigcol " + (table == null ? 0 : table.columnNumber(requireNonNull(origin).columnId()))
+              + " :resjunk false}");
+    }
+    String list = targets.isEmpty() ? "<>" : "(" + String.join(" ", targets) + ")";
+    return "({QUERY :owner " + view.id() + " :number 0 :targetList " + list + "})";
   }
 
   /// The row filter that a publication has for the table.

@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 public final class SyntheticOids {
   private static final long HIGH_BIT = 0x8000_0000L;
   private static final int NUMBER_BITS = 11;
+  static final int NUMBER_MAX = (1 << NUMBER_BITS) - 1;
   private static final long OID_MASK = 0xffff_ffffL;
 
   private SyntheticOids() {}

@@ -1,6 +1,8 @@
 package io.massifdb.systemcatalog.database;
 
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.systemcatalog.database.RelationView.Attribute;
@@ -37,6 +39,16 @@ public final class SystemRelationViews {
 
   public static @Nullable RelationView of(long oid) {
     return BY_OID.get(oid);
+  }
+
+  /// The row type of a system relation, or the type of its arrays; null for any other oid.
+  public static @Nullable SqlType rowType(long oid) {
+    RelationView relation = of(RowType.tableOf((int) oid));
+    if (relation == null) {
+      return null;
+    }
+    SqlType row = SqlType.row(ListedRelations.ALL.rowType(relation.schema(), relation.name()).orElseThrow());
+    return oid == relation.oid() ? row : SqlType.declaredArray(row);
   }
 
   /// @param prefix whether longer names count too

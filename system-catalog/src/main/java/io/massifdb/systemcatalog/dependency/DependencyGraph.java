@@ -125,7 +125,7 @@ public record DependencyGraph(CatalogSnapshot catalog) {
       found.add(new Referenced.OfCollation(collation.name()));
     }
     SqlType named = type.isArray() && type.domain() == null ? type.elementWithDomain() : type;
-    if (named.user() instanceof RowType row && !row.isNamed()) {
+    if (named.user() instanceof RowType row && (!row.isNamed() || row.isOfSystem())) {
       found.addAll(ofParts(named));
     } else if (named.user() != null) {
       found.add(new Referenced.OfRelation(named.catalogOid(), 0));

@@ -29,6 +29,7 @@ import io.massifdb.systemcatalog.database.NodeTrees;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.database.SyntheticOids;
 import io.massifdb.systemcatalog.database.TableIndex;
+import io.massifdb.systemcatalog.database.Updatability;
 import io.massifdb.systemcatalog.definition.ObjectDefinitions;
 import io.massifdb.systemcatalog.definition.TriggerTexts;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
@@ -128,6 +129,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           Each.map(
               PartitionCatalog.ancestors(oid(arguments, 0), database),
               it -> new RecordValue(List.of(SqlType.of(TypeKind.REGCLASS)), List.of(it)));
+      case "pg_get_catalog_foreign_keys" -> CatalogSets.foreignKeys();
       case "pg_get_keywords" -> CatalogSets.keywords();
       case "pg_stat_statements" -> StatisticsFunctions.statements(flag(arguments, 0), database);
       case "pg_options_to_table" ->
@@ -228,7 +230,14 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .map(it -> (long) it.number())
               .orElse(-1L);
       case "getdatabaseencoding" -> TextEncoding.UTF8.name();
-      case "pg_is_in_recovery", "pg_is_other_temp_schema" -> false;
+      case "pg_is_in_recovery" -> false;
+      case "pg_is_other_temp_schema" -> database.isOtherTemporary(database.schemaName(oid(arguments, 0)));
+      case "pg_relation_is_updatable" ->
+          (long) new Updatability(database, flag(arguments, 1)).ofRelation(oid(arguments, 0));
+      case "pg_column_is_updatable" ->
+          new Updatability(database, flag(arguments, 2)).ofColumn(oid(arguments, 0), oid(arguments, 1));
+      case "_pg_index_position" ->
+          database.index(oid(arguments, 0)).map(it -> IndexProperties.position(it, oid(arguments, 1))).orElse(null);
       case "row_security_active" -> isRestricted(arguments);
       case "pg_my_temp_schema" ->
           database

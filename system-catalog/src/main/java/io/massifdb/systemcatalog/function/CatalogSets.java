@@ -1,11 +1,16 @@
 package io.massifdb.systemcatalog.function;
 
+import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.systemcatalog.listing.ResourceLines;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Functions about the catalog that return several columns.
@@ -22,6 +27,32 @@ final class CatalogSets {
       rows.add(
           new RecordValue(
               types, List.of(fields[0], fields[1], fields[2].equals("t"), fields[3], fields[4])));
+    }
+    return rows;
+  }
+
+  /// `pg_get_catalog_foreign_keys()`: the references among the system tables that MassifDB has.
+  static List<RecordValue> foreignKeys() {
+    SqlType names = SqlType.array(SqlType.TEXT);
+    SqlType table = SqlType.of(TypeKind.REGCLASS);
+    List<SqlType> types = List.of(table, names, table, names, SqlType.BOOLEAN, SqlType.BOOLEAN);
+    List<RecordValue> rows = new ArrayList<>();
+    for (String line : ResourceLines.of("foreign_keys.txt")) {
+      String[] fields = line.split("\t", -1);
+      Optional<SystemRelation> from = ListedRelations.ALL.relation(SystemSchemas.PG_CATALOG, fields[0]);
+      Optional<SystemRelation> to = ListedRelations.ALL.relation(SystemSchemas.PG_CATALOG, fields[2]);
+      if (from.isPresent() && to.isPresent()) {
+        rows.add(
+            new RecordValue(
+                types,
+                List.of(
+                    (long) from.get().oid(),
+                    ArrayValue.of(SqlType.TEXT, List.of(fields[1].split(",", -1))),
+                    (long) to.get().oid(),
+                    ArrayValue.of(SqlType.TEXT, List.of(fields[3].split(",", -1))),
+                    fields[4].equals("t"),
+                    fields[5].equals("t"))));
+      }
     }
     return rows;
   }

@@ -2,7 +2,12 @@ package io.massifdb.systemcatalog.function;
 
 import io.massifdb.catalog.descriptor.IndexColumn;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
+import io.massifdb.systemcatalog.database.TableIndex;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `pg_index_has_property` and related functions, which return null for an unknown
@@ -50,5 +55,15 @@ final class IndexProperties {
           default -> null;
         };
     return ifOrdered == null ? null : ifOrdered && index.method() == null;
+  }
+
+  /// `_pg_index_position`: the place, from 1, of a table's column among those of the index; null if
+  /// it is not among them. An expression has the number 0.
+  static @Nullable Long position(TableIndex index, long number) {
+    TableDescriptor table = index.table();
+    List<Integer> ids = new ArrayList<>(index.index().columnIds());
+    ids.addAll(index.index().storedColumnIds());
+    int place = Each.map(ids, id -> table.column(id).hidden() ? 0L : (long) table.columnNumber(id)).indexOf(number);
+    return place < 0 ? null : (Long) (place + 1L);
   }
 }

@@ -17,6 +17,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -279,7 +280,7 @@ final class PrivilegeFunctions {
           oid == 0
               || FunctionCatalog.function(oid) != null
               || database.catalog().routine(oid).isPresent();
-      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || database.type(oid).isPresent();
+      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || SystemRelationViews.rowType(oid) != null || database.type(oid).isPresent();
       default -> true;
     };
   }

@@ -14,6 +14,7 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.kvapi.FormatFeature;
@@ -21,9 +22,11 @@ import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.definition.ObjectDefinitions;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.extension.SearchCatalog;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.systemcatalog.pgcatalog.PgCollation;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.routine.RoutineTexts;
@@ -152,14 +155,14 @@ final class RegisteredNames {
   long existingRelation(String name) {
     Long oid = relation(parts(name));
     if (oid == null) {
-      throw new SqlException(SqlState.UNDEFINED_TABLE, "relation \"" + name + "\" does not exist");
+      throw OmittedNames.noRelation(parts(name), name);
     }
     return oid;
   }
 
   private @Nullable SqlType userType(String name) {
     try {
-      return CatalogTypes.resolve(SqlType.named(parts(name)), database.order(), usageCheck);
+      return CatalogTypes.resolve(SqlType.named(parts(name)), database.order(), ListedRelations.ALL, usageCheck);
     } catch (SqlException e) {
       if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
         throw e;
@@ -214,6 +217,9 @@ final class RegisteredNames {
     SqlType type = SqlType.fromOid((int) oid, -1);
     if (type == null) {
       type = CatalogTypes.byOid((int) oid, database.catalog(), database.id());
+    }
+    if (type == null) {
+      type = SystemRelationViews.rowType(oid);
     }
     return type == null ? null : definitions.typeName(type);
   }

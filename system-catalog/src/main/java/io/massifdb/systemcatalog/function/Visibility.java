@@ -1,10 +1,13 @@
 package io.massifdb.systemcatalog.function;
 
 import io.massifdb.catalog.name.CatalogRoutines;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.extension.SearchCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
@@ -60,8 +63,11 @@ record Visibility(DatabaseView database) {
       return ExtensionCatalog.isVisible(ExtensionCatalog.ownerOfType(oid), database)
           && database.visibleType(builtIn.name()).isEmpty();
     }
-    return database
-        .type(oid)
+    RelationView system = SystemRelationViews.of(RowType.tableOf((int) oid));
+    if (system != null) {
+      return database.searchPath().contains(system.schema()) && database.visibleType(system.name()).isEmpty();
+    }
+    return database.type(oid)
         .map(type -> database.visibleType(type.name()).filter(type::equals).isPresent())
         .orElse(null);
   }

@@ -2,14 +2,17 @@ package io.massifdb.systemcatalog.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.text.Quoting;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.DomainConstraint;
+import io.massifdb.systemcatalog.definition.ObjectDefinitions;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 /// `information_schema.check_constraints`: CHECK and NOT NULL, in the standard's form.
 public final class InformationCheckConstraints extends ListedTable {
@@ -17,42 +20,33 @@ public final class InformationCheckConstraints extends ListedTable {
     super(SystemSchemas.INFORMATION_SCHEMA, "check_constraints");
   }
 
+  /// The rows of one name and clause are merged, as those of a table and its partitions are.
+  private record Check(long schemaId, String name, String clause) {}
+
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-
-    for (DomainConstraint check : DomainConstraint.of(database.types(), database)) {
-      add(
-          rows,
-          database,
-          check.type(),
-          check.check().name(),
-          "(" + database.text(check.condition()) + ")");
+    Rights rights = database.context().rights();
+    Set<Check> checks = new LinkedHashSet<>();
+    for (DomainConstraint check : DomainConstraint.of(Each.filter(database.types(), rights::ownsRelation), database)) {
+      checks.add(new Check(check.type().schemaId(), check.check().name(), "(" + database.text(check.condition()) + ")"));
     }
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : Each.filter(database.tables(), rights::ownsRelation)) {
       for (ConstraintView constraint : ConstraintView.of(table)) {
         if (constraint instanceof ConstraintView.Check check) {
-          add(rows, database, table, check.name(), "(" + database.text(check.condition()) + ")");
+          String definition = new ObjectDefinitions(database).constraint(check, false);
+          checks.add(new Check(table.schemaId(), check.name(), definition.substring("CHECK ".length())));
         }
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (!column.nullable()) {
-          add(
-              rows,
-              database,
-              table,
-              InformationTableConstraints.notNullName(table, column),
-              Quoting.identifier(column.name()) + " IS NOT NULL");
+          String name = InformationTableConstraints.notNullName(table, column);
+          checks.add(new Check(table.schemaId(), name, column.name() + " IS NOT NULL"));
         }
       }
     }
-  }
-
-  private static void add(
-      RowSet rows, DatabaseView database, Relation owner, String name, String clause) {
-    rows.add()
-        .set("constraint_catalog", database.name())
-        .set("constraint_schema", database.schemaName(owner.schemaId()))
-        .set("constraint_name", name)
-        .set("check_clause", clause);
+    for (Check check : checks) {
+      StandardView.name(rows.add(), "constraint", database.schemaName(check.schemaId()), check.name(), database)
+          .set("check_clause", check.clause());
+    }
   }
 }

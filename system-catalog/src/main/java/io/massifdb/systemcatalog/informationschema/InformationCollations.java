@@ -1,27 +1,29 @@
 package io.massifdb.systemcatalog.informationschema;
 
-import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.systemcatalog.pgcatalog.PgCollation;
-import io.massifdb.systemcatalog.table.ListedTable;
-import io.massifdb.systemcatalog.table.RowSet;
+import io.massifdb.systemcatalog.table.SystemTable;
+import java.util.List;
 
-/// `information_schema.collations`: the rows of pg_collation in the standard's form.
-public final class InformationCollations extends ListedTable {
+/// The views of `information_schema` about collations.
+public final class InformationCollations {
+  private InformationCollations() {}
 
-  public InformationCollations() {
-    super(SystemSchemas.INFORMATION_SCHEMA, "collations");
+  public static List<SystemTable> tables() {
+    return List.of(
+        view("collations", "pad_attribute", "NO PAD"),
+        view("collation_character_set_applicability", "character_set_name", TextEncoding.UTF8.name()));
   }
 
-  @Override
-  public void fill(RowSet rows, DatabaseView database) {
-
-    for (PgCollation.Named collation : PgCollation.names(database)) {
-      rows.add()
-          .set("collation_catalog", database.name())
-          .set("collation_schema", database.schemaName(collation.schema()))
-          .set("collation_name", collation.name())
-          .set("pad_attribute", "NO PAD");
-    }
+  /// A view with a row for each collation, and one further column whose value all of them share.
+  private static SystemTable view(String name, String column, String value) {
+    return new StandardView(
+        name,
+        (rows, database) -> {
+          for (PgCollation.Named it : PgCollation.names(database)) {
+            StandardView.name(rows.add(), "collation", database.schemaName(it.schema()), it.name(), database)
+                .set(column, value);
+          }
+        });
   }
 }

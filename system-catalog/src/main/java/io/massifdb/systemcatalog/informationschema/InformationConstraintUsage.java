@@ -31,7 +31,7 @@ public final class InformationConstraintUsage extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : rows.wantedTables(database)) {
-      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
+      for (ConstraintView constraint : ConstraintView.standardOf(table, database.catalog())) {
         switch (constraint) {
           case Reference reference ->
               database
@@ -59,7 +59,7 @@ public final class InformationConstraintUsage extends CatalogTable {
       List<Integer> columnIds) {
     for (int i = 0; i < (byColumn ? columnIds.size() : 1); i++) {
       RowSet.Row row =
-          rows.add()
+          rows.add(Audience.owners(target))
               .set("table_catalog", database.name())
               .set("table_schema", database.schemaName(target.schemaId()))
               .set("table_name", target.name())

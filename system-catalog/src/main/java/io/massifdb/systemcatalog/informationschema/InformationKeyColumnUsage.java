@@ -28,7 +28,7 @@ public final class InformationKeyColumnUsage extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : rows.wantedTables(database)) {
-      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
+      for (ConstraintView constraint : ConstraintView.standardOf(table, database.catalog())) {
         if (!(constraint instanceof ConstraintView.Check)) {
           add(rows, database, constraint);
         }
@@ -41,7 +41,7 @@ public final class InformationKeyColumnUsage extends CatalogTable {
     String schema = database.schemaName(table.schemaId());
     List<Integer> columnIds = constraint.columnIds();
     for (int i = 0; i < columnIds.size(); i++) {
-      rows.add()
+      rows.add(Audience.users(table, columnIds.get(i)))
           .set("constraint_catalog", database.name())
           .set("constraint_schema", schema)
           .set("constraint_name", constraint.name())

@@ -4,9 +4,7 @@ import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineParameter;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
-import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.routine.RoutineTexts;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -21,11 +19,11 @@ public final class InformationParameters extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
     for (RoutineDescriptor routine :
-        Each.filter(RoutineRows.all(database), it -> rights.may("execute", it))) {
+        InformationRoutines.shown(database)) {
       for (int i = 0; i < routine.parameters().size(); i++) {
         RoutineParameter parameter = routine.parameters().get(i);
         RowSet.Row row =
-            InformationRoutines.specific(rows, routine, database)
+            StandardView.specific(rows.add(), routine, database)
                 .set("ordinal_position", i + 1)
                 .set(
                     "parameter_mode",
@@ -40,7 +38,8 @@ public final class InformationParameters extends ListedTable {
                     rights.owns(routine.owner())
                         ? RoutineTexts.defaultOf(routine, i, database)
                         : null);
-        InformationRoutines.type(row, "udt_", parameter.type(), database);
+        DescribedType type = new DescribedType(parameter.type(), database);
+        type.setName(row, "udt").set("data_type", type.dataType());
       }
     }
   }

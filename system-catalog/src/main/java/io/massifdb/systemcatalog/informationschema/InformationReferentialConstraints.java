@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.systemcatalog.database.ConstraintView;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.TableIndex;
 import io.massifdb.systemcatalog.definition.ObjectDefinitions;
@@ -26,9 +27,13 @@ public final class InformationReferentialConstraints extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : rows.wantedTables(database)) {
-      for (ForeignKey key : table.foreignKeys()) {
-        TableIndex target = database.index(PgConstraint.referencedKey(key, database)).orElse(null);
-        rows.add()
+      for (ConstraintView constraint : ConstraintView.withInherited(table, database.catalog())) {
+        if (!(constraint instanceof ConstraintView.Reference reference)) {
+          continue;
+        }
+        ForeignKey key = reference.foreignKey();
+        TableIndex target = database.index(PgConstraint.referencedKey(key, database)).filter(TableIndex::isConstraint).orElse(null);
+        rows.add(Audience.writers(table))
             .set("constraint_catalog", database.name())
             .set("constraint_schema", database.schemaName(table.schemaId()))
             .set("constraint_name", key.name())

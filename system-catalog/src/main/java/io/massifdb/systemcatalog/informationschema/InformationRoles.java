@@ -1,6 +1,8 @@
 package io.massifdb.systemcatalog.informationschema;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.catalog.descriptor.DatabaseDescriptor;
+import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.grant.Membership;
 import io.massifdb.systemcatalog.database.DatabaseView;
@@ -19,6 +21,13 @@ public final class InformationRoles extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
+    Owner owner = database.descriptor().map(DatabaseDescriptor::owner).orElse(Owner.NOBODY);
+    if (!administrable && database.context().rights().owns(owner)) {
+      rows.add()
+          .set("grantee", database.roleName(owner))
+          .set("role_name", RoleDescriptor.databaseOwner().name())
+          .set("is_grantable", "NO");
+    }
     for (RoleDescriptor member : database.catalog().allRoles()) {
       for (Membership membership : member.memberOf()) {
         boolean shown =
@@ -26,7 +35,7 @@ public final class InformationRoles extends ListedTable {
         if (shown) {
           rows.add()
               .set("grantee", member.name())
-              .set("role_name", InformationTablePrivileges.name(membership.roleId(), "", database))
+              .set("role_name", database.roleName(Owner.ofRole(membership.roleId())))
               .set("is_grantable", membership.admin() ? "YES" : "NO");
         }
       }

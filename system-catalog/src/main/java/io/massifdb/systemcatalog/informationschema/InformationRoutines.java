@@ -3,18 +3,17 @@ package io.massifdb.systemcatalog.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.RoutineOptions;
-import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.catalog.routine.RoutineBody;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.List;
 import java.util.Locale;
 
-/// `information_schema.routines`: the user-defined routines that the role may call.
+/// `information_schema.routines`: the user-defined routines that the role owns or may call.
 public final class InformationRoutines extends ListedTable {
   public InformationRoutines() {
     super(SystemSchemas.INFORMATION_SCHEMA, "routines");
@@ -24,11 +23,11 @@ public final class InformationRoutines extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
     for (RoutineDescriptor routine :
-        Each.filter(RoutineRows.all(database), it -> rights.may("execute", it))) {
+        shown(database)) {
       RoutineBody body = routine.body();
       RoutineOptions options = routine.options();
       RowSet.Row row =
-          specific(rows, routine, database)
+          StandardView.specific(rows.add(), routine, database)
               .set("routine_catalog", database.name())
               .set("routine_schema", database.schemaName(routine.schemaId()))
               .set("routine_name", routine.name())
@@ -49,34 +48,14 @@ public final class InformationRoutines extends ListedTable {
               .set("as_locator", "NO")
               .set("is_udt_dependent", "NO");
       if (routine.kind() != RoutineDescriptor.Kind.PROCEDURE) {
-        type(row, "type_udt_", routine.result(), database);
+        DescribedType result = new DescribedType(routine.result(), database);
+        result.setName(row, "type_udt").set("data_type", result.dataType());
         row.set("dtd_identifier", "0").set("is_null_call", options.strict() ? "YES" : "NO");
       }
     }
   }
 
-  /// Starts a row with the columns that identify the routine.
-  static RowSet.Row specific(RowSet rows, RoutineDescriptor routine, DatabaseView database) {
-    return rows.add()
-        .set("specific_catalog", database.name())
-        .set("specific_schema", database.schemaName(routine.schemaId()))
-        .set("specific_name", routine.name() + "_" + routine.id());
-  }
-
-  static void type(RowSet.Row row, String prefix, SqlType type, DatabaseView database) {
-    boolean array = type.isArray() && type.domain() == null;
-    TypeDescriptor defined =
-        database.type((array ? type.elementWithDomain() : type).catalogOid()).orElse(null);
-    row.set("data_type", array ? "ARRAY" : defined != null ? "USER-DEFINED" : type.kind().sqlName())
-        .set(prefix + "catalog", database.name())
-        .set(
-            prefix + "schema",
-            defined == null ? SystemSchemas.PG_CATALOG : database.schemaName(defined.schemaId()))
-        .set(
-            prefix + "name",
-            (array ? "_" : "")
-                + (defined != null
-                    ? defined.name()
-                    : (array ? type.elementType() : type).kind().catalogName()));
+  static List<RoutineDescriptor> shown(DatabaseView database) {
+    return Each.filter(RoutineRows.all(database), it -> Audience.usersOfRoutine(it).test(database));
   }
 }

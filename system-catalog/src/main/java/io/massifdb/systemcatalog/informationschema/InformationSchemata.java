@@ -21,7 +21,7 @@ public final class InformationSchemata extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (DatabaseView.SchemaView schema : rows.wantedSchemas(database)) {
-      rows.add()
+      rows.add(Audience.usersOfSchema(schema.oid()))
           .set("catalog_name", database.name())
           .set("schema_name", schema.name())
           .set("schema_owner", database.roleName(schema.owner()));

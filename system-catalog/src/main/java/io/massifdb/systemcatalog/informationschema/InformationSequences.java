@@ -27,7 +27,7 @@ public final class InformationSequences extends CatalogTable {
         continue;
       }
       SqlType type = sequence.type();
-      rows.add()
+      rows.add(Audience.usersOfSequence(sequence))
           .set("sequence_catalog", database.name())
           .set("sequence_schema", database.schemaName(sequence.schemaId()))
           .set("sequence_name", sequence.name())

@@ -9,6 +9,7 @@ import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
+import org.jspecify.annotations.Nullable;
 
 /// `information_schema.table_constraints`: constraints, NOT NULL among them, in the standard's
 /// form.
@@ -26,8 +27,9 @@ public final class InformationTableConstraints extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
 
     for (TableDescriptor table : rows.wantedTables(database)) {
-      for (ConstraintView constraint : ConstraintView.standardOf(table)) {
-        add(rows, database, table, constraint.name(), type(constraint), constraint.timing());
+      for (ConstraintView constraint : ConstraintView.standardOf(table, database.catalog())) {
+        add(rows, database, table, constraint.name(), type(constraint), constraint.timing())
+            .set("nulls_distinct", nullsDistinct(constraint));
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
         if (!column.nullable()) {
@@ -45,10 +47,10 @@ public final class InformationTableConstraints extends CatalogTable {
 
   /// The name that the standard's views give a NOT NULL.
   static String notNullName(TableDescriptor table, ColumnDescriptor column) {
-    return table.schemaId() + "_" + table.id() + "_" + column.id() + "_not_null";
+    return table.schemaId() + "_" + table.id() + "_" + table.columnNumber(column.id()) + "_not_null";
   }
 
-  private static void add(
+  private static RowSet.Row add(
       RowSet rows,
       DatabaseView database,
       TableDescriptor table,
@@ -56,7 +58,7 @@ public final class InformationTableConstraints extends CatalogTable {
       String type,
       ForeignKey.Timing timing) {
     String schema = database.schemaName(table.schemaId());
-    rows.add()
+    return rows.add(Audience.writers(table))
         .set("constraint_catalog", database.name())
         .set("constraint_schema", schema)
         .set("constraint_name", name)
@@ -66,8 +68,13 @@ public final class InformationTableConstraints extends CatalogTable {
         .set("constraint_type", type)
         .set("is_deferrable", timing.isDeferrable() ? "YES" : "NO")
         .set("initially_deferred", timing == ForeignKey.Timing.INITIALLY_DEFERRED ? "YES" : "NO")
-        .set("enforced", "YES")
-        .set("nulls_distinct", type.equals("UNIQUE") ? "YES" : null);
+        .set("enforced", "YES");
+  }
+
+  private static @Nullable String nullsDistinct(ConstraintView constraint) {
+    return constraint instanceof ConstraintView.KeyConstraint key && !key.key().isPrimary()
+        ? StandardView.yesOrNo(!key.key().index().nullsNotDistinct())
+        : null;
   }
 
   private static String type(ConstraintView constraint) {

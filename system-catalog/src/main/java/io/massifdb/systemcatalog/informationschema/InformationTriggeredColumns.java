@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -18,7 +19,7 @@ public final class InformationTriggeredColumns extends ListedTable {
     for (TableDescriptor table : database.tables()) {
       String schema = database.schemaName(table.schemaId());
       for (Trigger trigger : table.triggers().list()) {
-        for (int column : trigger.columnIds()) {
+        for (int column : Each.filter(trigger.columnIds(), it -> Audience.writers(table, it).test(database))) {
           rows.add()
               .set("trigger_catalog", database.name())
               .set("trigger_schema", schema)

@@ -3,6 +3,7 @@ package io.massifdb.systemcatalog.informationschema;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.definition.TriggerTexts;
 import io.massifdb.systemcatalog.table.ListedTable;
@@ -19,7 +20,7 @@ public final class InformationTriggers extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : database.tables()) {
+    for (TableDescriptor table : Each.filter(database.tables(), it -> Audience.writers(it).test(database))) {
       Map<List<?>, Integer> counts = new HashMap<>();
       for (Trigger trigger : table.triggers().list()) {
         for (Trigger.Event event : trigger.events()) {
@@ -46,7 +47,7 @@ public final class InformationTriggers extends ListedTable {
         .set("event_object_catalog", database)
         .set("event_object_schema", schema)
         .set("event_object_table", texts.table().name())
-        .set("action_condition", texts.condition(false))
+        .set("action_condition", Audience.owners(texts.table()).test(texts.database()) ? texts.condition(false) : null)
         .set("action_statement", texts.action())
         .set("action_orientation", trigger.forEachRow() ? "ROW" : "STATEMENT")
         .set("action_timing", trigger.time().sql())

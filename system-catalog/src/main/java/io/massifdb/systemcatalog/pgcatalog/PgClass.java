@@ -45,7 +45,7 @@ public final class PgClass extends CatalogTable {
 
   private static boolean hasRowType(RelationView relation) {
     return relation.kind() == Kind.COMPOSITE_TYPE
-        || (relation.table() != null && relation.kind() != Kind.INDEX);
+        || relation.hasColumnsOfItsOwn();
   }
 
   @Override

@@ -43,7 +43,7 @@ public final class PgConstraint extends CatalogTable {
   public void fill(RowSet rows, DatabaseView database) {
     for (TableDescriptor table : rows.wantedTables(database)) {
       PgTrigger.addConstraints(rows, table);
-      for (ConstraintView constraint : ConstraintView.of(table)) {
+      for (ConstraintView constraint : ConstraintView.withInherited(table, database.catalog())) {
         add(rows, constraint, database);
       }
     }
@@ -80,7 +80,7 @@ public final class PgConstraint extends CatalogTable {
             .set("conrelid", constraint.table().id())
             .set("conislocal", !inherited)
             .set("coninhcount", inherited ? 1 : 0)
-            .set("connoinherit", !(constraint instanceof Check))
+            .set("connoinherit", !(constraint instanceof Check || inherited || (constraint instanceof Reference && constraint.table().isPartitioned())))
             .set("confupdtype", " ")
             .set("confdeltype", " ")
             .set("confmatchtype", " ")
@@ -96,7 +96,7 @@ public final class PgConstraint extends CatalogTable {
           reference(
               row.set(
                   "conparentid",
-                  original(constraint.table(), reference.foreignKey(), database.catalog())),
+                  reference.parentOid() != 0 ? reference.parentOid() : original(constraint.table(), reference.foreignKey(), database.catalog())),
               reference.foreignKey(),
               database);
     }

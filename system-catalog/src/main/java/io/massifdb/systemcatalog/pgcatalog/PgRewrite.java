@@ -1,6 +1,5 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
-import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.NodeTrees;
@@ -30,7 +29,7 @@ public final class PgRewrite extends CatalogTable {
             .set("ev_enabled", "O")
             .set("is_instead", true)
             .set("ev_qual", "<>")
-            .set("ev_action", NodeTrees.of(Definition.queryOf(view)));
+            .setOnRead("ev_action", session -> NodeTrees.action(view, session));
       }
     }
   }

@@ -2,7 +2,6 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -23,7 +22,7 @@ public final class PgSequences extends CatalogTable {
           .set("schemaname", database.schemaName(sequence.schemaId()))
           .set("sequencename", sequence.name())
           .set("sequenceowner", database.roleName(sequence.owner()))
-          .set("data_type", SqlType.INT8.oid())
+          .set("data_type", sequence.type().oid())
           .set("start_value", sequence.start())
           .set("min_value", sequence.minimum())
           .set("max_value", sequence.maximum())

@@ -1,5 +1,7 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.grant.Privilege;
@@ -11,6 +13,8 @@ import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.NodeTrees;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -53,6 +57,20 @@ public final class PgType extends CatalogTable {
   @Override
   protected void fillBuiltIn(RowSet rows) {
     rows.addAll(TypeCatalog.TYPES.content());
+    for (RelationView relation : SystemRelationViews.all()) {
+      long arrayOid = requireNonNull(SystemRelationViews.rowType(relation.oid())).arrayOid();
+      composite(common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE), relation.oid())
+          .set("oid", relation.oid())
+          .set("typname", relation.name())
+          .set("typlen", -1)
+          .set("typtype", "c")
+          .set("typcategory", "C")
+          .set("typarray", arrayOid)
+          .set("typalign", "d")
+          .set("typstorage", "x");
+      array(common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE), arrayOid, relation.oid(), "d")
+          .set("typname", "_" + relation.name());
+    }
   }
 
   @Override
@@ -68,18 +86,17 @@ public final class PgType extends CatalogTable {
     rows.wantedTables(database).forEach(table -> types.add(DatabaseView.rowType(table)));
     for (TypeDescriptor type : types) {
       type(rows.add(), type, database);
-      array(
-          rows.add().set("typname", ArrayTypeNames.of(type.id(), database.catalog())),
-          type,
-          database);
+      TypeCatalog.PgType facts = TypeCatalog.of(type.type());
+      array(common(rows.add(), type.schemaId(), database.roleOid(type.owner())), type.arrayOid(), type.id(), facts.alignment())
+          .set("typname", ArrayTypeNames.of(type.id(), database.catalog()))
+          .set("typcollation", database.collations().oid(type.type(), facts.collation()));
     }
   }
 
   private static void type(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
     SqlType type = descriptor.type();
     TypeCatalog.PgType facts = TypeCatalog.of(type);
-    common(row, descriptor, database);
-    row.set("oid", descriptor.id())
+    common(row, descriptor.schemaId(), database.roleOid(descriptor.owner())).set("oid", descriptor.id())
         .set("typname", descriptor.name())
         .set(
             "typacl",
@@ -99,11 +116,7 @@ public final class PgType extends CatalogTable {
         .set("typcollation", database.collations().oid(type, facts.collation()));
     DomainType domain = type.domain();
     if (domain == null && type.row() != null) {
-      row.set("typrelid", descriptor.id())
-          .set("typinput", RECORD_IN)
-          .set("typoutput", RECORD_OUT)
-          .set("typreceive", RECORD_RECV)
-          .set("typsend", RECORD_SEND);
+      composite(row, descriptor.id());
     } else if (type.user() instanceof RangeDefinition range) {
       // The four functions have consecutive oids.
       long first = range.isMultirange() ? MULTIRANGE_IN : RANGE_IN;
@@ -131,6 +144,7 @@ public final class PgType extends CatalogTable {
         .set("typreceive", DOMAIN_RECV)
         .set("typsend", base(domain, "typsend"))
         .set("typnotnull", domain.notNull())
+        .set("typndims", baseDomainId == 0 && domain.base().isArray() ? 1 : 0)
         .set("typbasetype", baseDomainId != 0 ? baseDomainId : domain.base().catalogOid())
         .set("typtypmod", baseDomainId != 0 ? -1 : domain.base().typmod());
   }
@@ -146,30 +160,32 @@ public final class PgType extends CatalogTable {
     return column.equals("typoutput") ? ENUM_OUT : ENUM_SEND;
   }
 
-  private static void array(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
-    common(row, descriptor, database);
-    row.set("oid", descriptor.arrayOid())
+  private static RowSet.Row composite(RowSet.Row row, long relation) {
+    return row.set("typrelid", relation)
+        .set("typinput", RECORD_IN)
+        .set("typoutput", RECORD_OUT)
+        .set("typreceive", RECORD_RECV)
+        .set("typsend", RECORD_SEND);
+  }
+
+  private static RowSet.Row array(RowSet.Row row, long oid, long element, String elementAlignment) {
+    return row.set("oid", oid)
         .set("typlen", -1)
         .set("typtype", "b")
         .set("typcategory", "A")
         .set("typsubscript", ARRAY_SUBSCRIPT)
-        .set("typelem", descriptor.id())
+        .set("typelem", element)
         .set("typinput", ARRAY_IN)
         .set("typoutput", ARRAY_OUT)
         .set("typreceive", ARRAY_RECV)
         .set("typsend", ARRAY_SEND)
-        .set(
-            "typcollation",
-            database
-                .collations()
-                .oid(descriptor.type(), TypeCatalog.of(descriptor.type()).collation()))
-        .set("typalign", "i")
+        .set("typalign", elementAlignment.equals("d") ? "d" : "i")
         .set("typstorage", "x");
   }
 
-  private static void common(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
-    row.set("typnamespace", descriptor.schemaId())
-        .set("typowner", database.roleOid(descriptor.owner()))
+  private static RowSet.Row common(RowSet.Row row, long schema, long owner) {
+    return row.set("typnamespace", schema)
+        .set("typowner", owner)
         .set("typisdefined", true)
         .set("typdelim", ",")
         .set("typtypmod", -1);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// [#fill] therefore adds the rows of just those objects that its [RowSet] wants, and gets a
 /// database without a session. A value that depends on the role, the search path, statistics or the
-/// time is set with [RowSet.Row#setOnRead].
+/// time is set with [RowSet.Row#setOnRead], and a row that not every role sees gets a test.
 public abstract class CatalogTable extends ListedTable {
   /// The number of objects that row estimates add for the system's own relations.
   private static final int SYSTEM_OBJECTS = 100;
@@ -152,12 +152,16 @@ public abstract class CatalogTable extends ListedTable {
     return known;
   }
 
-  /// Computes the values that were left for the read, in copies of the shared rows.
+  /// Leaves out the rows that the session may not see, and computes the values that were left for
+  /// the read in copies of the others.
   private static List<List<@Nullable Object>> forSession(
       List<List<@Nullable Object>> shared, SystemContext context, List<Integer> ordinals) {
     DatabaseView database = new DatabaseView(context);
     List<List<@Nullable Object>> rows = new ArrayList<>(shared.size());
     for (List<@Nullable Object> row : shared) {
+      if (!GuardedRow.isShown(row, database)) {
+        continue;
+      }
       List<@Nullable Object> copy = null;
       for (int ordinal : ordinals) {
         if (row.get(ordinal) instanceof RowSet.OnRead(var value)) {

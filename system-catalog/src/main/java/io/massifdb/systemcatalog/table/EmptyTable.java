@@ -14,11 +14,7 @@ public final class EmptyTable extends ListedTable {
   /// These would have rows in PostgreSQL, so an empty answer could mislead.
   private static final Set<String> UNTRACKED =
       Set.of(
-          "pg_largeobject",
-          "pg_shdepend",
-          "pg_stat_progress_analyze",
-          "domain_constraints",
-          "user_defined_types");
+          "pg_largeobject", "pg_stat_progress_analyze");
 
   public EmptyTable(String name) {
     super(name);

@@ -4,12 +4,15 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.SystemRelationViews;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// How to get from the value of a [SystemKey] to the objects whose rows can have that value. Each
@@ -54,7 +57,7 @@ public enum ObjectLookup {
         if (this != NAME) {
           return null;
         }
-        ids.addAll(database.catalog().idsByNamePrefix(database.id(), prefix));
+        addNamed(database.catalog().idsByNamePrefix(database.id(), prefix), it -> it.startsWith(prefix), database, ids);
         SystemRelationViews.named(prefix, true).forEach(it -> ids.add(it.oid()));
       }
     }
@@ -64,7 +67,7 @@ public enum ObjectLookup {
   /// Returns false if the whole table must be read.
   private boolean addByName(String name, DatabaseView database, Set<Long> ids) {
     if (this == NAME) {
-      ids.addAll(database.catalog().idsByName(database.id(), name));
+      addNamed(database.catalog().idsByName(database.id(), name), name::equals, database, ids);
       SystemRelationViews.named(name, false).forEach(it -> ids.add(it.oid()));
       return true;
     }
@@ -96,7 +99,7 @@ public enum ObjectLookup {
       }
       case REFERENCED -> {
         add(owners, ids);
-        owners.forEach(it -> add(catalog.referencing(it.id()), ids));
+        owners.stream().flatMap(it -> catalog.referencing(it.id()).stream()).forEach(it -> add(PartitionTree.subtree(catalog, it), ids));
         yield oid != 0;
       }
       case PARTITIONED -> {
@@ -110,6 +113,17 @@ public enum ObjectLookup {
       case DEPENDED_ON -> addDependents(oid, database, ids);
       case NAME -> throw new AssertionError("an oid where a name is due: " + oid);
     };
+  }
+
+  /// Also adds the partitions that have a foreign key of the name from one of the objects.
+  private static void addNamed(List<Long> named, Predicate<String> name, DatabaseView database, Set<Long> ids) {
+    ids.addAll(named);
+    for (long id : named) {
+      database
+          .table(id)
+          .filter(table -> Each.any(table.foreignKeys(), it -> name.test(it.name())))
+          .ifPresent(table -> add(PartitionTree.subtree(database.catalog(), table), ids));
+    }
   }
 
   /// The catalog has indexes of the dependents of tables and sequences only.

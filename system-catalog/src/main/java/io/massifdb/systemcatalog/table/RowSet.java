@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of one system table under construction, written by the columns' names. A column that is
@@ -147,6 +148,13 @@ public final class RowSet {
   public Row add() {
     @Nullable Object[] values = layout.blank.clone();
     rows.add(Arrays.asList(values));
+    return new Row(values);
+  }
+
+  /// For a [CatalogTable]: starts a row that a read returns only if its session passes the test.
+  public Row add(Predicate<DatabaseView> shown) {
+    @Nullable Object[] values = layout.blank.clone();
+    rows.add(new GuardedRow(values, shown));
     return new Row(values);
   }
 

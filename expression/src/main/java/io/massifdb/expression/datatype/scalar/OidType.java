@@ -9,8 +9,10 @@ import io.massifdb.expression.datatype.DataType;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.Texts;
+import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import java.util.List;
 
 /// `oid`, `xid`, and the aliases of `oid` whose text is a name in the catalog, such as `regclass`.
 public final class OidType implements DataType {
@@ -48,11 +50,16 @@ public final class OidType implements DataType {
     return oid;
   }
 
+  /// Splits a name that was not found. It serves only to choose the error.
+  private static List<String> parts(String name) {
+    return List.of(name.replace("\"", "").replace("[]", "").split("\\.", -1));
+  }
+
   private static SqlException undefined(TypeKind kind, String name) {
     String quoted = "\"" + name + "\" does not exist";
     return switch (kind) {
-      case REGCLASS -> new SqlException(SqlState.UNDEFINED_TABLE, "relation " + quoted);
-      case REGTYPE -> new SqlException(SqlState.UNDEFINED_OBJECT, "type " + quoted);
+      case REGCLASS -> OmittedNames.noRelation(parts(name), name);
+      case REGTYPE -> OmittedNames.noType(parts(name), name);
       case REGROLE -> new SqlException(SqlState.UNDEFINED_OBJECT, "role " + quoted);
       case REGCONFIG ->
           new SqlException(SqlState.UNDEFINED_OBJECT, "text search configuration " + quoted);

@@ -183,7 +183,13 @@ public final class CatalogFunctionSignatures {
           "pg_options_to_table(text[]) record",
           "aclexplode(aclitem[]) record");
 
-  private static final long FIRST_USER_OID = 16_384;
+  private static final List<String> FOR_TOOLS =
+      List.of(
+          "pg_relation_is_updatable(regclass,bool) int4",
+          "pg_column_is_updatable(regclass,int2,bool) bool",
+          "_pg_index_position(oid,int2) int4");
+
+  
 
   private CatalogFunctionSignatures() {}
 
@@ -197,6 +203,19 @@ public final class CatalogFunctionSignatures {
           .with(acts ? Flag.VOLATILE : Flag.STABLE, Flag.GATEWAY_ONLY);
     }
     SETS.forEach(signature -> registerSet(registry, signature));
+    for (String signature : FOR_TOOLS) {
+      String name = signature.substring(0, signature.indexOf('('));
+      registry
+          .strict(signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
+          .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+          .since(FormatFeature.TOOL_FUNCTIONS);
+    }
+    registry
+        .rows(
+            "pg_get_catalog_foreign_keys() record",
+            (_, site) -> site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
+        .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+        .since(FormatFeature.TOOL_FUNCTIONS);
     registry
         .rows(
             "pg_partition_ancestors(regclass) regclass",
@@ -280,7 +299,7 @@ public final class CatalogFunctionSignatures {
           context.catalog().display(TypeKind.REGTYPE, oid), type.sqlName());
     }
     if (type == null) {
-      String name = oid < FIRST_USER_OID ? null : context.catalog().display(TypeKind.REGTYPE, oid);
+      String name = context.catalog().display(TypeKind.REGTYPE, oid);
       return name == null ? "???" : name;
     }
     return type.sqlName();

@@ -141,7 +141,7 @@ public final class TypeMeasures {
   }
 
   /// `DAY TO SECOND(3)` of an interval that is cut to these fields.
-  private static @Nullable String intervalFields(SqlType type) {
+  public static @Nullable String intervalFields(SqlType type) {
     if (type.kind() != TypeKind.INTERVAL || type.scale() == IntervalFields.ALL) {
       return null;
     }

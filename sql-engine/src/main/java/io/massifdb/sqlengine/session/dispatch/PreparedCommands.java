@@ -24,6 +24,7 @@ import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.ParsedStatement;
 import io.massifdb.sqlfrontend.tree.Statement;
 import io.massifdb.sqlfrontend.tree.Utility;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import io.massifdb.txnlayer.IsolationLevel;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,6 +88,7 @@ public final class PreparedCommands {
     return CatalogTypes.resolve(
         type,
         new SearchOrder(catalog.latest(), session.databaseId(), session.searchPath().all()),
+        ListedRelations.ALL,
         session.user().rights());
   }
 

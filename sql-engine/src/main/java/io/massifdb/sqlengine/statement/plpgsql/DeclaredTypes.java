@@ -1,6 +1,5 @@
 package io.massifdb.sqlengine.statement.plpgsql;
 
-import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.catalog.name.SearchOrder;
@@ -13,12 +12,13 @@ import io.massifdb.expression.type.CollationDerivation;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.expression.type.UserType;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
+import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.query.RelationLookup;
 import io.massifdb.sqlfrontend.plpgsql.Variable;
-import io.massifdb.systemcatalog.SystemTables;
+import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.List;
+import java.util.Optional;
 
 /// Looks up the types of declarations.
 record DeclaredTypes(PlEnvironment runtime) {
@@ -37,7 +37,7 @@ record DeclaredTypes(PlEnvironment runtime) {
   private SqlType resolve(Variable variable, Variable.Type said) {
     SqlType type =
         switch (said) {
-          case Variable.Type.Named(SqlType named) -> named(named);
+          case Variable.Type.Named(SqlType named) -> inCatalog(named);
           case Variable.Type.OfRow(List<String> table) -> row(table);
           case Variable.Type.OfColumn(List<String> table, String column) -> column(table, column);
           case Variable.Type.Collated it -> collated(resolve(variable, it.type()), it.collation());
@@ -54,36 +54,23 @@ record DeclaredTypes(PlEnvironment runtime) {
     return type;
   }
 
-  private SqlType named(SqlType type) {
-    try {
-      return inCatalog(type);
-    } catch (SqlException e) {
-      if (type.user() instanceof UserType.Name name
-          && !type.isArray()
-          && (name.parts().getLast().startsWith("pg_")
-              || SystemSchemas.isSystem(name.parts().getFirst()))) {
-        return row(name.parts());
-      }
-      throw e;
-    }
-  }
-
   private SqlType inCatalog(SqlType type) {
     SessionContext session = runtime.session();
-    return CatalogTypes.resolve(type, session.searchPath().order(), session.user().rights());
+    return CatalogTypes.resolve(type, session.searchPath().order(), ListedRelations.ALL, session.user().rights());
   }
 
   private SqlType row(List<String> name) {
     SessionContext session = runtime.session();
     SearchOrder order = session.searchPath().order();
-    boolean system =
-        RelationLookup.find(name, order, SystemTables.standard())
-            .filter(it -> it.system() != null)
-            .isPresent();
-    if (!system && order.type(name).isPresent()) {
+    Optional<SystemRelation> system =
+        RelationLookup.find(name, order, ListedRelations.ALL).map(RelationLookup.Found::system);
+    if (system.isPresent()) {
+      return SqlType.row(system.get().namedRowType());
+    }
+    if (order.type(name).isPresent()) {
       return inCatalog(SqlType.named(name));
     }
-    // A system table has no type of its own.
+    // A sequence has no type of its own.
     String quoted = String.join(".", Each.map(name, it -> '"' + it.replace("\"", "\"\"") + '"'));
     return Statements.rowType(
         runtime.executor().plans().of("TABLE " + quoted, List.of()).columns());

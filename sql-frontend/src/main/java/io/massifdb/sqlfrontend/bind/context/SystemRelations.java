@@ -3,14 +3,21 @@ package io.massifdb.sqlfrontend.bind.context;
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.catalog.name.SystemRowTypes;
 import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import java.util.List;
 import java.util.Optional;
 
 /// Tells the binder which system tables exist. The module `system-catalog` implements it.
-public interface SystemRelations {
+public interface SystemRelations extends SystemRowTypes {
   Optional<SystemRelation> relation(String schema, String name);
+
+  @Override
+  default Optional<RowType> rowType(String schema, String name) {
+    return relation(schema, name).map(SystemRelation::namedRowType);
+  }
 
   /// Returns the schemas to search for a relation. The position of `pg_catalog` depends on whether
   /// its table of that name yields to users' relations.

@@ -65,6 +65,12 @@ public record SimpleView(
     return plainSelect(view, catalog) != null;
   }
 
+  /// The name of the one relation below the view; null unless the view [#isUpdatable].
+  public static @Nullable List<String> baseName(TableDescriptor view, CatalogSnapshot catalog) {
+    QueryBody.Select select = plainSelect(view, catalog);
+    return select == null ? null : ((FromItem.Table) select.from().getFirst()).name();
+  }
+
   private static QueryBody.@Nullable Select plainSelect(
       TableDescriptor view, CatalogSnapshot catalog) {
     QueryExpr query = Relations.definition(view);

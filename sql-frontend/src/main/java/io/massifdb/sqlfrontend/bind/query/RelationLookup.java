@@ -9,6 +9,7 @@ import io.massifdb.catalog.name.CatalogNames;
 import io.massifdb.catalog.name.SearchOrder;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.type.OmittedNames;
 import io.massifdb.sqlfrontend.algebra.SystemRelation;
 import io.massifdb.sqlfrontend.bind.context.BindContext;
 import io.massifdb.sqlfrontend.bind.context.SystemRelations;
@@ -45,13 +46,7 @@ public final class RelationLookup {
     Found found =
         find(name, context.order(), context.systemTables())
             .orElseThrow(() ->
-                Errors.at(
-                    position,
-                    SqlState.UNDEFINED_TABLE,
-                    "relation \""
-                        + String.join(
-                            ".", CatalogNames.withoutDatabase(name, catalog, context.databaseId()))
-                        + "\" does not exist"));
+                Errors.at(position, OmittedNames.noRelation(name, String.join(".", CatalogNames.withoutDatabase(name, catalog, context.databaseId())))));
     if (found.relation() instanceof TypeDescriptor type) {
       throw Errors.at(
           position, SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is a composite type");
