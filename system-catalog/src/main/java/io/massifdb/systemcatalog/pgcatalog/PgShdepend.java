@@ -18,6 +18,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.listing.ListedRelations;
+import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.systemcatalog.state.SystemState;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -38,6 +39,9 @@ public final class PgShdepend extends ListedTable {
       DatabaseView view = new DatabaseView(current.catalog(), database.id());
       new Dependents(rows, view, 0).add("pg_database", database.id(), database.owner(), database.privileges());
       fill(new Dependents(rows, view, database.id()), database, view);
+    }
+    for (SubscriptionStatus it : current.state().subscriptions()) {
+      new Dependents(rows, current, 0).add("pg_subscription", it.id(), it.owner(), List.of());
     }
     Dependents here = new Dependents(rows, current, current.id());
     for (SystemState.LargeObject object : current.state().largeObjects()) {
