@@ -37,6 +37,7 @@ SELECT ev_class::regclass, m[1], m[2]::oid::regclass, m[3] FROM pg_rewrite, rege
 SELECT data_type FROM pg_sequences WHERE sequencename = 'counter';
 CREATE INDEX both_ways ON base (b, lower(b), a) INCLUDE (c);
 SELECT n, information_schema._pg_index_position('both_ways'::regclass, n::int2) FROM generate_series(0, 5) n;
+SELECT to_json(indkey), to_jsonb(indoption), json_build_object('a', ARRAY['1 2'::oidvector]), (SELECT json_agg(v) FROM (VALUES ('1'::int2vector), ('')) t(v)) FROM pg_index WHERE indexrelid = 'both_ways'::regclass;
 ALTER TABLE parted ADD CONSTRAINT to_base FOREIGN KEY (a) REFERENCES base;
 CREATE TABLE middle PARTITION OF parted FOR VALUES IN (1, 2) PARTITION BY LIST (a);
 CREATE TABLE leaf PARTITION OF middle FOR VALUES IN (1);

@@ -121,7 +121,7 @@ public final class JsonFunctions {
   /// As json_agg writes them: rows and arrays each on a line of their own.
   public static String collected(ArrayValue array, EvaluationContext context) {
     SqlType element = array.element();
-    boolean structured = element.isArray() || element.kind() == TypeKind.RECORD;
+    boolean structured = element.kind().category() == 'A' || element.kind() == TypeKind.RECORD;
     List<String> texts = new ArrayList<>();
     array.values().forEach(value -> texts.add(write(value, element, context)));
     return "[" + String.join(structured ? ", \n " : ", ", texts) + "]";
@@ -167,7 +167,7 @@ public final class JsonFunctions {
   public static String key(Object value, SqlType type, EvaluationContext context) {
     boolean scalar =
         switch (type.kind()) {
-          case ARRAY, RECORD, JSON, JSONB, HSTORE -> false;
+          case ARRAY, INT2VECTOR, OIDVECTOR, RECORD, JSON, JSONB, HSTORE -> false;
           default -> true;
         };
     if (!scalar) {
@@ -192,7 +192,7 @@ public final class JsonFunctions {
         String text = TextFormat.format(value, type, context);
         yield Character.isLetter(text.charAt(text.length() - 1)) ? "\"" + text + "\"" : text;
       }
-      case ARRAY -> elements((ArrayValue) value, ",", context);
+      case ARRAY, INT2VECTOR, OIDVECTOR -> elements((ArrayValue) value, ",", context);
       case RECORD -> fields((RecordValue) value, type.row(), ",", context);
       default -> {
         StringBuilder out = new StringBuilder();
