@@ -5,8 +5,8 @@
 #   postgraphile.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [MAJOR_VERSION...]
 #
 # Both servers must trust the superuser massif. The script replaces the database postgraphile and the
-# role postgraphile_visitor on both. It needs psql, node and npm, and installs PostGraphile into TOOLS.
-# WORK keeps the results.
+# role postgraphile_visitor on both. It needs psql, npm and Node 22 (an older one does for version 4), and
+# installs PostGraphile into TOOLS. WORK keeps the results.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 host=${1:?usage: postgraphile.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [MAJOR_VERSION...]}
@@ -30,6 +30,10 @@ remove() { # SERVER
 status=0
 for major; do
   release=${releases[$major]:?PostGraphile $major is not among the versions that this script knows}
+  if [ "$major" = 5 ] && [ "$(node -p 'parseInt(process.versions.node)')" -lt 22 ]; then
+    echo 'PostGraphile 5 needs Node 22 or later on the PATH, such as the nodejs of conda-forge' >&2
+    exit 1
+  fi
   installed=$tools/postgraphile-$release
   [ -d "$installed/node_modules/postgraphile" ] ||
     npm install --prefix "$installed" --no-audit --no-fund --ignore-scripts --loglevel error "postgraphile@$release"
@@ -37,7 +41,7 @@ for major; do
     remove "$server"
     sql "$server" postgres -c 'CREATE DATABASE postgraphile'
     sql "$server" postgraphile -f "$here/postgraphile/schema.sql" >/dev/null
-    PGTZ=UTC TZ=UTC node "$here/postgraphile/client.cjs" "$installed" "$major" \
+    GRAPHILE_ENV=production TZ=UTC node --no-deprecation "$here/postgraphile/client.cjs" "$installed" "$major" \
       "postgres://massif@$host:${ports[$server]}/postgraphile" >"$work/postgraphile-$major.$server"
     remove "$server"
   done

@@ -1,5 +1,6 @@
 // Starts PostGraphile on a loopback port, and prints its GraphQL schema and its answers to the
-// operations in requests.graphql. It fails unless exactly the operations named Refused… have errors.
+// operations in requests.graphql. An operation named Refused… must have errors, one named Unmatched…
+// may have them, and any other must not.
 //
 //   node client.cjs FOLDER_WITH_NODE_MODULES MAJOR_VERSION DATABASE_URL
 const { once } = require('node:events');
@@ -28,6 +29,7 @@ async function serve(server) {
   const instance = load('postgraphile').postgraphile({
     extends: [load('postgraphile/presets/v4').makeV4Preset({ dynamicJson: true, ignoreRBAC: false, ignoreIndexes: false })],
     pgServices: [load('postgraphile/adaptors/pg').makePgService({ connectionString: url, schemas })],
+    grafserv: { maskError: (error) => error },
     grafast: { context: (context) => ({ pgSettings: settings(context.node.req) }) },
   });
   await instance.getSchema();
@@ -56,7 +58,7 @@ async function main() {
     cursor = JSON.stringify(data ?? null).match(/"endCursor":"([^"]+)"/)?.[1] ?? cursor;
     const messages = errors?.map((error) => error.message);
     console.log(`>>> ${name}\n${JSON.stringify({ data, errors: messages }, null, 1)}`);
-    if (name.startsWith('Refused') !== Boolean(errors)) {
+    if (!name.startsWith('Unmatched') && name.startsWith('Refused') !== Boolean(errors)) {
       console.error(`${name}: ${messages ?? 'was not refused'}`);
       process.exitCode = 1;
     }
