@@ -48,6 +48,7 @@ CREATE TEMPORARY TABLE scratch(a int);
 SELECT table_name, table_type FROM information_schema.tables WHERE table_name IN ('scratch', 'kept');
 SELECT pg_is_other_temp_schema(pg_my_temp_schema()), pg_is_other_temp_schema('public'::regnamespace);
 DROP TABLE scratch;
+SELECT * FROM pg_get_catalog_foreign_keys() WHERE fktable = 'pg_index'::regclass;
 -- section: row types of system relations
 SELECT count(*) FROM pg_class c WHERE relkind IN ('r', 'v') AND NOT EXISTS (SELECT FROM pg_type t JOIN pg_type a ON a.oid = t.typarray WHERE t.oid = c.reltype AND t.typrelid = c.oid AND a.typelem = t.oid);
 SELECT 'pg_class'::regtype, 'pg_catalog.pg_am[]'::regtype, '_pg_am'::regtype, 'information_schema.tables'::regtype, to_regtype('tables');

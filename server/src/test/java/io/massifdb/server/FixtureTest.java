@@ -244,13 +244,17 @@ class FixtureTest {
   }
 
   /// The build that wrote format 7 listed a domain's check once more for each domain over it.
-  /// PostgreSQL lists it once, and the archives stay as they were written.
+  /// Those up to format 12 listed materialized views in `information_schema`, and called the type of
+  /// a composite column `record`. PostgreSQL does none of this, and the archives stay as they were
+  /// written.
   private static List<String> corrected(List<String> recorded) {
     List<String> lines = new ArrayList<>(recorded);
     String check = "base_amount_check|CHECK ((VALUE > 0))";
     if (lines.indexOf(check) != lines.lastIndexOf(check)) {
       lines.remove(check);
     }
+    lines.removeIf(line -> line.matches("totals\\|(region\\|text|total\\|numeric)\\|YES\\|.*"));
+    lines.replaceAll(line -> line.replace("|a_composite|record|", "|a_composite|USER-DEFINED|"));
     return lines;
   }
 

@@ -298,11 +298,7 @@ public final class Deparser {
   /// @throws SqlException if the query does not bind
   public List<Heading> headings(TableDescriptor view) {
     String text = migrated(Definition.queryOf(view));
-    return headings((Statement.Query) SqlParser.parseOne(text).statement());
-  }
-
-  /// The result columns of a query, which need not be able to run yet.
-  public List<Heading> headings(Statement.Query query) {
+    Statement query = SqlParser.parseOne(text).statement();
     Binder binder = new Binder(context, Clusters.create(), new Resolutions());
     return casts().during(() -> binder.bind(query)).statement() instanceof BoundStatement.Select select
         ? select.query().columns()

@@ -143,14 +143,14 @@ class CatalogComparisonTest {
     // MassifDB lists only the routines that users wrote: not those of extensions and range types.
     List<String> builtIn =
         rows(connection, "SELECT oid FROM pg_proc WHERE pronamespace = 'public'::regnamespace OR proname LIKE 'span%'");
-    // In PostgreSQL only superusers may read a few views, which are about foreign data and transforms.
+    // The views about foreign data and transforms are empty, so one role is enough for them.
     List<String> views =
         rows(
             postgres,
             """
             SELECT relname, bool_or(attname LIKE '%schema') FROM pg_class c JOIN pg_attribute ON attrelid = c.oid
             WHERE relnamespace = 'information_schema'::regnamespace AND relkind = 'v'
-              AND has_table_privilege('ROLE', c.oid, 'SELECT') GROUP BY 1
+              AND ('ROLE' = 'massif' OR relname !~ 'foreign|mapping|options|transforms') GROUP BY 1
             """
                 .replace("ROLE", role));
     List<String> found = new ArrayList<>();
@@ -184,9 +184,13 @@ class CatalogComparisonTest {
     List<String> references = rows(postgres, keys);
     assertThat(rows(massif, keys)).hasSizeGreaterThan(200).containsExactlyElementsOf(references);
     List<String> broken = new ArrayList<>();
+    Map<String, Boolean> filled = new TreeMap<>();
     for (String reference : references) {
       String[] fields = reference.split("\\|", -1);
-      if (!rows(massif, dangling(fields)).isEmpty()) {
+      if (!filled.containsKey(fields[0])) {
+        filled.put(fields[0], !rows(massif, "SELECT FROM " + fields[0] + " LIMIT 1").isEmpty());
+      }
+      if (filled.get(fields[0]) && !rows(massif, dangling(fields)).isEmpty()) {
         broken.add(fields[0] + "(" + fields[1] + ")");
       }
     }
