@@ -243,9 +243,9 @@ class FixtureTest {
     return hashes;
   }
 
-  /// The build that wrote format 7 listed a domain's check once more for each domain over it.
-  /// Those up to format 12 listed materialized views in `information_schema`, and called the type of
-  /// a composite column `record`. PostgreSQL does none of this, and the archives stay as they were
+  /// The build that wrote format 7 listed a domain's check once more for each domain over it. Those
+  /// up to format 12 listed materialized views in `information_schema`, and called the type of a
+  /// composite column `record`. PostgreSQL does none of this, and the archives stay as they were
   /// written.
   private static List<String> corrected(List<String> recorded) {
     List<String> lines = new ArrayList<>(recorded);

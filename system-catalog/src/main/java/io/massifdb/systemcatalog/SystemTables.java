@@ -125,22 +125,35 @@ public final class SystemTables implements SystemRelations {
           "pg_stat_progress_basebackup",
           "pg_stat_progress_cluster",
           "pg_stat_progress_vacuum",
-          
           "pg_stat_slru",
           "pg_stat_user_functions",
           "pg_stat_wal_receiver",
           "pg_stat_xact_user_functions",
           "pg_statistic_ext",
-"pg_statistic_ext_data",
-"pg_stats_ext",
-"pg_stats_ext_exprs",
+          "pg_statistic_ext_data",
+          "pg_stats_ext",
+          "pg_stats_ext_exprs",
           "pg_transform",
           "pg_user_mapping",
           "pg_user_mappings");
 
   private static final List<String> EMPTY_INFORMATION =
-      List.of("_pg_foreign_data_wrappers", "_pg_foreign_servers", "_pg_foreign_table_columns", "_pg_foreign_tables", "_pg_user_mappings",
-"column_options", "foreign_data_wrapper_options", "foreign_data_wrappers", "foreign_server_options", "foreign_servers", "foreign_table_options", "foreign_tables", "transforms", "user_mapping_options", "user_mappings");
+      List.of(
+          "_pg_foreign_data_wrappers",
+          "_pg_foreign_servers",
+          "_pg_foreign_table_columns",
+          "_pg_foreign_tables",
+          "_pg_user_mappings",
+          "column_options",
+          "foreign_data_wrapper_options",
+          "foreign_data_wrappers",
+          "foreign_server_options",
+          "foreign_servers",
+          "foreign_table_options",
+          "foreign_tables",
+          "transforms",
+          "user_mapping_options",
+          "user_mappings");
 
   private static final SystemTables STANDARD = new SystemTables();
 
@@ -276,10 +289,8 @@ public final class SystemTables implements SystemRelations {
         new InformationSchemata(),
         new InformationTables(),
         new InformationColumns(),
-        
         new InformationRoutines(),
         new InformationParameters(),
-        
         new InformationTriggers(),
         new InformationTriggeredColumns(),
         new InformationViews(),
@@ -291,7 +302,6 @@ public final class SystemTables implements SystemRelations {
         new InformationReferentialConstraints(),
         new InformationCheckConstraints(),
         new InformationCharacterSets(),
-        
         new InformationEnabledRoles(),
         new InformationRoles("applicable_roles", false),
         new InformationRoles("administrable_role_authorizations", true));

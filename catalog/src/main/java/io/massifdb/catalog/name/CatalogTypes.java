@@ -32,12 +32,14 @@ public final class CatalogTypes {
 
   /// Resolves a type name from the parser; other types are returned unchanged. Throws 42704 if
   /// there is no such type, and 42501 if the role may not use its schema.
-  public static SqlType resolve(SqlType type, SearchOrder order, SystemRowTypes system, Rights role) {
+  public static SqlType resolve(
+      SqlType type, SearchOrder order, SystemRowTypes system, Rights role) {
     return resolve(type, order, system, schema -> order.requireUsage(schema, role));
   }
 
   /// @param usage is told each schema on which the author of the name needs USAGE
-  public static SqlType resolve(SqlType type, SearchOrder order, SystemRowTypes system, Consumer<SchemaDescriptor> usage) {
+  public static SqlType resolve(
+      SqlType type, SearchOrder order, SystemRowTypes system, Consumer<SchemaDescriptor> usage) {
     CatalogSnapshot catalog = order.catalog();
     long databaseId = order.databaseId();
     Collation stated = type.statedCollation();
@@ -53,8 +55,8 @@ public final class CatalogTypes {
       return SqlType.row(
           RowType.of(
               row.fields().stream()
-                  .map(
-                      field -> new RowType.Field(field.name(), resolve(field.type(), order, system, usage)))
+                  .map(field ->
+                      new RowType.Field(field.name(), resolve(field.type(), order, system, usage)))
                   .toList()));
     }
     if (!(type.user() instanceof UserType.Name name)) {
@@ -75,7 +77,8 @@ public final class CatalogTypes {
     if (ofElements != null) {
       return arrayOf(definedBy(ofElements));
     }
-    return SearchOrder.first(order.schemas(name.parts()), schema -> ofSystem(schema, name.parts().getLast(), system))
+    return SearchOrder.first(
+            order.schemas(name.parts()), schema -> ofSystem(schema, name.parts().getLast(), system))
         .orElseThrow(() -> OmittedNames.noType(name.parts(), name.name()));
   }
 

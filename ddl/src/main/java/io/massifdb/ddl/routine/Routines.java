@@ -169,7 +169,8 @@ public final class Routines {
         .filter(it -> it.type().column().isEmpty())
         .map(it -> it.type().type())
         .map(it -> it.isArray() ? it.elementType() : it)
-        .anyMatch(it -> it.user() instanceof UserType.Name name && OmittedNames.isType(name.parts()));
+        .anyMatch(
+            it -> it.user() instanceof UserType.Name name && OmittedNames.isType(name.parts()));
   }
 
   private static SchemaChange grant(

@@ -19,8 +19,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Before format 13 a signature cannot keep the row type of a system table. An SQL function that
-/// returns such rows, as monitoring tools define for `pg_stat_activity`, then gets an output for each
-/// column, and keeps that form when it is replaced.
+/// returns such rows, as monitoring tools define for `pg_stat_activity`, then gets an output for
+/// each column, and keeps that form when it is replaced.
 final class SystemResults {
   private SystemResults() {}
 
@@ -35,7 +35,9 @@ final class SystemResults {
       return create;
     }
     SystemTable table = table(name.parts(), context);
-    if (table == null || (context.values().isActive(FormatFeature.TOOL_FUNCTIONS) && !replacesSpelledOut(create, context))) {
+    if (table == null
+        || (context.values().isActive(FormatFeature.TOOL_FUNCTIONS)
+            && !replacesSpelledOut(create, context))) {
       return create;
     }
     RoutineParameter.Mode mode =
@@ -58,11 +60,14 @@ final class SystemResults {
 
   private static boolean replacesSpelledOut(RoutineChange.Create create, DdlContext given) {
     DdlContext context = given.forCreating(create.name(), false);
-    List<SqlType> inputs = Each.map(Signatures.parameters(create.parameters(), context), RoutineParameter::type);
+    List<SqlType> inputs =
+        Each.map(Signatures.parameters(create.parameters(), context), RoutineParameter::type);
     String schema = context.targetSchema(create.name()).name();
     return Each.any(
         context.catalog().routines(context.databaseId(), schema, DdlContext.last(create.name())),
-        it -> CatalogRoutines.areSame(it.inputTypes(), inputs) && it.parameters().size() > inputs.size());
+        it ->
+            CatalogRoutines.areSame(it.inputTypes(), inputs)
+                && it.parameters().size() > inputs.size());
   }
 
   /// Returns the system table of this name, or null if there is none or a user's type or table

@@ -124,10 +124,13 @@ final class FormatCheck {
     SqlType type = written.isArray() ? written.elementType() : written;
     if (type.user() instanceof UserType.Name name
         && name.parts().size() == 2
-        && ListedRelations.ALL.relation(name.parts().getFirst(), name.parts().getLast()).isPresent()) {
+        && ListedRelations.ALL
+            .relation(name.parts().getFirst(), name.parts().getLast())
+            .isPresent()) {
       return FormatFeature.TOOL_FUNCTIONS;
     }
-    SqlType builtIn = type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
+    SqlType builtIn =
+        type.user() instanceof UserType.Name name ? SqlType.fromName(name.parts().getLast()) : type;
     return builtIn == null ? FormatFeature.BASE : builtIn.feature();
   }
 

@@ -29,8 +29,8 @@ public final class OmittedNames {
           "pg_catalog",
           Set.of(
               "anycompatiblenonarray",
-"cid",
-"event_trigger",
+              "cid",
+              "event_trigger",
               "fdw_handler",
               "gtsvector",
               "index_am_handler",

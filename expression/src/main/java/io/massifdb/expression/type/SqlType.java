@@ -241,7 +241,9 @@ public record SqlType(
     if (!(user instanceof RowType row)) {
       return List.of();
     }
-    List<Long> ids = new ArrayList<>(row.isOfTable() && !row.isOfSystem() ? List.of((long) row.oid()) : List.of());
+    List<Long> ids =
+        new ArrayList<>(
+            row.isOfTable() && !row.isOfSystem() ? List.of((long) row.oid()) : List.of());
     row.types().forEach(field -> ids.addAll(field.rowTypeTables()));
     return ids;
   }

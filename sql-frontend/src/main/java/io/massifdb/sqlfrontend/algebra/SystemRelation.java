@@ -27,7 +27,8 @@ public record SystemRelation(
         schema, sequence.name(), (int) sequence.id(), false, false, OF_SEQUENCE);
   }
 
-  /// The type that `pg_class.reltype` refers to. Like that of a user's table, it has the table's oid.
+  /// The type that `pg_class.reltype` refers to. Like that of a user's table, it has the table's
+  /// oid.
   public RowType namedRowType() {
     String shown = schema.equals(SystemSchemas.PG_CATALOG) ? name : schema + "." + name;
     return RowType.ofTable(oid, shown, rowType().fields());

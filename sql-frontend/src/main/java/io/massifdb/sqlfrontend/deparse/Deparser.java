@@ -300,7 +300,8 @@ public final class Deparser {
     String text = migrated(Definition.queryOf(view));
     Statement query = SqlParser.parseOne(text).statement();
     Binder binder = new Binder(context, Clusters.create(), new Resolutions());
-    return casts().during(() -> binder.bind(query)).statement() instanceof BoundStatement.Select select
+    return casts().during(() -> binder.bind(query)).statement()
+            instanceof BoundStatement.Select select
         ? select.query().columns()
         : List.of();
   }
@@ -318,10 +319,12 @@ public final class Deparser {
     Binder binder = new Binder(contextOf(definition), Clusters.create(), resolutions);
     try {
       Statement statement = tree.statement();
-      var _ = casts().during(() ->
-              statement != null
-                  ? binder.bind(statement)
-                  : bind(definition, requireNonNull(tree.expression()), binder));
+      var _ =
+          casts()
+              .during(() ->
+                  statement != null
+                      ? binder.bind(statement)
+                      : bind(definition, requireNonNull(tree.expression()), binder));
     } catch (SqlException e) {
       // Positions count from the definition's own text, which the client has not sent by itself.
       throw e.withPosition(0);

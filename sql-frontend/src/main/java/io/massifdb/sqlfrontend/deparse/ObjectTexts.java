@@ -181,7 +181,10 @@ final class ObjectTexts {
     if (type.user() instanceof UserType.Name) {
       return of(CatalogTypes.resolve(type, context.order(), context.systemTables(), _ -> {}));
     }
-    if (stores && type.user() instanceof RowType row && row.isOfSystem() && !row.name().contains(".")) {
+    if (stores
+        && type.user() instanceof RowType row
+        && row.isOfSystem()
+        && !row.name().contains(".")) {
       // A user's type of the same name may be created later.
       return SystemSchemas.PG_CATALOG + "." + row.name();
     }

@@ -37,7 +37,8 @@ class CatalogComparisonTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   private static final Path FOLDER = Path.of("src/test/resources/catalog");
-  private static final List<String> ROLES = List.of("massif", "maker", "deputy", "reader", "clerk", "stranger");
+  private static final List<String> ROLES =
+      List.of("massif", "maker", "deputy", "reader", "clerk", "stranger");
   private static final Pattern USERS_SCHEMA = Pattern.compile("[(,](shop|vault|public)[,)]");
   private static final Pattern ROUTINE_ID = Pattern.compile("_(\\d{5,})\\b");
 
@@ -49,7 +50,9 @@ class CatalogComparisonTest {
   static void createSchema() throws IOException, SQLException {
     server = ThrowawayPostgres.start().orElse(null);
     assumeTrue(server != null, "SKIPPED: needs PostgreSQL 15");
-    postgres = DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + server.port() + "/massif", "massif", "");
+    postgres =
+        DriverManager.getConnection(
+            "jdbc:postgresql://127.0.0.1:" + server.port() + "/massif", "massif", "");
     massif = CLUSTER.connect(0);
     for (Connection connection : List.of(postgres, massif)) {
       run(connection, statements("schema.sql").toArray(String[]::new));
@@ -76,7 +79,8 @@ class CatalogComparisonTest {
     for (String name : names) {
       String relation = name.replaceFirst("^\\w+ (\\w+\\.\\w+).*", "relation $1");
       // A relation that one side lacks counts once, and not again for its columns and its type.
-      boolean implied = !name.equals(relation) && theirs.containsKey(relation) != ours.containsKey(relation);
+      boolean implied =
+          !name.equals(relation) && theirs.containsKey(relation) != ours.containsKey(relation);
       if (!ours.containsKey(name)) {
         requireNotSupported(name);
       }
@@ -84,7 +88,11 @@ class CatalogComparisonTest {
       String found = ours.getOrDefault(name, "absent");
       if (!implied && !expected.equals(found)) {
         differences.add(
-            name + ": " + (found.equals("absent") ? "left out" : expected.equals("absent") ? "added" : found + " for " + expected));
+            name
+                + ": "
+                + (found.equals("absent")
+                    ? "left out"
+                    : expected.equals("absent") ? "added" : found + " for " + expected));
       }
     }
     assertThat(theirs).hasSizeGreaterThan(2000);
@@ -105,7 +113,8 @@ class CatalogComparisonTest {
     List<String> uses =
         switch (words[0]) {
           case "relation" -> List.of("TABLE %s", "SELECT '%s'::regclass");
-          case "type" -> List.of("SELECT NULL::%s", "SELECT '%s'::regtype", "CREATE TABLE t (a %s[])");
+          case "type" ->
+              List.of("SELECT NULL::%s", "SELECT '%s'::regtype", "CREATE TABLE t (a %s[])");
           default -> List.of();
         };
     for (String use : uses) {
@@ -139,10 +148,14 @@ class CatalogComparisonTest {
   }
 
   /// The rows about the objects of `schema.sql`, without oids.
-  private static List<String> contents(Connection connection, String role) throws IOException, SQLException {
+  private static List<String> contents(Connection connection, String role)
+      throws IOException, SQLException {
     // MassifDB lists only the routines that users wrote: not those of extensions and range types.
     List<String> builtIn =
-        rows(connection, "SELECT oid FROM pg_proc WHERE pronamespace = 'public'::regnamespace OR proname LIKE 'span%'");
+        rows(
+            connection,
+            "SELECT oid FROM pg_proc WHERE pronamespace = 'public'::regnamespace OR proname LIKE"
+                + " 'span%'");
     // The views about foreign data and transforms are empty, so one role is enough for them.
     List<String> views =
         rows(
@@ -160,8 +173,12 @@ class CatalogComparisonTest {
         String name = view.substring(0, view.indexOf('|'));
         rows(connection, "SELECT v::text FROM information_schema." + name + " v").stream()
             .filter(row -> view.endsWith("|f") || USERS_SCHEMA.matcher(row).find())
-            .filter(row -> ROUTINE_ID.matcher(row).results().noneMatch(id -> builtIn.contains(id.group(1))))
-            .map(row -> ROUTINE_ID.matcher(row.replaceAll("\\d+_\\d+_(\\d+_not_null)", "$1")).replaceAll(""))
+            .filter(row ->
+                ROUTINE_ID.matcher(row).results().noneMatch(id -> builtIn.contains(id.group(1))))
+            .map(row ->
+                ROUTINE_ID
+                    .matcher(row.replaceAll("\\d+_\\d+_(\\d+_not_null)", "$1"))
+                    .replaceAll(""))
             .forEach(row -> found.add(name + row.replace('\n', ' ')));
       }
       for (String query : statements("contents.sql")) {
@@ -203,12 +220,18 @@ class CatalogComparisonTest {
     String[] to = reference[3].split(",", -1);
     int last = from.length - 1;
     from[last] = reference[4].equals("t") ? "unnest(" + from[last] + ")" : from[last];
-    String values = IntStream.rangeClosed(0, last).mapToObj(i -> from[i] + " AS c" + i).collect(Collectors.joining(", "));
+    String values =
+        IntStream.rangeClosed(0, last)
+            .mapToObj(i -> from[i] + " AS c" + i)
+            .collect(Collectors.joining(", "));
     String given =
         IntStream.rangeClosed(0, last)
             .mapToObj(i -> "c" + i + (reference[5].equals("t") ? " <> 0" : " IS NOT NULL"))
             .collect(Collectors.joining(" AND "));
-    String equal = IntStream.rangeClosed(0, last).mapToObj(i -> "p." + to[i] + " = c" + i).collect(Collectors.joining(" AND "));
+    String equal =
+        IntStream.rangeClosed(0, last)
+            .mapToObj(i -> "p." + to[i] + " = c" + i)
+            .collect(Collectors.joining(" AND "));
     return "SELECT * FROM (SELECT %s FROM %s) f WHERE %s AND NOT EXISTS (SELECT FROM %s p WHERE %s)"
         .formatted(values, reference[0], given, reference[2], equal);
   }
@@ -239,7 +262,8 @@ class CatalogComparisonTest {
   /// Each paragraph of the file is a reason, as a comment, and the differences that it explains.
   private static List<String> known(String kind) throws IOException {
     List<String> lines = new ArrayList<>();
-    for (String paragraph : Files.readString(FOLDER.resolve(kind + "-differences.txt")).split("\n\n", -1)) {
+    for (String paragraph :
+        Files.readString(FOLDER.resolve(kind + "-differences.txt")).split("\n\n", -1)) {
       assertThat(paragraph).startsWith("# ");
       paragraph.lines().filter(it -> !it.startsWith("# ")).forEach(lines::add);
     }

@@ -101,10 +101,15 @@ public sealed interface ConstraintView {
     int number = SyntheticOids.NUMBER_MAX;
     for (ConstraintView above : withInherited(parent, catalog)) {
       if (above instanceof Reference it
-          && !Each.any(table.foreignKeys(), own -> PartitionTree.isCopy(table, own, parent, it.foreignKey()))) {
+          && !Each.any(
+              table.foreignKeys(),
+              own -> PartitionTree.isCopy(table, own, parent, it.foreignKey()))) {
         ForeignKey key =
-            it.foreignKey().withColumns(id -> PartitionTree.columnIds(parent, List.of(id), table).getFirst(), id -> id);
-        constraints.add(new Reference(SyntheticOids.of(table.id(), number--), table, key, it.oid()));
+            it.foreignKey()
+                .withColumns(
+                    id -> PartitionTree.columnIds(parent, List.of(id), table).getFirst(), id -> id);
+        constraints.add(
+            new Reference(SyntheticOids.of(table.id(), number--), table, key, it.oid()));
       }
     }
     return constraints;

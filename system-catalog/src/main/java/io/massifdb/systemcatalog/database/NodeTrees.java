@@ -34,8 +34,8 @@ public final class NodeTrees {
         + "}";
   }
 
-  /// The action of a view's rule. It has the fields of PostgreSQL's target list from which PostgREST
-  /// learns the keys and relationships of views.
+  /// The action of a view's rule. It has the fields of PostgreSQL's target list from which
+  /// PostgREST learns the keys and relationships of views.
   public static String action(TableDescriptor view, DatabaseView database) {
     Map<Integer, Heading.Origin> origins = database.sources(view).origins();
     List<String> targets = new ArrayList<>();
@@ -43,9 +43,12 @@ public final class NodeTrees {
       Heading.Origin origin = origins.get(column.id());
       TableDescriptor table = origin == null ? null : database.table(origin.tableId()).orElse(null);
       targets.add(
-          "{TARGETENTRY :resno " + view.columnNumber(column.id())
-              + " :resorigtbl " + (table == null ? 0 : table.id())
-              + " :resorigcol " + (table == null ? 0 : table.columnNumber(requireNonNull(origin).columnId()))
+          "{TARGETENTRY :resno "
+              + view.columnNumber(column.id())
+              + " :resorigtbl "
+              + (table == null ? 0 : table.id())
+              + " :resorigcol "
+              + (table == null ? 0 : table.columnNumber(requireNonNull(origin).columnId()))
               + " :resjunk false}");
     }
     String list = targets.isEmpty() ? "<>" : "(" + String.join(" ", targets) + ")";

@@ -47,7 +47,8 @@ public final class SystemRelationViews {
     if (relation == null) {
       return null;
     }
-    SqlType row = SqlType.row(ListedRelations.ALL.rowType(relation.schema(), relation.name()).orElseThrow());
+    SqlType row =
+        SqlType.row(ListedRelations.ALL.rowType(relation.schema(), relation.name()).orElseThrow());
     return oid == relation.oid() ? row : SqlType.declaredArray(row);
   }
 

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
 public record ViewSources(@Nullable TableDescriptor base, Map<Integer, Heading.Origin> origins) {
   static ViewSources of(TableDescriptor view, CatalogSnapshot catalog) {
     Deparser deparser =
-        new Deparser(BindContext.of(catalog, view.databaseId(), ListedRelations.ALL), EvaluationContext.NONE);
+        new Deparser(
+            BindContext.of(catalog, view.databaseId(), ListedRelations.ALL),
+            EvaluationContext.NONE);
     Map<Integer, Heading.Origin> origins = new HashMap<>();
     try {
       List<Heading> headings = deparser.headings(view);
@@ -47,9 +49,11 @@ public record ViewSources(@Nullable TableDescriptor base, Map<Integer, Heading.O
 
   private static @Nullable TableDescriptor base(TableDescriptor view, CatalogSnapshot catalog) {
     List<String> name = SimpleView.baseName(view, catalog);
-    List<String> path = List.of(catalog.schema(view.schemaId()).orElseThrow().name(), SystemSchemas.PUBLIC);
+    List<String> path =
+        List.of(catalog.schema(view.schemaId()).orElseThrow().name(), SystemSchemas.PUBLIC);
     return name != null
-            && CatalogNames.relation(name, catalog, view.databaseId(), path).orElse(null) instanceof TableDescriptor table
+            && CatalogNames.relation(name, catalog, view.databaseId(), path).orElse(null)
+                instanceof TableDescriptor table
             && !table.isMaterializedView()
         ? table
         : null;

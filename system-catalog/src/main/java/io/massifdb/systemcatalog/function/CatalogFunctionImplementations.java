@@ -231,13 +231,18 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .orElse(-1L);
       case "getdatabaseencoding" -> TextEncoding.UTF8.name();
       case "pg_is_in_recovery" -> false;
-      case "pg_is_other_temp_schema" -> database.isOtherTemporary(database.schemaName(oid(arguments, 0)));
+      case "pg_is_other_temp_schema" ->
+          database.isOtherTemporary(database.schemaName(oid(arguments, 0)));
       case "pg_relation_is_updatable" ->
           (long) new Updatability(database, flag(arguments, 1)).ofRelation(oid(arguments, 0));
       case "pg_column_is_updatable" ->
-          new Updatability(database, flag(arguments, 2)).ofColumn(oid(arguments, 0), oid(arguments, 1));
+          new Updatability(database, flag(arguments, 2))
+              .ofColumn(oid(arguments, 0), oid(arguments, 1));
       case "_pg_index_position" ->
-          database.index(oid(arguments, 0)).map(it -> IndexProperties.position(it, oid(arguments, 1))).orElse(null);
+          database
+              .index(oid(arguments, 0))
+              .map(it -> IndexProperties.position(it, oid(arguments, 1)))
+              .orElse(null);
       case "row_security_active" -> isRestricted(arguments);
       case "pg_my_temp_schema" ->
           database

@@ -63,7 +63,9 @@ final class IndexProperties {
     TableDescriptor table = index.table();
     List<Integer> ids = new ArrayList<>(index.index().columnIds());
     ids.addAll(index.index().storedColumnIds());
-    int place = Each.map(ids, id -> table.column(id).hidden() ? 0L : (long) table.columnNumber(id)).indexOf(number);
+    int place =
+        Each.map(ids, id -> table.column(id).hidden() ? 0L : (long) table.columnNumber(id))
+            .indexOf(number);
     return place < 0 ? null : (Long) (place + 1L);
   }
 }

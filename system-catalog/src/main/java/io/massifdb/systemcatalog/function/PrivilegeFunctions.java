@@ -280,7 +280,10 @@ final class PrivilegeFunctions {
           oid == 0
               || FunctionCatalog.function(oid) != null
               || database.catalog().routine(oid).isPresent();
-      case "has_type_privilege" -> TypeCatalog.byOid(oid) != null || SystemRelationViews.rowType(oid) != null || database.type(oid).isPresent();
+      case "has_type_privilege" ->
+          TypeCatalog.byOid(oid) != null
+              || SystemRelationViews.rowType(oid) != null
+              || database.type(oid).isPresent();
       default -> true;
     };
   }

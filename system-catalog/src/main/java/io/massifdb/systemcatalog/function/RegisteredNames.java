@@ -162,7 +162,8 @@ final class RegisteredNames {
 
   private @Nullable SqlType userType(String name) {
     try {
-      return CatalogTypes.resolve(SqlType.named(parts(name)), database.order(), ListedRelations.ALL, usageCheck);
+      return CatalogTypes.resolve(
+          SqlType.named(parts(name)), database.order(), ListedRelations.ALL, usageCheck);
     } catch (SqlException e) {
       if (e.state().equals(SqlState.INSUFFICIENT_PRIVILEGE)) {
         throw e;

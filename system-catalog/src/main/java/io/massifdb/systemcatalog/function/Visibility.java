@@ -65,9 +65,11 @@ record Visibility(DatabaseView database) {
     }
     RelationView system = SystemRelationViews.of(RowType.tableOf((int) oid));
     if (system != null) {
-      return database.searchPath().contains(system.schema()) && database.visibleType(system.name()).isEmpty();
+      return database.searchPath().contains(system.schema())
+          && database.visibleType(system.name()).isEmpty();
     }
-    return database.type(oid)
+    return database
+        .type(oid)
         .map(type -> database.visibleType(type.name()).filter(type::equals).isPresent())
         .orElse(null);
   }

@@ -14,7 +14,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Who sees an object in `information_schema`. The standard shows a role only what it owns or has a
-/// privilege on, and the views differ in which privileges count. Each test takes the reading session.
+/// privilege on, and the views differ in which privileges count. Each test takes the reading
+/// session.
 final class Audience {
   private static final List<String> WRITES_OF_COLUMNS = List.of("insert", "update", "references");
   private static final List<String> WRITES_OF_TABLES = List.of("delete", "truncate", "trigger");
@@ -29,7 +30,9 @@ final class Audience {
   static Predicate<DatabaseView> users(@Nullable TableDescriptor table) {
     return table == null
         ? _ -> true
-        : writers(table).or(session -> isNear(table, session) && rights(session).mayOnAnyColumn("select", table));
+        : writers(table)
+            .or(session ->
+                isNear(table, session) && rights(session).mayOnAnyColumn("select", table));
   }
 
   /// The roles with a privilege other than SELECT.
@@ -45,27 +48,33 @@ final class Audience {
 
   static Predicate<DatabaseView> users(TableDescriptor table, int columnId) {
     return writers(table, columnId)
-        .or(session -> isNear(table, session) && rights(session).mayOnColumn("select", table, columnId));
+        .or(session ->
+            isNear(table, session) && rights(session).mayOnColumn("select", table, columnId));
   }
 
   static Predicate<DatabaseView> writers(TableDescriptor table, int columnId) {
     return session -> {
       Rights rights = rights(session);
       return isNear(table, session)
-          && (rights.ownsRelation(table) || Each.any(WRITES_OF_COLUMNS, it -> rights.mayOnColumn(it, table, columnId)));
+          && (rights.ownsRelation(table)
+              || Each.any(WRITES_OF_COLUMNS, it -> rights.mayOnColumn(it, table, columnId)));
     };
   }
 
-  static Predicate<DatabaseView> usersOfColumn(RelationView relation, RelationView.Attribute attribute) {
+  static Predicate<DatabaseView> usersOfColumn(
+      RelationView relation, RelationView.Attribute attribute) {
     TableDescriptor table = relation.table();
-    return table == null ? _ -> true : users(table, table.column(attribute.name()).orElseThrow().id());
+    return table == null
+        ? _ -> true
+        : users(table, table.column(attribute.name()).orElseThrow().id());
   }
 
   static Predicate<DatabaseView> usersOfSequence(SequenceDescriptor sequence) {
     return session ->
         isNear(sequence, session)
             && (rights(session).ownsRelation(sequence)
-                || Each.any(List.of("select", "update", "usage"), it -> rights(session).may(it, sequence)));
+                || Each.any(
+                    List.of("select", "update", "usage"), it -> rights(session).may(it, sequence)));
   }
 
   static Predicate<DatabaseView> usersOfType(TypeDescriptor type) {
@@ -82,7 +91,8 @@ final class Audience {
       return session
           .catalog()
           .schema(oid)
-          .map(it -> rights.owns(rights.owner(it)) || rights.may("usage", it) || rights.may("create", it))
+          .map(it ->
+              rights.owns(rights.owner(it)) || rights.may("usage", it) || rights.may("create", it))
           .orElse(true);
     };
   }

@@ -52,7 +52,8 @@ record DescribedType(SqlType type, DatabaseView database) {
 
   /// Whether the reading role has the rights of the type's owner.
   boolean isOwned() {
-    Owner owner = defined().map(TypeDescriptor::owner).orElse(Owner.ofRole(DatabaseView.BOOTSTRAP_ROLE));
+    Owner owner =
+        defined().map(TypeDescriptor::owner).orElse(Owner.ofRole(DatabaseView.BOOTSTRAP_ROLE));
     return database.context().rights().owns(owner);
   }
 
@@ -63,7 +64,8 @@ record DescribedType(SqlType type, DatabaseView database) {
         .orElseGet(() ->
             owner == null
                 ? SystemSchemas.PG_CATALOG
-                : Objects.requireNonNullElse(ExtensionCatalog.names(database).schema(owner), SystemSchemas.PUBLIC));
+                : Objects.requireNonNullElse(
+                    ExtensionCatalog.names(database).schema(owner), SystemSchemas.PUBLIC));
   }
 
   private String name() {
@@ -113,7 +115,11 @@ record DescribedType(SqlType type, DatabaseView database) {
     }
     if (!name.isEmpty() && !name.equals("default")) {
       String schema =
-          database.collations().defined(name, schemaId).map(it -> it.schema().name()).orElse(SystemSchemas.PG_CATALOG);
+          database
+              .collations()
+              .defined(name, schemaId)
+              .map(it -> it.schema().name())
+              .orElse(SystemSchemas.PG_CATALOG);
       StandardView.name(row, "collation", schema, name, database);
     }
   }

@@ -27,14 +27,20 @@ public final class InformationCheckConstraints extends ListedTable {
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
     Set<Check> checks = new LinkedHashSet<>();
-    for (DomainConstraint check : DomainConstraint.of(Each.filter(database.types(), rights::ownsRelation), database)) {
-      checks.add(new Check(check.type().schemaId(), check.check().name(), "(" + database.text(check.condition()) + ")"));
+    for (DomainConstraint check :
+        DomainConstraint.of(Each.filter(database.types(), rights::ownsRelation), database)) {
+      checks.add(
+          new Check(
+              check.type().schemaId(),
+              check.check().name(),
+              "(" + database.text(check.condition()) + ")"));
     }
     for (TableDescriptor table : Each.filter(database.tables(), rights::ownsRelation)) {
       for (ConstraintView constraint : ConstraintView.of(table)) {
         if (constraint instanceof ConstraintView.Check check) {
           String definition = new ObjectDefinitions(database).constraint(check, false);
-          checks.add(new Check(table.schemaId(), check.name(), definition.substring("CHECK ".length())));
+          checks.add(
+              new Check(table.schemaId(), check.name(), definition.substring("CHECK ".length())));
         }
       }
       for (ColumnDescriptor column : table.visibleColumns()) {
@@ -45,7 +51,12 @@ public final class InformationCheckConstraints extends ListedTable {
       }
     }
     for (Check check : checks) {
-      StandardView.name(rows.add(), "constraint", database.schemaName(check.schemaId()), check.name(), database)
+      StandardView.name(
+              rows.add(),
+              "constraint",
+              database.schemaName(check.schemaId()),
+              check.name(),
+              database)
           .set("check_clause", check.clause());
     }
   }

@@ -12,7 +12,10 @@ public final class InformationCollations {
   public static List<SystemTable> tables() {
     return List.of(
         view("collations", "pad_attribute", "NO PAD"),
-        view("collation_character_set_applicability", "character_set_name", TextEncoding.UTF8.name()));
+        view(
+            "collation_character_set_applicability",
+            "character_set_name",
+            TextEncoding.UTF8.name()));
   }
 
   /// A view with a row for each collation, and one further column whose value all of them share.
@@ -21,7 +24,8 @@ public final class InformationCollations {
         name,
         (rows, database) -> {
           for (PgCollation.Named it : PgCollation.names(database)) {
-            StandardView.name(rows.add(), "collation", database.schemaName(it.schema()), it.name(), database)
+            StandardView.name(
+                    rows.add(), "collation", database.schemaName(it.schema()), it.name(), database)
                 .set(column, value);
           }
         });

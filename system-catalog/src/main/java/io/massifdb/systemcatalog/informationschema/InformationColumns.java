@@ -42,7 +42,10 @@ public final class InformationColumns extends CatalogTable {
             .setText("generation_expression", attribute.isGenerated() ? attribute.value() : null)
             .setOnRead(
                 "is_updatable",
-                session -> StandardView.yesOrNo(new Updatability(session, false).ofColumn(relation.oid(), attribute.number())));
+                session ->
+                    StandardView.yesOrNo(
+                        new Updatability(session, false)
+                            .ofColumn(relation.oid(), attribute.number())));
         DescribedType base = type.base();
         base.setMeasures(base.setName(row, "udt")).set("data_type", base.dataType());
         type.setCollation(row, declaredCollation(relation, attribute), relation.schemaId());

@@ -18,8 +18,7 @@ public final class InformationParameters extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
-    for (RoutineDescriptor routine :
-        InformationRoutines.shown(database)) {
+    for (RoutineDescriptor routine : InformationRoutines.shown(database)) {
       for (int i = 0; i < routine.parameters().size(); i++) {
         RoutineParameter parameter = routine.parameters().get(i);
         RowSet.Row row =

@@ -28,11 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The views of `information_schema` about privileges on users' objects. Each kind of object has
-/// two: the grants that involve the reader's roles or PUBLIC, and only those that involve its roles.
+/// two: the grants that involve the reader's roles or PUBLIC, and only those that involve its
+/// roles.
 public final class InformationPrivileges {
   private static final List<String> OF_TABLES =
       List.of("insert", "select", "update", "delete", "truncate", "references", "trigger");
-  private static final List<String> OF_COLUMNS = List.of("insert", "select", "update", "references");
+  private static final List<String> OF_COLUMNS =
+      List.of("insert", "select", "update", "references");
   private static final List<String> USAGE = List.of("usage");
 
   /// @param grantee null for PUBLIC
@@ -63,8 +65,12 @@ public final class InformationPrivileges {
 
   private static List<SystemTable> views(String kind, Consumer<InformationPrivileges> filler) {
     return List.of(
-        new StandardView(kind + "_privileges", (rows, database) -> filler.accept(new InformationPrivileges(rows, database, false))),
-        new StandardView("role_" + kind + "_grants", (rows, database) -> filler.accept(new InformationPrivileges(rows, database, true))));
+        new StandardView(
+            kind + "_privileges",
+            (rows, database) -> filler.accept(new InformationPrivileges(rows, database, false))),
+        new StandardView(
+            "role_" + kind + "_grants",
+            (rows, database) -> filler.accept(new InformationPrivileges(rows, database, true))));
   }
 
   private void ofTables() {
@@ -88,7 +94,8 @@ public final class InformationPrivileges {
             OF_COLUMNS,
             table.properties().privileges(),
             column.id(),
-            (row, _) -> StandardView.name(row, "table", table, database).set("column_name", column.name()));
+            (row, _) ->
+                StandardView.name(row, "table", table, database).set("column_name", column.name()));
       }
     }
   }
@@ -100,12 +107,15 @@ public final class InformationPrivileges {
           List.of("execute"),
           routine.privileges(),
           0,
-          (row, _) -> StandardView.name(StandardView.specific(row, routine, database), "routine", routine, database));
+          (row, _) ->
+              StandardView.name(
+                  StandardView.specific(row, routine, database), "routine", routine, database));
     }
   }
 
   private void ofCompositeTypes() {
-    List<TypeDescriptor> types = new ArrayList<>(Each.filter(database.types(), SearchOrder::isRelation));
+    List<TypeDescriptor> types =
+        new ArrayList<>(Each.filter(database.types(), SearchOrder::isRelation));
     database.tables().forEach(table -> types.add(DatabaseView.rowType(table)));
     for (TypeDescriptor type : types) {
       add(
@@ -113,7 +123,8 @@ public final class InformationPrivileges {
           USAGE,
           type.privileges(),
           0,
-          (row, _) -> StandardView.name(row, "udt", type, database).set("privilege_type", "TYPE USAGE"));
+          (row, _) ->
+              StandardView.name(row, "udt", type, database).set("privilege_type", "TYPE USAGE"));
     }
   }
 
@@ -122,24 +133,38 @@ public final class InformationPrivileges {
       addUsage(domain, "DOMAIN", domain.privileges());
     }
     // PostgreSQL lists a sequence only once its privileges have been changed.
-    for (SequenceDescriptor sequence : Each.filter(database.sequences(), it -> !it.privileges().isEmpty())) {
+    for (SequenceDescriptor sequence :
+        Each.filter(database.sequences(), it -> !it.privileges().isEmpty())) {
       addUsage(sequence, "SEQUENCE", sequence.privileges());
     }
     Map<Long, Owner> owners = new HashMap<>();
-    database.collations().all().forEach(it -> owners.put(it.defined().id(), it.owner(database.catalog())));
+    database
+        .collations()
+        .all()
+        .forEach(it -> owners.put(it.defined().id(), it.owner(database.catalog())));
     // Every role may use every collation.
     for (PgCollation.Named collation : PgCollation.names(database)) {
       Owner owner = owners.getOrDefault(collation.oid(), Owner.ofRole(DatabaseView.BOOTSTRAP_ROLE));
       Grant grant = new Grant(owner, null, "usage");
       if (isShown(grant)) {
-        StandardView.name(row(grant, false), "object", database.schemaName(collation.schema()), collation.name(), database)
+        StandardView.name(
+                row(grant, false),
+                "object",
+                database.schemaName(collation.schema()),
+                collation.name(),
+                database)
             .set("object_type", "COLLATION");
       }
     }
   }
 
   private void addUsage(Relation object, String kind, List<Privilege> held) {
-    add(object.owner(), USAGE, held, 0, (row, _) -> StandardView.name(row, "object", object, database).set("object_type", kind));
+    add(
+        object.owner(),
+        USAGE,
+        held,
+        0,
+        (row, _) -> StandardView.name(row, "object", object, database).set("object_type", kind));
   }
 
   /// Adds a row for each of the named privileges that the owner has kept or that was granted.
@@ -147,7 +172,11 @@ public final class InformationPrivileges {
   /// @param columnId the column whose grants count beside those on the whole object, or 0
   /// @param naming sets the columns that name the object, given the privilege
   private void add(
-      Owner given, List<String> names, List<Privilege> held, int columnId, BiConsumer<RowSet.Row, String> naming) {
+      Owner given,
+      List<String> names,
+      List<Privilege> held,
+      int columnId,
+      BiConsumer<RowSet.Row, String> naming) {
     Owner owner = given.byId(database.catalog());
     Map<Grant, Boolean> grants = new LinkedHashMap<>();
     for (String name : Each.filter(names, it -> Privilege.ownerHas(it, held))) {
@@ -158,7 +187,8 @@ public final class InformationPrivileges {
         Owner grantor = it.grantorId() == 0 ? owner : Owner.ofRole(it.grantorId());
         Owner grantee = it.roleId() == Privilege.PUBLIC ? null : Owner.ofRole(it.roleId());
         boolean grantable =
-            it.grantable() || (grantee != null && rights.ofRole(database.roleName(grantee)).owns(owner));
+            it.grantable()
+                || (grantee != null && rights.ofRole(database.roleName(grantee)).owns(owner));
         grants.merge(new Grant(grantor, grantee, it.name()), grantable, Boolean::logicalOr);
       }
     }

@@ -32,7 +32,11 @@ public final class InformationReferentialConstraints extends CatalogTable {
           continue;
         }
         ForeignKey key = reference.foreignKey();
-        TableIndex target = database.index(PgConstraint.referencedKey(key, database)).filter(TableIndex::isConstraint).orElse(null);
+        TableIndex target =
+            database
+                .index(PgConstraint.referencedKey(key, database))
+                .filter(TableIndex::isConstraint)
+                .orElse(null);
         rows.add(Audience.writers(table))
             .set("constraint_catalog", database.name())
             .set("constraint_schema", database.schemaName(table.schemaId()))

@@ -22,8 +22,7 @@ public final class InformationRoutines extends ListedTable {
   @Override
   public void fill(RowSet rows, DatabaseView database) {
     Rights rights = database.context().rights();
-    for (RoutineDescriptor routine :
-        shown(database)) {
+    for (RoutineDescriptor routine : shown(database)) {
       RoutineBody body = routine.body();
       RoutineOptions options = routine.options();
       RowSet.Row row =

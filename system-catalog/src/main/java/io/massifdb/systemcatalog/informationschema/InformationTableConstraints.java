@@ -47,7 +47,12 @@ public final class InformationTableConstraints extends CatalogTable {
 
   /// The name that the standard's views give a NOT NULL.
   static String notNullName(TableDescriptor table, ColumnDescriptor column) {
-    return table.schemaId() + "_" + table.id() + "_" + table.columnNumber(column.id()) + "_not_null";
+    return table.schemaId()
+        + "_"
+        + table.id()
+        + "_"
+        + table.columnNumber(column.id())
+        + "_not_null";
   }
 
   private static RowSet.Row add(

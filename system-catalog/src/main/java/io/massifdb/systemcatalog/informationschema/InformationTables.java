@@ -26,7 +26,9 @@ public final class InformationTables extends CatalogTable {
       RowSet.Row row = rows.add(Audience.users(relation.table()));
       StandardView.name(row, "table", relation.schema(), relation.name(), database)
           .set("table_type", type(relation))
-          .setOnRead("is_insertable_into", session -> InformationViews.accepts(relation, Updatability.INSERT, session))
+          .setOnRead(
+              "is_insertable_into",
+              session -> InformationViews.accepts(relation, Updatability.INSERT, session))
           .set("is_typed", "NO");
     }
   }

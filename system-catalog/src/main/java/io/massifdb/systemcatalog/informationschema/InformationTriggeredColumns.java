@@ -19,7 +19,8 @@ public final class InformationTriggeredColumns extends ListedTable {
     for (TableDescriptor table : database.tables()) {
       String schema = database.schemaName(table.schemaId());
       for (Trigger trigger : table.triggers().list()) {
-        for (int column : Each.filter(trigger.columnIds(), it -> Audience.writers(table, it).test(database))) {
+        for (int column :
+            Each.filter(trigger.columnIds(), it -> Audience.writers(table, it).test(database))) {
           rows.add()
               .set("trigger_catalog", database.name())
               .set("trigger_schema", schema)

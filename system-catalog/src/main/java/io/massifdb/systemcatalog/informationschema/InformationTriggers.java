@@ -20,7 +20,8 @@ public final class InformationTriggers extends ListedTable {
 
   @Override
   public void fill(RowSet rows, DatabaseView database) {
-    for (TableDescriptor table : Each.filter(database.tables(), it -> Audience.writers(it).test(database))) {
+    for (TableDescriptor table :
+        Each.filter(database.tables(), it -> Audience.writers(it).test(database))) {
       Map<List<?>, Integer> counts = new HashMap<>();
       for (Trigger trigger : table.triggers().list()) {
         for (Trigger.Event event : trigger.events()) {
@@ -47,7 +48,9 @@ public final class InformationTriggers extends ListedTable {
         .set("event_object_catalog", database)
         .set("event_object_schema", schema)
         .set("event_object_table", texts.table().name())
-        .set("action_condition", Audience.owners(texts.table()).test(texts.database()) ? texts.condition(false) : null)
+        .set(
+            "action_condition",
+            Audience.owners(texts.table()).test(texts.database()) ? texts.condition(false) : null)
         .set("action_statement", texts.action())
         .set("action_orientation", trigger.forEachRow() ? "ROW" : "STATEMENT")
         .set("action_timing", trigger.time().sql())

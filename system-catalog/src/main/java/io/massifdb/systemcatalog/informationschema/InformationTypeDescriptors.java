@@ -17,9 +17,11 @@ public final class InformationTypeDescriptors {
   ///
   /// @param number its `dtd_identifier`; -1 for the result of a procedure, which has none
   /// @param collation as for [DescribedType#setCollation]
-  private record Place(long schemaId, String name, String kind, int number, SqlType type, String collation) {
+  private record Place(
+      long schemaId, String name, String kind, int number, SqlType type, String collation) {
     RowSet.Row add(RowSet rows, DatabaseView database) {
-      return StandardView.name(rows.add(), "object", database.schemaName(schemaId), name, database).set("object_type", kind);
+      return StandardView.name(rows.add(), "object", database.schemaName(schemaId), name, database)
+          .set("object_type", kind);
     }
   }
 
@@ -30,7 +32,12 @@ public final class InformationTypeDescriptors {
         new StandardView(
             "data_type_privileges",
             (rows, database) ->
-                places(database).forEach(it -> it.add(rows, database).set("dtd_identifier", it.number() < 0 ? null : Integer.toString(it.number())))),
+                places(database)
+                    .forEach(it ->
+                        it.add(rows, database)
+                            .set(
+                                "dtd_identifier",
+                                it.number() < 0 ? null : Integer.toString(it.number())))),
         new StandardView("element_types", InformationTypeDescriptors::elements));
   }
 
@@ -53,8 +60,10 @@ public final class InformationTypeDescriptors {
 
   private static List<Place> places(DatabaseView database) {
     List<Place> places = new ArrayList<>();
-    StandardView.standard(database.relations()).forEach(it -> addColumns(places, it, "TABLE", database));
-    InformationTypes.shownComposites(database).forEach(it -> addColumns(places, it, "USER-DEFINED TYPE", database));
+    StandardView.standard(database.relations())
+        .forEach(it -> addColumns(places, it, "TABLE", database));
+    InformationTypes.shownComposites(database)
+        .forEach(it -> addColumns(places, it, "USER-DEFINED TYPE", database));
     for (TypeDescriptor domain : InformationTypes.shownDomains(database)) {
       SqlType base = new DescribedType(domain.type(), database).base().type();
       places.add(new Place(domain.schemaId(), domain.name(), "DOMAIN", 1, base, ""));
@@ -64,17 +73,27 @@ public final class InformationTypeDescriptors {
       routine.parameters().forEach(it -> types.add(it.type()));
       for (int i = 0; i < types.size(); i++) {
         int number = i == 0 && routine.kind() == RoutineDescriptor.Kind.PROCEDURE ? -1 : i;
-        places.add(new Place(routine.schemaId(), StandardView.specificName(routine), "ROUTINE", number, types.get(i), ""));
+        places.add(
+            new Place(
+                routine.schemaId(),
+                StandardView.specificName(routine),
+                "ROUTINE",
+                number,
+                types.get(i),
+                ""));
       }
     }
     return places;
   }
 
-  private static void addColumns(List<Place> places, RelationView relation, String kind, DatabaseView database) {
+  private static void addColumns(
+      List<Place> places, RelationView relation, String kind, DatabaseView database) {
     for (RelationView.Attribute it : relation.attributes()) {
       if (Audience.usersOfColumn(relation, it).test(database)) {
         String collation = InformationColumns.declaredCollation(relation, it);
-        places.add(new Place(relation.schemaId(), relation.name(), kind, it.number(), it.type(), collation));
+        places.add(
+            new Place(
+                relation.schemaId(), relation.name(), kind, it.number(), it.type(), collation));
       }
     }
   }

@@ -27,7 +27,8 @@ public final class InformationTypes {
   }
 
   static List<TypeDescriptor> shownDomains(DatabaseView database) {
-    return Each.filter(database.types(), it -> it.isDomain() && Audience.usersOfType(it).test(database));
+    return Each.filter(
+        database.types(), it -> it.isDomain() && Audience.usersOfType(it).test(database));
   }
 
   static List<RelationView> shownComposites(DatabaseView database) {
@@ -53,7 +54,12 @@ public final class InformationTypes {
   private static void domainConstraints(RowSet rows, DatabaseView database) {
     for (DomainConstraint check : DomainConstraint.of(shownDomains(database), database)) {
       RowSet.Row row = StandardView.name(rows.add(), "domain", check.type(), database);
-      StandardView.name(row, "constraint", database.schemaName(check.type().schemaId()), check.check().name(), database)
+      StandardView.name(
+              row,
+              "constraint",
+              database.schemaName(check.type().schemaId()),
+              check.check().name(),
+              database)
           .set("is_deferrable", "NO")
           .set("initially_deferred", "NO");
     }
@@ -80,7 +86,8 @@ public final class InformationTypes {
     for (RelationView composite : shownComposites(database)) {
       for (RelationView.Attribute attribute : composite.attributes()) {
         DescribedType type = new DescribedType(attribute.type(), database);
-        RowSet.Row row = StandardView.name(rows.add(), "udt", composite.schema(), composite.name(), database);
+        RowSet.Row row =
+            StandardView.name(rows.add(), "udt", composite.schema(), composite.name(), database);
         type.base()
             .setMeasures(type.setName(row, "attribute_udt"))
             .set("attribute_name", attribute.name())
@@ -102,7 +109,8 @@ public final class InformationTypes {
         DescribedType type = ofDomains ? declared : declared.base();
         if ((!ofDomains || attribute.type().domain() != null) && type.isOwned()) {
           RowSet.Row row = type.setName(rows.add(), ofDomains ? "domain" : "udt");
-          StandardView.name(row, "table", relation.schema(), relation.name(), database).set("column_name", attribute.name());
+          StandardView.name(row, "table", relation.schema(), relation.name(), database)
+              .set("column_name", attribute.name());
         }
       }
     }

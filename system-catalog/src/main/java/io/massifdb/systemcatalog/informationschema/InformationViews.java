@@ -37,10 +37,16 @@ public final class InformationViews extends CatalogTable {
           .set("table_name", relation.name())
           .setOnRead(
               "view_definition",
-              session -> view == null || !Audience.owners(view).test(session) ? null : new ObjectDefinitions(session).view(view))
+              session ->
+                  view == null || !Audience.owners(view).test(session)
+                      ? null
+                      : new ObjectDefinitions(session).view(view))
           .set("check_option", view == null ? "NONE" : view.properties().checkOption().name())
-          .setOnRead("is_updatable", session -> accepts(relation, Updatability.UPDATE | Updatability.DELETE, session))
-          .setOnRead("is_insertable_into", session -> accepts(relation, Updatability.INSERT, session))
+          .setOnRead(
+              "is_updatable",
+              session -> accepts(relation, Updatability.UPDATE | Updatability.DELETE, session))
+          .setOnRead(
+              "is_insertable_into", session -> accepts(relation, Updatability.INSERT, session))
           .set("is_trigger_updatable", replaced(view, Trigger.Event.UPDATE))
           .set("is_trigger_deletable", replaced(view, Trigger.Event.DELETE))
           .set("is_trigger_insertable_into", replaced(view, Trigger.Event.INSERT));
@@ -48,7 +54,8 @@ public final class InformationViews extends CatalogTable {
   }
 
   static String accepts(RelationView relation, int writes, DatabaseView session) {
-    return StandardView.yesOrNo((new Updatability(session, false).ofRelation(relation.oid()) & writes) == writes);
+    return StandardView.yesOrNo(
+        (new Updatability(session, false).ofRelation(relation.oid()) & writes) == writes);
   }
 
   private static String replaced(@Nullable TableDescriptor view, Trigger.Event event) {

@@ -31,8 +31,11 @@ final class StandardView extends ListedTable {
 
   /// Sets the three columns that name an object, such as `table_catalog`, `table_schema` and
   /// `table_name` for the prefix `table`.
-  static RowSet.Row name(RowSet.Row row, String prefix, String schema, String name, DatabaseView database) {
-    return row.set(prefix + "_catalog", database.name()).set(prefix + "_schema", schema).set(prefix + "_name", name);
+  static RowSet.Row name(
+      RowSet.Row row, String prefix, String schema, String name, DatabaseView database) {
+    return row.set(prefix + "_catalog", database.name())
+        .set(prefix + "_schema", schema)
+        .set(prefix + "_name", name);
   }
 
   static RowSet.Row name(RowSet.Row row, String prefix, Relation object, DatabaseView database) {
@@ -50,7 +53,8 @@ final class StandardView extends ListedTable {
   }
 
   static RowSet.Row specific(RowSet.Row row, RoutineDescriptor routine, DatabaseView database) {
-    return name(row, "specific", database.schemaName(routine.schemaId()), specificName(routine), database);
+    return name(
+        row, "specific", database.schemaName(routine.schemaId()), specificName(routine), database);
   }
 
   static String yesOrNo(boolean value) {
@@ -59,7 +63,9 @@ final class StandardView extends ListedTable {
 
   /// The tables and views. The standard knows no materialized views.
   static List<RelationView> standard(List<RelationView> relations) {
-    return Each.filter(relations, it -> it.kind() == RelationView.Kind.TABLE || it.kind() == RelationView.Kind.VIEW);
+    return Each.filter(
+        relations,
+        it -> it.kind() == RelationView.Kind.TABLE || it.kind() == RelationView.Kind.VIEW);
   }
 
   /// The users' tables and views, without materialized views.

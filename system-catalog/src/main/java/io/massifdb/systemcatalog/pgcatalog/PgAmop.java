@@ -15,7 +15,12 @@ public final class PgAmop extends CatalogTable {
   @Override
   protected void fillBuiltIn(RowSet rows) {
     int operator = ordinal("amopopr");
-    rows.addAll(new FixedTable("pg_amop", row -> row.get(operator) instanceof Long oid && FunctionCatalog.operator(oid) != null).content());
+    rows.addAll(
+        new FixedTable(
+                "pg_amop",
+                row ->
+                    row.get(operator) instanceof Long oid && FunctionCatalog.operator(oid) != null)
+            .content());
   }
 
   @Override

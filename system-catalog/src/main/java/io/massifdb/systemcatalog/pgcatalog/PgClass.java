@@ -44,8 +44,7 @@ public final class PgClass extends CatalogTable {
   }
 
   private static boolean hasRowType(RelationView relation) {
-    return relation.kind() == Kind.COMPOSITE_TYPE
-        || relation.hasColumnsOfItsOwn();
+    return relation.kind() == Kind.COMPOSITE_TYPE || relation.hasColumnsOfItsOwn();
   }
 
   @Override

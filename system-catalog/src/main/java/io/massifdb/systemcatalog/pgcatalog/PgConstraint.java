@@ -80,7 +80,11 @@ public final class PgConstraint extends CatalogTable {
             .set("conrelid", constraint.table().id())
             .set("conislocal", !inherited)
             .set("coninhcount", inherited ? 1 : 0)
-            .set("connoinherit", !(constraint instanceof Check || inherited || (constraint instanceof Reference && constraint.table().isPartitioned())))
+            .set(
+                "connoinherit",
+                !(constraint instanceof Check
+                    || inherited
+                    || (constraint instanceof Reference && constraint.table().isPartitioned())))
             .set("confupdtype", " ")
             .set("confdeltype", " ")
             .set("confmatchtype", " ")
@@ -96,7 +100,9 @@ public final class PgConstraint extends CatalogTable {
           reference(
               row.set(
                   "conparentid",
-                  reference.parentOid() != 0 ? reference.parentOid() : original(constraint.table(), reference.foreignKey(), database.catalog())),
+                  reference.parentOid() != 0
+                      ? reference.parentOid()
+                      : original(constraint.table(), reference.foreignKey(), database.catalog())),
               reference.foreignKey(),
               database);
     }

@@ -37,7 +37,8 @@ public final class PgShdepend extends ListedTable {
   public void fill(RowSet rows, DatabaseView current) {
     for (DatabaseDescriptor database : current.catalog().databases()) {
       DatabaseView view = new DatabaseView(current.catalog(), database.id());
-      new Dependents(rows, view, 0).add("pg_database", database.id(), database.owner(), database.privileges());
+      new Dependents(rows, view, 0)
+          .add("pg_database", database.id(), database.owner(), database.privileges());
       fill(new Dependents(rows, view, database.id()), database, view);
     }
     for (SubscriptionStatus it : current.state().subscriptions()) {
@@ -51,24 +52,35 @@ public final class PgShdepend extends ListedTable {
 
   private static void fill(Dependents found, DatabaseDescriptor database, DatabaseView view) {
     CatalogSnapshot catalog = view.catalog();
-    catalog.schemas(database.id()).forEach(it -> found.add("pg_namespace", it.id(), it.owner(), it.privileges()));
+    catalog
+        .schemas(database.id())
+        .forEach(it -> found.add("pg_namespace", it.id(), it.owner(), it.privileges()));
     view.tables().forEach(it -> addTable(found, it));
     view.sequences().forEach(it -> found.add("pg_class", it.id(), it.owner(), it.privileges()));
     view.types().forEach(it -> found.add("pg_type", it.id(), it.owner(), it.privileges()));
     for (RoutineDescriptor it : view.routines()) {
       found.add(it.isOperator() ? "pg_operator" : "pg_proc", it.id(), it.owner(), it.privileges());
     }
-    view.collations().all().forEach(it -> found.add("pg_collation", it.defined().id(), it.owner(catalog), List.of()));
-    database.publications().forEach(it -> found.add("pg_publication", it.id(), it.owner(), List.of()));
+    view.collations()
+        .all()
+        .forEach(it -> found.add("pg_collation", it.defined().id(), it.owner(catalog), List.of()));
+    database
+        .publications()
+        .forEach(it -> found.add("pg_publication", it.id(), it.owner(), List.of()));
     for (DefaultPrivileges it : database.defaultPrivileges()) {
       found.add("pg_default_acl", it.id(), Owner.ofRole(it.roleId()), it.privileges());
     }
     for (SearchObject it : database.installations().searchObjects()) {
-      found.add(it instanceof DefinedDictionary ? "pg_ts_dict" : "pg_ts_config", it.oid(), it.owner(), List.of());
+      found.add(
+          it instanceof DefinedDictionary ? "pg_ts_dict" : "pg_ts_config",
+          it.oid(),
+          it.owner(),
+          List.of());
     }
     CatalogExtensions extensions = new CatalogExtensions(catalog, database.id());
     for (InstalledExtension it : database.installations().extensions()) {
-      found.add("pg_extension", ExtensionCatalog.oid(it.extension()), extensions.owner(it), List.of());
+      found.add(
+          "pg_extension", ExtensionCatalog.oid(it.extension()), extensions.owner(it), List.of());
     }
   }
 

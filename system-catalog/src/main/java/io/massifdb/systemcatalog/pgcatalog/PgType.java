@@ -59,7 +59,8 @@ public final class PgType extends CatalogTable {
     rows.addAll(TypeCatalog.TYPES.content());
     for (RelationView relation : SystemRelationViews.all()) {
       long arrayOid = requireNonNull(SystemRelationViews.rowType(relation.oid())).arrayOid();
-      composite(common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE), relation.oid())
+      composite(
+              common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE), relation.oid())
           .set("oid", relation.oid())
           .set("typname", relation.name())
           .set("typlen", -1)
@@ -68,7 +69,11 @@ public final class PgType extends CatalogTable {
           .set("typarray", arrayOid)
           .set("typalign", "d")
           .set("typstorage", "x");
-      array(common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE), arrayOid, relation.oid(), "d")
+      array(
+              common(rows.add(), relation.schemaId(), DatabaseView.BOOTSTRAP_ROLE),
+              arrayOid,
+              relation.oid(),
+              "d")
           .set("typname", "_" + relation.name());
     }
   }
@@ -87,7 +92,11 @@ public final class PgType extends CatalogTable {
     for (TypeDescriptor type : types) {
       type(rows.add(), type, database);
       TypeCatalog.PgType facts = TypeCatalog.of(type.type());
-      array(common(rows.add(), type.schemaId(), database.roleOid(type.owner())), type.arrayOid(), type.id(), facts.alignment())
+      array(
+              common(rows.add(), type.schemaId(), database.roleOid(type.owner())),
+              type.arrayOid(),
+              type.id(),
+              facts.alignment())
           .set("typname", ArrayTypeNames.of(type.id(), database.catalog()))
           .set("typcollation", database.collations().oid(type.type(), facts.collation()));
     }
@@ -96,7 +105,8 @@ public final class PgType extends CatalogTable {
   private static void type(RowSet.Row row, TypeDescriptor descriptor, DatabaseView database) {
     SqlType type = descriptor.type();
     TypeCatalog.PgType facts = TypeCatalog.of(type);
-    common(row, descriptor.schemaId(), database.roleOid(descriptor.owner())).set("oid", descriptor.id())
+    common(row, descriptor.schemaId(), database.roleOid(descriptor.owner()))
+        .set("oid", descriptor.id())
         .set("typname", descriptor.name())
         .set(
             "typacl",

@@ -12,9 +12,7 @@ import java.util.function.Supplier;
 /// servers.
 public final class EmptyTable extends ListedTable {
   /// These would have rows in PostgreSQL, so an empty answer could mislead.
-  private static final Set<String> UNTRACKED =
-      Set.of(
-          "pg_largeobject", "pg_stat_progress_analyze");
+  private static final Set<String> UNTRACKED = Set.of("pg_largeobject", "pg_stat_progress_analyze");
 
   public EmptyTable(String name) {
     super(name);

@@ -57,7 +57,11 @@ public enum ObjectLookup {
         if (this != NAME) {
           return null;
         }
-        addNamed(database.catalog().idsByNamePrefix(database.id(), prefix), it -> it.startsWith(prefix), database, ids);
+        addNamed(
+            database.catalog().idsByNamePrefix(database.id(), prefix),
+            it -> it.startsWith(prefix),
+            database,
+            ids);
         SystemRelationViews.named(prefix, true).forEach(it -> ids.add(it.oid()));
       }
     }
@@ -99,7 +103,9 @@ public enum ObjectLookup {
       }
       case REFERENCED -> {
         add(owners, ids);
-        owners.stream().flatMap(it -> catalog.referencing(it.id()).stream()).forEach(it -> add(PartitionTree.subtree(catalog, it), ids));
+        owners.stream()
+            .flatMap(it -> catalog.referencing(it.id()).stream())
+            .forEach(it -> add(PartitionTree.subtree(catalog, it), ids));
         yield oid != 0;
       }
       case PARTITIONED -> {
@@ -116,7 +122,8 @@ public enum ObjectLookup {
   }
 
   /// Also adds the partitions that have a foreign key of the name from one of the objects.
-  private static void addNamed(List<Long> named, Predicate<String> name, DatabaseView database, Set<Long> ids) {
+  private static void addNamed(
+      List<Long> named, Predicate<String> name, DatabaseView database, Set<Long> ids) {
     ids.addAll(named);
     for (long id : named) {
       database

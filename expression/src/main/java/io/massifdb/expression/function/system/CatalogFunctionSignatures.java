@@ -189,8 +189,6 @@ public final class CatalogFunctionSignatures {
           "pg_column_is_updatable(regclass,int2,bool) bool",
           "_pg_index_position(oid,int2) int4");
 
-  
-
   private CatalogFunctionSignatures() {}
 
   public static void register(FunctionRegistry registry) {
@@ -206,14 +204,16 @@ public final class CatalogFunctionSignatures {
     for (String signature : FOR_TOOLS) {
       String name = signature.substring(0, signature.indexOf('('));
       registry
-          .strict(signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
+          .strict(
+              signature, (a, site) -> site.context().catalog().call(name, Arrays.asList(a.clone())))
           .with(Flag.STABLE, Flag.GATEWAY_ONLY)
           .since(FormatFeature.TOOL_FUNCTIONS);
     }
     registry
         .rows(
             "pg_get_catalog_foreign_keys() record",
-            (_, site) -> site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
+            (_, site) ->
+                site.context().catalog().rows("pg_get_catalog_foreign_keys", List.of()).iterator())
         .with(Flag.STABLE, Flag.GATEWAY_ONLY)
         .since(FormatFeature.TOOL_FUNCTIONS);
     registry

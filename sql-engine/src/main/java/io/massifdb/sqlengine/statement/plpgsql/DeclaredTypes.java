@@ -56,7 +56,8 @@ record DeclaredTypes(PlEnvironment runtime) {
 
   private SqlType inCatalog(SqlType type) {
     SessionContext session = runtime.session();
-    return CatalogTypes.resolve(type, session.searchPath().order(), ListedRelations.ALL, session.user().rights());
+    return CatalogTypes.resolve(
+        type, session.searchPath().order(), ListedRelations.ALL, session.user().rights());
   }
 
   private SqlType row(List<String> name) {

@@ -23,7 +23,8 @@ public final class ResultColumns {
               "word text, catcode char, barelabel bool, catdesc text, baredesc text"),
           entry(
               "pg_get_catalog_foreign_keys",
-              "fktable regclass, fkcols text[], pktable regclass, pkcols text[], is_array bool, is_opt bool"),
+              "fktable regclass, fkcols text[], pktable regclass, pkcols text[], is_array bool,"
+                  + " is_opt bool"),
           entry("pg_timezone_names", "name text, abbrev text, utc_offset interval, is_dst bool"),
           entry("pg_options_to_table", "option_name text, option_value text"),
           entry(

@@ -46,7 +46,13 @@ public final class RelationLookup {
     Found found =
         find(name, context.order(), context.systemTables())
             .orElseThrow(() ->
-                Errors.at(position, OmittedNames.noRelation(name, String.join(".", CatalogNames.withoutDatabase(name, catalog, context.databaseId())))));
+                Errors.at(
+                    position,
+                    OmittedNames.noRelation(
+                        name,
+                        String.join(
+                            ".",
+                            CatalogNames.withoutDatabase(name, catalog, context.databaseId())))));
     if (found.relation() instanceof TypeDescriptor type) {
       throw Errors.at(
           position, SqlState.WRONG_OBJECT_TYPE, "\"" + type.name() + "\" is a composite type");

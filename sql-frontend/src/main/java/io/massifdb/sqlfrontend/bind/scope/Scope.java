@@ -95,7 +95,10 @@ public record Scope(
   /// Resolves a parsed type name in the catalog.
   public SqlType resolve(SqlType type, int position) {
     return Errors.withPosition(
-        position, () -> CatalogTypes.resolve(type, binding.context().order(), binding.context().systemTables(), this::uses));
+        position,
+        () ->
+            CatalogTypes.resolve(
+                type, binding.context().order(), binding.context().systemTables(), this::uses));
   }
 
   /// Returns the scope of a sub-query.
