@@ -14,9 +14,11 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
@@ -113,6 +115,10 @@ final class FormatCheck {
   private static FormatFeature featureOf(Node node) {
     return switch (node) {
       case Expr.Call call -> featureOfFunction(call.simpleName());
+      case Expr.Cast cast
+          when cast.type().kind() == TypeKind.JSONPATH
+              && cast.operand() instanceof Expr.Literal path ->
+          JsonPath.featureOf(path.text());
       case Expr.Cast cast -> featureOf(cast.type());
       default -> FormatFeature.BASE;
     };

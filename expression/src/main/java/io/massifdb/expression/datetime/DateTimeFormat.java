@@ -78,6 +78,17 @@ public final class DateTimeFormat {
     return local.getYear() <= 0 ? text.append(" BC").toString() : text.toString();
   }
 
+  /// A time stamp as ISO 8601 and JSON have it, whatever the session's style.
+  public static String formatIso(long micros, @Nullable Zone zone) {
+    String text = formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
+    return withOffsetMinutes(text);
+  }
+
+  /// Adds the minutes to an offset of whole hours at the end of the text.
+  public static String withOffsetMinutes(String text) {
+    return text.replaceFirst("([+-]\\d+)( BC)?$", "$1:00$2");
+  }
+
   public static String formatInterval(Interval interval) {
     StringBuilder text = new StringBuilder();
     boolean negativeBefore = appendUnit(text, interval.months() / 12, "year", false);

@@ -2,6 +2,7 @@ package io.massifdb.expression.json;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,9 @@ public record JsonPath(boolean strict, Node root) {
   /// `.size()` and the like.
   record Method(Node of, String name) implements Node {}
 
+  /// `.datetime()`, with the template if it has one.
+  record DateTime(Node of, @Nullable String template) implements Node {}
+
   record Arithmetic(char symbol, Node left, Node right) implements Node {}
 
   /// A plus or a minus before a value.
@@ -81,6 +85,14 @@ public record JsonPath(boolean strict, Node root) {
 
   record StartsWith(Node operand, Node prefix) implements Node {}
 
+  /// What a node needs to read the path that has this canonical text.
+  public static FormatFeature featureOf(String text) {
+    boolean dated =
+        text.contains(".datetime(")
+            && text.replaceAll("\"(?:[^\"\\\\]++|\\\\.)*+\"", "").contains(".datetime(");
+    return dated ? FormatFeature.TOOL_FUNCTIONS : FormatFeature.BASE;
+  }
+
   static boolean isCondition(Node node) {
     return switch (node) {
       case Comparison _,
@@ -101,6 +113,7 @@ public record JsonPath(boolean strict, Node root) {
           Elements _,
           Filter _,
           Method _,
+          DateTime _,
           Arithmetic _,
           Signed _ ->
           false;

@@ -6,11 +6,13 @@ import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.regex.RegularExpressions;
 import io.massifdb.expression.text.SearchedText;
+import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.value.NumberText;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.NumericArithmetic;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,6 +24,15 @@ public final class JsonPathParser {
 
   private static final Pattern NUMBER =
       Pattern.compile("(?:(?:0|[1-9]\\d*)(?:\\.\\d*)?|\\.\\d+)(?:[eE][+-]?\\d+)?");
+
+  /// The characters that end a name without quotes.
+  private static final String DELIMITERS = "?%$.[]{}()|&!=<>@#,*:-+/\\\"";
+
+  /// These are written in lower case; all other words in any.
+  private static final Set<String> CONSTANTS = Set.of("true", "false", "null");
+
+  private static final Pattern CODE =
+      Pattern.compile("x(\\p{XDigit}{2})|u(\\p{XDigit}{4})|u\\{(\\p{XDigit}{1,6})}");
 
   private final String text;
   private final LongLoop loop = new LongLoop();
@@ -35,6 +46,12 @@ public final class JsonPathParser {
 
   public static JsonPath parse(String text) {
     JsonPathParser parser = new JsonPathParser(text);
+    parser.blanks();
+    if (parser.at == text.length()) {
+      throw new SqlException(
+          SqlState.INVALID_TEXT_REPRESENTATION,
+          "invalid input syntax for type jsonpath: \"" + text + "\"");
+    }
     boolean strict = parser.word("strict");
     if (!strict) {
       parser.word("lax");
@@ -55,9 +72,24 @@ public final class JsonPathParser {
 
   private void blanks() {
     loop.turn();
-    while (at < text.length() && Character.isWhitespace(text.charAt(at))) {
-      LongLoop.turn(at++);
+    while (at < text.length()) {
+      if (Character.isWhitespace(text.charAt(at))) {
+        LongLoop.turn(at++);
+      } else if (text.startsWith("/*", at)) {
+        int end = text.indexOf("*/", at + 2);
+        if (end < 0) {
+          throw invalid("unexpected end of comment");
+        }
+        at = end + 2;
+        loop.turn();
+      } else {
+        return;
+      }
     }
+  }
+
+  private static SqlException invalid(String what) {
+    return new SqlException(SqlState.SYNTAX_ERROR, what + " in jsonpath input");
   }
 
   private boolean accept(String symbol) {
@@ -76,14 +108,14 @@ public final class JsonPathParser {
   }
 
   private static boolean isNamePart(char c) {
-    return Character.isLetterOrDigit(c) || c == '_';
+    return !Character.isWhitespace(c) && DELIMITERS.indexOf(c) < 0;
   }
 
   private boolean word(String word) {
     blanks();
     int end = at + word.length();
     boolean whole = end >= text.length() || !isNamePart(text.charAt(end));
-    if (text.startsWith(word, at) && whole) {
+    if (text.regionMatches(!CONSTANTS.contains(word), at, word, 0, word.length()) && whole) {
       at = end;
       return true;
     }
@@ -303,14 +335,24 @@ public final class JsonPathParser {
     boolean bare = at < text.length() && text.charAt(at) != '"';
     String name = name();
     if (bare && accept("(")) {
-      expect(")");
-      if (!METHODS.contains(name)) {
-        throw new SqlException(
-            SqlState.FEATURE_NOT_SUPPORTED, "the jsonpath method ." + name + "() is not supported");
-      }
-      return new JsonPath.Method(of, name);
+      return method(of, name.toLowerCase(Locale.ROOT));
     }
     return new JsonPath.Member(of, name);
+  }
+
+  private Node method(Node of, String name) {
+    if (name.equals("datetime")) {
+      blanks();
+      String template = text.startsWith("\"", at) ? quoted() : null;
+      expect(")");
+      return new JsonPath.DateTime(of, template);
+    }
+    if (!METHODS.contains(name)) {
+      at--;
+      throw error();
+    }
+    expect(")");
+    return new JsonPath.Method(of, name);
   }
 
   private Node descendants(Node of) {
@@ -332,31 +374,58 @@ public final class JsonPathParser {
     if (at < text.length() && text.charAt(at) == '"') {
       return quoted();
     }
-    int start = at;
-    while (at < text.length() && isNamePart(text.charAt(at))) {
-      at++;
+    StringBuilder name = new StringBuilder();
+    while (at < text.length() && (isNamePart(text.charAt(at)) || text.charAt(at) == '\\')) {
+      character(name);
     }
-    if (at == start) {
+    if (name.isEmpty()) {
       throw error();
     }
-    return text.substring(start, at);
+    return Texts.requirePaired(name, SqlState.INVALID_TEXT_REPRESENTATION);
   }
 
-  /// A string as JSON writes it.
+  /// A string as JavaScript writes it.
   private String quoted() {
-    blanks();
-    int start = at;
-    if (at >= text.length() || text.charAt(at) != '"') {
-      throw error();
-    }
-    at++;
+    expect("\"");
+    StringBuilder string = new StringBuilder();
     while (at < text.length() && text.charAt(at) != '"') {
-      at += text.charAt(at) == '\\' ? 2 : 1;
+      character(string);
     }
-    if (at >= text.length()) {
-      throw error();
+    expect("\"");
+    return Texts.requirePaired(string, SqlState.INVALID_TEXT_REPRESENTATION);
+  }
+
+  /// Copies one character, or the one that an escape names.
+  private void character(StringBuilder out) {
+    LongLoop.turn(at);
+    char first = text.charAt(at++);
+    if (first != '\\') {
+      out.append(first);
+    } else if (at == text.length()) {
+      throw invalid("unexpected end after backslash");
+    } else if (text.charAt(at) == 'x' || text.charAt(at) == 'u') {
+      out.appendCodePoint(code());
+    } else {
+      char letter = text.charAt(at++);
+      int control = "bfnrtv".indexOf(letter);
+      out.append(control < 0 ? letter : "\b\f\n\r\t\013".charAt(control));
     }
-    at++;
-    return (String) JsonText.parse(text.substring(start, at));
+  }
+
+  private int code() {
+    Matcher escape = CODE.matcher(text).region(at, text.length());
+    if (!escape.lookingAt()) {
+      throw invalid("invalid escape sequence");
+    }
+    at = escape.end();
+    int code = Integer.parseInt(escape.group().replaceAll("[xu{}]", ""), 16);
+    if (code == 0) {
+      throw new SqlException(new SqlState("22P05"), "unsupported Unicode escape sequence")
+          .withDetail("\\u0000 cannot be converted to text.");
+    }
+    if (!Character.isValidCodePoint(code)) {
+      throw invalid("invalid Unicode code point");
+    }
+    return code;
   }
 }

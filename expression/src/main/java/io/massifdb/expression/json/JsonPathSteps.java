@@ -3,6 +3,7 @@ package io.massifdb.expression.json;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.datetime.DatePattern;
 import io.massifdb.expression.json.JsonPath.Node;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.regex.RegexSearch;
@@ -45,6 +46,13 @@ public final class JsonPathSteps {
   private final LongLoop loop = new LongLoop();
   private long objects;
   private boolean lenient;
+  private boolean usesZone;
+
+  /// Whether an error that the document causes is being silenced.
+  private boolean silenced;
+
+  /// Set by an error in the path itself, which nothing silences.
+  private boolean invalid;
 
   public JsonPathSteps(
       JsonPath path, Object document, Map<?, ?> variables, EvaluationContext context) {
@@ -61,11 +69,18 @@ public final class JsonPathSteps {
     this(path, reader.parseLazily(root), Map.of(), context);
   }
 
+  /// Lets the path compare times with and without a zone, by the zone of the session.
+  public JsonPathSteps usingZone(boolean uses) {
+    usesZone = uses;
+    return this;
+  }
+
   /// The items that the path selects. A condition gives one: its truth value, or JSON's null. A
   /// silenced error ends the search, and the items before it are the result.
   public List<Object> found(boolean silent) {
     List<Object> found = new ArrayList<>();
     run(() -> visit(root, document, null, found::add), silent);
+    found.replaceAll(item -> item instanceof JsonDateTime time ? time.text() : item);
     return found;
   }
 
@@ -74,7 +89,7 @@ public final class JsonPathSteps {
     return run(() -> exists(root, document, null), silent);
   }
 
-  private static @Nullable Boolean run(Supplier<Boolean> search, boolean silent) {
+  private @Nullable Boolean run(Supplier<Boolean> search, boolean silent) {
     return silent ? silently(search) : search.get();
   }
 
@@ -131,6 +146,8 @@ public final class JsonPathSteps {
               unwrapping(
                   item -> !Boolean.TRUE.equals(truth(condition, item, last)) || sink.take(item)));
       case JsonPath.Method(Node of, String name) -> visit(of, current, last, applying(name, sink));
+      case JsonPath.DateTime(Node of, String template) ->
+          visit(of, current, last, unwrapping(item -> sink.take(dateTime(item, template))));
       case JsonPath.Arithmetic(char symbol, Node left, Node right) ->
           sink.take(
               calculated(
@@ -311,7 +328,7 @@ public final class JsonPathSteps {
 
   private Sink applying(String method, Sink sink) {
     return switch (method) {
-      case "type" -> item -> sink.take(JsonText.typeName(item));
+      case "type" -> item -> sink.take(item instanceof JsonDateTime time ? time.kind().sqlName() : JsonText.typeName(item));
       case "size" -> item -> size(item, sink);
       case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
       default -> unwrapping(item -> sink.take(numericMethod(item, method)));
@@ -391,6 +408,30 @@ public final class JsonPathSteps {
         "jsonpath item method ." + method + "() can only be applied to a numeric value");
   }
 
+  // ---- times
+
+  private JsonDateTime dateTime(Object item, @Nullable String template) {
+    if (!(item instanceof String text)) {
+      throw new SqlException(
+          JsonDateTime.INVALID_ARGUMENT,
+          "jsonpath item method .datetime() can only be applied to a string");
+    }
+    if (template == null) {
+      return JsonDateTime.parse(text);
+    }
+    invalid = true;
+    List<DatePattern> patterns = DatePattern.parseStandard(template);
+    invalid = false;
+    try {
+      return JsonDateTime.parse(text, patterns);
+    } catch (SqlException e) {
+      // PostgreSQL also silences the error about a field that only to_char knows.
+      throw silenced && e.state().equals(SqlState.FEATURE_NOT_SUPPORTED)
+          ? new SqlException(JsonDateTime.INVALID_ARGUMENT, "unsupported formatting field")
+          : e;
+    }
+  }
+
   // ---- truth
 
   private @Nullable Boolean truth(Node node, Object current, @Nullable Integer last) {
@@ -442,6 +483,7 @@ public final class JsonPathSteps {
           JsonPath.Elements _,
           JsonPath.Filter _,
           JsonPath.Method _,
+          JsonPath.DateTime _,
           JsonPath.Arithmetic _,
           JsonPath.Signed _ ->
           throw new AssertionError("no condition");
@@ -449,14 +491,18 @@ public final class JsonPathSteps {
   }
 
   /// Returns null after an error that the document causes, which makes a condition unknown.
-  private static <T> @Nullable T silently(Supplier<T> search) {
+  private <T> @Nullable T silently(Supplier<T> search) {
+    boolean before = silenced;
+    silenced = true;
     try {
       return search.get();
     } catch (SqlException e) {
-      if (!e.state().code().startsWith("22")) {
+      if (invalid || !e.state().code().startsWith("22")) {
         throw e;
       }
       return null;
+    } finally {
+      silenced = before;
     }
   }
 
@@ -478,6 +524,9 @@ public final class JsonPathSteps {
       Boolean result = test.of(item);
       found |= Boolean.TRUE.equals(result);
       unknown |= result == null;
+      if (lax ? found : unknown) {
+        break;
+      }
     }
     return (unknown && !(lax && found)) ? null : (Boolean) found;
   }
@@ -496,7 +545,7 @@ public final class JsonPathSteps {
         left -> any(all, right -> compared(comparison.symbol(), left, right)));
   }
 
-  private static @Nullable Boolean compared(String symbol, Object left, Object right) {
+  private @Nullable Boolean compared(String symbol, Object left, Object right) {
     boolean leftNull = left instanceof JsonText.Null;
     boolean rightNull = right instanceof JsonText.Null;
     if (leftNull || rightNull) {
@@ -512,6 +561,8 @@ public final class JsonPathSteps {
           case Numeric number when right instanceof Numeric other -> number.compareTo(other);
           case String text when right instanceof String other -> Texts.compareText(text, other);
           case Boolean truth when right instanceof Boolean other -> truth.compareTo(other);
+          case JsonDateTime time when right instanceof JsonDateTime other ->
+              time.order(other, usesZone ? context : null);
           default -> null;
         };
     if (order == null) {

@@ -32,6 +32,8 @@ public final class JsonPathText {
           before(of) + subscripts(ranges);
       case JsonPath.Filter(Node of, Node condition) -> before(of) + "?(" + of(condition) + ")";
       case JsonPath.Method(Node of, String name) -> before(of) + "." + name + "()";
+      case JsonPath.DateTime(Node of, String template) ->
+          before(of) + ".datetime(" + (template == null ? "" : JsonText.write(template)) + ")";
       case JsonPath.Arithmetic(char symbol, Node left, Node right) ->
           between(node, left, Character.toString(symbol), right);
       case JsonPath.Signed(char sign, Node operand) -> sign + operand(operand, precedence(node));

@@ -10,6 +10,7 @@ import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.CheckedArithmetic;
 import io.massifdb.expression.value.Numeric;
 import java.math.BigInteger;
@@ -83,10 +84,10 @@ public final class IntegerType implements DataType {
         yield CheckedArithmetic.checkedInteger((long) rounded, to);
       }
       case Numeric number -> numericToInteger(number, to);
-      case String json ->
-          json.length() == 1 && !Character.isDigit(json.charAt(0))
-              ? (long) (byte) json.charAt(0)
-              : numericToInteger((Numeric) JsonType.scalar(json, to), to);
+      case String text ->
+          from.kind() == TypeKind.INTERNAL_CHAR
+              ? (Long) (text.isEmpty() ? 0L : (byte) text.charAt(0))
+              : numericToInteger((Numeric) JsonType.scalar(text, to), to);
       default -> throw new AssertionError("no integer: " + value.getClass());
     };
   }

@@ -2,9 +2,11 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datetime.DatePattern;
 import io.massifdb.expression.datetime.DateWords;
-import io.massifdb.expression.function.format.DatePattern.Keyword;
-import io.massifdb.expression.function.format.DatePattern.Literal;
+import io.massifdb.expression.datetime.DatePattern.Keyword;
+import io.massifdb.expression.datetime.DatePattern.Literal;
+import io.massifdb.expression.datetime.TemplateTexts;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.Interval;
 import io.massifdb.expression.zone.Zone;

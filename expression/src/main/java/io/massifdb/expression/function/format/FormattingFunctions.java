@@ -4,6 +4,7 @@ import static io.massifdb.expression.function.Arguments.integer;
 import static io.massifdb.expression.function.Arguments.text;
 
 import io.massifdb.expression.call.Function.Flag;
+import io.massifdb.expression.datetime.DateTemplateParser;
 import io.massifdb.expression.function.Arguments;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.Numeric;

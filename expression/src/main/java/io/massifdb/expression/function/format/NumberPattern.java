@@ -2,6 +2,7 @@ package io.massifdb.expression.function.format;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.datetime.TemplateTexts;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.massifdb.expression.function.format;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datetime.DateTimeText;
+import io.massifdb.expression.datetime.TemplateTexts;
 import io.massifdb.expression.function.format.NumberPattern.Element;
 import io.massifdb.expression.function.format.NumberPattern.Kind;
 import io.massifdb.expression.value.Numeric;

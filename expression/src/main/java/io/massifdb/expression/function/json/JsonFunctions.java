@@ -21,7 +21,6 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.RecordValue;
-import io.massifdb.expression.zone.Zone;
 import io.massifdb.kvapi.admission.Work;
 import java.util.ArrayList;
 import java.util.List;
@@ -200,20 +199,13 @@ public final class JsonFunctions {
             out,
             switch (type.kind()) {
               case DATE -> DateTimeFormat.formatDate((Long) value, DateStyle.DEFAULT);
-              case TIMESTAMP -> stamp((Long) value, null);
-              case TIMESTAMPTZ -> stamp((Long) value, context.timeZone());
+              case TIMESTAMP -> DateTimeFormat.formatIso((Long) value, null);
+              case TIMESTAMPTZ -> DateTimeFormat.formatIso((Long) value, context.timeZone());
               default -> TextFormat.format(value, type, context);
             });
         yield out.toString();
       }
     };
-  }
-
-  /// ISO 8601, whatever the session's style.
-  private static String stamp(long micros, @Nullable Zone zone) {
-    String text =
-        DateTimeFormat.formatTimestamp(micros, zone, DateStyle.DEFAULT).replaceFirst(" ", "T");
-    return text.replaceFirst("([+-]\\d+)( BC)?$", "$1:00$2");
   }
 
   private static void registerContainment(FunctionRegistry registry) {

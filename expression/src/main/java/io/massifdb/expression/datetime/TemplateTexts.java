@@ -1,16 +1,16 @@
-package io.massifdb.expression.function.format;
+package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 
 /// Helpers shared by date templates and number templates.
-final class TemplateTexts {
+public final class TemplateTexts {
   private static final int LENGTH_MAX = 1 << 16;
 
   private TemplateTexts() {}
 
   /// Limits the template's length, because each character allocates an object and may add a digit.
-  static void requireLength(String template) {
+  public static void requireLength(String template) {
     if (template.length() > LENGTH_MAX) {
       throw new SqlException(
           SqlState.PROGRAM_LIMIT_EXCEEDED,
@@ -20,7 +20,7 @@ final class TemplateTexts {
 
   /// Copies one character, or a text in double quotes, and returns the position after it. A
   /// backslash escapes a quote anywhere, and any character within quotes.
-  static int literal(String template, int from, StringBuilder out) {
+  public static int literal(String template, int from, StringBuilder out) {
     if (template.charAt(from) != '"') {
       int at = template.startsWith("\\\"", from) ? from + 1 : from;
       out.appendCodePoint(template.codePointAt(at));
@@ -37,7 +37,7 @@ final class TemplateTexts {
   /// The English ordinal suffix of a number.
   ///
   /// @param pattern `TH` or `th`, whose case the suffix takes
-  static String ordinal(String digits, String pattern) {
+  public static String ordinal(String digits, String pattern) {
     boolean teen = digits.length() > 1 && digits.charAt(digits.length() - 2) == '1';
     boolean upper = pattern.equals("TH");
     return switch (teen ? '0' : digits.charAt(digits.length() - 1)) {

@@ -1,12 +1,10 @@
-package io.massifdb.expression.function.format;
+package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datetime.DateTimeText;
-import io.massifdb.expression.datetime.DateWords;
-import io.massifdb.expression.function.format.DateFields.Field;
-import io.massifdb.expression.function.format.DatePattern.Keyword;
-import io.massifdb.expression.function.format.DatePattern.Literal;
+import io.massifdb.expression.datetime.DateFields.Field;
+import io.massifdb.expression.datetime.DatePattern.Keyword;
+import io.massifdb.expression.datetime.DatePattern.Literal;
 import io.massifdb.expression.text.Texts;
 import java.util.List;
 import java.util.Set;
@@ -15,8 +13,8 @@ import java.util.regex.Pattern;
 
 /// Reads text by a template, for to_date and to_timestamp, by the rules of section 9.8 of
 /// PostgreSQL's manual: without FX, blanks around fields are skipped, and a blank or separator of
-/// the template takes one of either, or nothing.
-final class DateTemplateParser {
+/// the template takes one of either, or nothing. For jsonpath it follows the SQL standard instead.
+public final class DateTemplateParser {
   /// A number before one of these may have any width.
   private static final Set<String> WORDS =
       Set.of("MONTH MON DAY DY RM AM PM A.M. P.M. AD BC A.D. B.C. TZH TZ OF FX".split(" "));
@@ -27,6 +25,7 @@ final class DateTemplateParser {
   private final String text;
   private final List<DatePattern> patterns;
   private final DateFields fields;
+  private final boolean standard;
   private int at;
   private boolean exact;
 
@@ -39,18 +38,26 @@ final class DateTemplateParser {
   /// Whether a number has to fill exactly the width of that field.
   private boolean fixedWidth;
 
-  private DateTemplateParser(String text, String template) {
+  private DateTemplateParser(String text, List<DatePattern> patterns, boolean standard) {
     this.text = text;
-    this.patterns = DatePattern.parse(template);
+    this.patterns = patterns;
     this.fields = new DateFields(text);
+    this.standard = standard;
+    this.exact = standard;
   }
 
-  static DateFields parse(String text, String template) {
-    return new DateTemplateParser(text, template).parse();
+  public static DateFields parse(String text, String template) {
+    return new DateTemplateParser(text, DatePattern.parse(template), false).parse();
+  }
+
+  /// Each character of the template must match, and neither text nor template may be left over.
+  public static DateFields parseStandard(String text, List<DatePattern> template) {
+    return new DateTemplateParser(text, template, true).parse();
   }
 
   private DateFields parse() {
-    for (int i = 0; i < patterns.size() && at < text.length(); i++) {
+    int i = 0;
+    for (; i < patterns.size() && at < text.length(); i++) {
       switch (patterns.get(i)) {
         case Keyword keyword -> field(keyword, i);
         case Literal literal -> {
@@ -61,7 +68,17 @@ final class DateTemplateParser {
         }
       }
     }
+    if (standard && i < patterns.size()) {
+      throw mismatch("input string is too short for datetime format");
+    }
+    if (standard && !Texts.trim(text.substring(at)).isEmpty()) {
+      throw mismatch("trailing characters remain in input string after datetime format");
+    }
     return fields;
+  }
+
+  private static SqlException mismatch(String message) {
+    return new SqlException(SqlState.INVALID_DATETIME_FORMAT, message);
   }
 
   private void skipBlanks() {
@@ -80,6 +97,12 @@ final class DateTemplateParser {
 
   private void literal(Literal literal) {
     boolean separator = !literal.quoted() && isSeparator(literal.character());
+    if (standard && text.codePointAt(at) != literal.character()) {
+      throw mismatch(
+          "unmatched format %s \"%s\""
+              .formatted(
+                  separator ? "separator" : "character", Character.toString(literal.character())));
+    }
     if (exact || (separator ? at < text.length() && isSeparator(text.charAt(at)) : surplus <= 0)) {
       skipCharacter();
     } else {

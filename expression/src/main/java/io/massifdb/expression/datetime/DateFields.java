@@ -1,8 +1,7 @@
-package io.massifdb.expression.function.format;
+package io.massifdb.expression.datetime;
 
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.datetime.DateTimeText;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.zone.Zone;
 import java.time.DateTimeException;
@@ -13,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 
 /// The fields that [DateTemplateParser] has read, and the point in time that they denote.
-final class DateFields {
+public final class DateFields {
   enum Field {
     YEAR,
     YEAR_IS_SHORT,
@@ -78,7 +77,7 @@ final class DateFields {
   }
 
   /// Days since 1970.
-  long date() {
+  public long date() {
     long days = checkedDays();
     try {
       return DateTimes.checkedDate(days);
@@ -88,7 +87,7 @@ final class DateFields {
   }
 
   /// @param zone of the session, unless the text has one
-  long timestamp(Zone zone) {
+  public long timestamp(Zone zone) {
     long days = checkedDays();
     if (Math.abs(days) >= Long.MAX_VALUE / DateTimes.MICROS_PER_DAY) {
       throw DateTimes.outOfRange();
@@ -98,6 +97,11 @@ final class DateFields {
         DateTimes.fromLocal(
             days * DateTimes.MICROS_PER_DAY + time(), own ? Zone.ofOffset(offset()) : zone);
     return DateTimes.roundTimestamp(instant, or(Field.PRECISION, 6));
+  }
+
+  /// Microseconds since midnight.
+  public long timeOfDay() {
+    return DateTimes.round(time(), or(Field.PRECISION, 6));
   }
 
   /// The day, once all fields are known to be in range.
@@ -112,7 +116,8 @@ final class DateFields {
     }
   }
 
-  private int offset() {
+  /// Seconds east of Greenwich.
+  public int offset() {
     int hours = get(Field.ZONE_HOUR);
     int minutes = get(Field.ZONE_MINUTE);
     if (hours < 0 || hours > 15 || minutes < 0 || minutes > 59) {

@@ -1,5 +1,7 @@
-package io.massifdb.expression.function.format;
+package io.massifdb.expression.datetime;
 
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -7,7 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One element of a template of to_char, to_date or to_timestamp.
-sealed interface DatePattern {
+public sealed interface DatePattern {
   /// A character that is no pattern.
   record Literal(int character, boolean quoted) implements DatePattern {}
 
@@ -55,6 +57,21 @@ sealed interface DatePattern {
         StringBuilder text = new StringBuilder();
         at = TemplateTexts.literal(template, at, text);
         text.codePoints().forEach(c -> patterns.add(new Literal(c, quoted)));
+      }
+    }
+    return patterns;
+  }
+
+  /// Parses a template of the SQL standard, which allows only a few separators outside of quotes.
+  static List<DatePattern> parseStandard(String template) {
+    List<DatePattern> patterns = parse(template);
+    for (DatePattern pattern : patterns) {
+      if (pattern instanceof Literal(int character, boolean quoted)
+          && !quoted
+          && "-./,':; ".indexOf(character) < 0) {
+        throw new SqlException(
+            SqlState.INVALID_DATETIME_FORMAT,
+            "invalid datetime format separator: \"" + Character.toString(character) + "\"");
       }
     }
     return patterns;
