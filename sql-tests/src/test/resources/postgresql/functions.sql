@@ -24,7 +24,6 @@ SELECT regexp_matches('foobarbequebazilbarfbonk', '(b[^b]+)(b[^b]+)', 'g');
 SELECT regexp_split_to_array('hello world', '\s+'), regexp_split_to_table('a b', ' ');
 SELECT string_to_array('xx~~yy~~zz', '~~', 'yy'), string_to_table('a,b', ','), array_to_string(ARRAY[1, 2, NULL, 3], ',', '*');
 SELECT 'abc' LIKE 'a%', 'abc' NOT LIKE 'b%', 'ABC' ILIKE 'a_c', 'abc' SIMILAR TO '(a|b)%', 'abc' ~ 'B', 'abc' ~* 'B', 'abc' !~ 'x', 'a%c' LIKE 'a#%c' ESCAPE '#';
--- differs: not supported yet
 SELECT normalize('a', NFC), unistr('\0061'), to_ascii('a') IS NULL;
 SELECT encode('abc', 'base64'), decode('YWJj', 'base64'), encode('\x1234', 'hex'), encode('a\b'::bytea, 'escape'), convert_from('\x61', 'UTF8'), convert_to('a', 'UTF8');
 SELECT length('\x1234'::bytea), substring('\x123456'::bytea from 2 for 1), get_byte('\x1234', 0), set_byte('\x1234', 0, 255), get_bit('\x01', 0), sha256('abc'), '\x12'::bytea || '\x34'::bytea, bit_count('\x0f'::bytea);

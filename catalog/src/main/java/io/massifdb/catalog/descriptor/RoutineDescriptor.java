@@ -43,7 +43,8 @@ public record RoutineDescriptor(
     FUNCTION,
     PROCEDURE,
     AGGREGATE,
-    /// Its name is its symbol, and the one reference of its body is its function.
+    /// Its name is its symbol. Its body refers to a user's function, or has the name of a built-in
+    /// one as its source.
     OPERATOR;
 
     public String word() {
@@ -60,9 +61,9 @@ public record RoutineDescriptor(
     return kind == Kind.OPERATOR;
   }
 
-  /// Returns the function that implements this operator.
+  /// Returns the user's function that implements this operator; 0 for a built-in one.
   public long functionId() {
-    return body.references().getFirst();
+    return body.references().isEmpty() ? 0 : body.references().getFirst();
   }
 
   public List<RoutineParameter> inputs() {

@@ -93,7 +93,8 @@ public final class CatalogRoutines {
     return Each.any(
         FunctionLibrary.functions(routine.name()),
         it ->
-            areSame(it.arguments(), routine.inputTypes())
+            !it.yieldsToRoutines()
+                && areSame(it.arguments(), routine.inputTypes())
                 && !order.hides(routine.schemaId(), Extension.of(it)));
   }
 

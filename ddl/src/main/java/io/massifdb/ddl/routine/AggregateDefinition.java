@@ -132,7 +132,7 @@ final class AggregateDefinition {
     }
     String simple = DdlContext.last(name);
     String entry = OperatorFunctions.entry(simple);
-    List<SqlType> samples = Each.map(types, AggregateDefinition::sample);
+    List<SqlType> samples = Each.map(types, Polymorphism::sample);
     ResolvedFunction builtIn = FunctionLibrary.resolve(entry, samples);
     if (builtIn == null || builtIn.function().kind() != Function.Kind.SCALAR) {
       throw FunctionLibrary.undefined(simple, types);
@@ -151,15 +151,5 @@ final class AggregateDefinition {
                     || declared.get(i).sameKind(given.get(i))
                     || (declared.get(i).kind() == TypeKind.TEXT
                         && given.get(i).kind() == TypeKind.VARCHAR));
-  }
-
-  /// A type that can stand for a polymorphic one.
-  private static SqlType sample(SqlType type) {
-    return switch (type.kind()) {
-      case ANYRANGE, ANYCOMPATIBLERANGE -> SqlType.of(TypeKind.INT4RANGE);
-      case ANYMULTIRANGE, ANYCOMPATIBLEMULTIRANGE -> SqlType.of(TypeKind.INT4MULTIRANGE);
-      case ANYARRAY, ANYCOMPATIBLEARRAY -> SqlType.array(SqlType.INT4);
-      default -> type.kind().isPolymorphic() ? SqlType.INT4 : type;
-    };
   }
 }

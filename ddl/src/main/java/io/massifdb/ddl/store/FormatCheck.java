@@ -10,10 +10,14 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.routine.RoutineParameter;
+import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.cluster.version.ClusterVersion;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.function.OperatorFunctions;
 import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.type.RowType;
@@ -21,13 +25,18 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.admission.Work;
+import io.massifdb.sqlfrontend.bind.context.BindContext;
+import io.massifdb.sqlfrontend.bind.scope.Resolutions;
 import io.massifdb.sqlfrontend.deparse.DefinitionTree;
+import io.massifdb.sqlfrontend.deparse.Deparser;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.Node;
 import io.massifdb.systemcatalog.listing.ListedRelations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Refuses catalog changes that the previous release cannot read, until the upgrade is finalized.
@@ -41,7 +50,9 @@ final class FormatCheck {
     for (DescriptorChange change : after.changesSince(before)) {
       Descriptor changed = change.after();
       if (changed != null) {
-        version.require(featureOf(changed), "this definition of \"" + changed.name() + "\"");
+        version.require(
+            FormatFeature.later(featureOf(changed), featureOfOverloads(changed, after)),
+            "this definition of \"" + changed.name() + "\"");
       }
     }
   }
@@ -61,7 +72,47 @@ final class FormatCheck {
     if (isViewWithDefault(descriptor)) {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_OBJECTS);
     }
-    return feature;
+    return descriptor instanceof RoutineDescriptor routine
+        ? FormatFeature.later(feature, featureOfCode(routine))
+        : feature;
+  }
+
+  /// Aggregates and operators refer to built-in functions by name.
+  private static FormatFeature featureOfCode(RoutineDescriptor routine) {
+    AggregateParts parts = routine.body().aggregate();
+    if (parts == null) {
+      return routine.isOperator() && routine.functionId() == 0
+          ? FormatFeature.TOOL_FUNCTIONS
+          : FormatFeature.BASE;
+    }
+    return Stream.of(parts.transition(), parts.finish(), parts.combine())
+        .filter(Objects::nonNull)
+        .filter(it -> it.id() == 0)
+        .map(it -> featureOfFunction(OperatorFunctions.entry(it.name())))
+        .reduce(FormatFeature.BASE, FormatFeature::later);
+  }
+
+  /// Only the binder can tell which operator or overload a definition means. Releases before
+  /// version 13 stored definitions without this check, so it asks for no earlier version.
+  private static FormatFeature featureOfOverloads(Descriptor descriptor, CatalogSnapshot catalog) {
+    Resolutions resolutions = new Resolutions();
+    if (descriptor instanceof Relation relation) {
+      Deparser deparser =
+          new Deparser(
+              BindContext.of(catalog, relation.databaseId(), ListedRelations.ALL),
+              EvaluationContext.NONE);
+      for (Definition definition : Definition.of(relation)) {
+        try {
+          DefinitionTree.of(definition).forEach(it -> deparser.bind(definition, it, resolutions));
+        } catch (SqlException _) {
+          // An earlier release may have left a definition broken.
+          Work.checkpoint();
+        }
+      }
+    }
+    return resolutions.feature().version() >= FormatFeature.TOOL_FUNCTIONS.version()
+        ? resolutions.feature()
+        : FormatFeature.BASE;
   }
 
   private static List<SqlType> typesOf(Descriptor descriptor) {

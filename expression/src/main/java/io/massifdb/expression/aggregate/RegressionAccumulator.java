@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// products around them are carried along (Youngs and Cramer), as PostgreSQL does it; pairs with a
 /// NULL do not count.
 final class RegressionAccumulator extends BoxedAccumulator<RegressionAccumulator.Sums> {
-  private static final List<SqlType> STATE =
+  static final List<SqlType> STATE =
       List.of(
           SqlType.INT8,
           SqlType.FLOAT8,
@@ -53,6 +53,10 @@ final class RegressionAccumulator extends BoxedAccumulator<RegressionAccumulator
         xx += distanceX * distanceX * scale;
         yy += distanceY * distanceY * scale;
         xy += distanceX * distanceY * scale;
+      } else {
+        xx = Double.isFinite(newX) ? 0 : Double.NaN;
+        yy = Double.isFinite(newY) ? 0 : Double.NaN;
+        xy = xx + yy;
       }
     }
 

@@ -47,7 +47,7 @@ final class VarianceAccumulator extends BoxedAccumulator<VarianceAccumulator.Mom
     private Numeric exactSquares = Numeric.ZERO;
   }
 
-  private static final List<SqlType> STATE =
+  static final List<SqlType> STATE =
       List.of(SqlType.INT8, SqlType.FLOAT8, SqlType.FLOAT8, SqlType.NUMERIC, SqlType.NUMERIC);
 
   private final Kind kind;

@@ -140,8 +140,18 @@ public record Function(
     return flags.contains(Flag.MERGEABLE);
   }
 
+  /// Whether the function came after users could define routines. A call that one of their routines
+  /// can take still goes there, so that an upgrade changes no application's results.
+  public boolean yieldsToRoutines() {
+    return feature.version() >= FormatFeature.TOOL_FUNCTIONS.version();
+  }
+
   public boolean isOperator() {
-    char first = name.charAt(0);
+    return isOperator(name);
+  }
+
+  public static boolean isOperator(String name) {
+    char first = name.isEmpty() ? '_' : name.charAt(0);
     return !Character.isLetter(first) && first != '_';
   }
 

@@ -1,5 +1,7 @@
 package io.massifdb.expression.function;
 
+import static io.massifdb.expression.function.Arguments.text;
+
 import io.massifdb.expression.call.Function.CallSite;
 import io.massifdb.expression.datatype.Comparisons;
 import io.massifdb.expression.datatype.DataTypes;
@@ -8,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +62,29 @@ public final class ComparisonFunctions {
       }
     }
     operators(registry, pairs);
+  }
+
+  /// The operators of `text_pattern_ops`, which ignore collations, and the equality of `aclitem`.
+  public static void registerBytewise(FunctionRegistry registry) {
+    List<Map.Entry<String, IntPredicate>> tests =
+        List.of(
+            Map.entry("~<~", order -> order < 0),
+            Map.entry("~<=~", order -> order <= 0),
+            Map.entry("~>=~", order -> order >= 0),
+            Map.entry("~>~", order -> order > 0));
+    for (Map.Entry<String, IntPredicate> test : tests) {
+      registry.strict(
+          test.getKey() + "(text,text) bool",
+          (a, _) -> test.getValue().test(Texts.compareText(text(a, 0), text(a, 1))));
+      registry.strict(
+          test.getKey() + "(bpchar,bpchar) bool",
+          (a, _) ->
+              test.getValue()
+                  .test(
+                      Texts.compareText(
+                          Texts.stripBlanks(text(a, 0)), Texts.stripBlanks(text(a, 1)))));
+    }
+    registry.strict("=(aclitem,aclitem) bool", (a, _) -> text(a, 0).equals(text(a, 1)));
   }
 
   private static String twice(String type) {

@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// PostgreSQL's names for the functions behind operators, such as `int4pl`, by which definitions of
-/// aggregates name them.
-
+/// The meaning that stored aggregates give to some names of PostgreSQL's functions, such as
+/// `int4pl`. Since format version 6 such a name means its operator over any types, and no node
+/// needs to know a function of that name.
 public final class OperatorFunctions {
   private static final Pattern NAME =
       Pattern.compile(

@@ -328,7 +328,12 @@ public final class JsonPathSteps {
 
   private Sink applying(String method, Sink sink) {
     return switch (method) {
-      case "type" -> item -> sink.take(item instanceof JsonDateTime time ? time.kind().sqlName() : JsonText.typeName(item));
+      case "type" ->
+          item ->
+              sink.take(
+                  item instanceof JsonDateTime time
+                      ? time.kind().sqlName()
+                      : JsonText.typeName(item));
       case "size" -> item -> size(item, sink);
       case "keyvalue" -> unwrapping(item -> each(pairs(item), sink));
       default -> unwrapping(item -> sink.take(numericMethod(item, method)));

@@ -3,6 +3,7 @@ package io.massifdb.expression.registry;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.aggregate.AggregateFunctions;
+import io.massifdb.expression.aggregate.TransitionFunctions;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.datatype.bit.BitFunctions;
@@ -43,6 +44,7 @@ import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.function.system.AdvisoryFunctions;
 import io.massifdb.expression.function.system.CatalogFunctionSignatures;
 import io.massifdb.expression.function.system.CatalogSetSignatures;
+import io.massifdb.expression.function.system.InformationFunctions;
 import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
 import io.massifdb.expression.function.system.NotificationFunctions;
@@ -63,6 +65,7 @@ import org.jspecify.annotations.Nullable;
 /// All functions, operators and aggregates. [FunctionResolver] chooses among them by PostgreSQL's
 /// rules.
 public final class FunctionLibrary {
+  private static final String OWN_SCHEMA = "pg_catalog.";
   private static final List<Function> ALL = all();
   private static final Map<String, List<Function>> BY_NAME = byName();
   private static final Map<String, Function> BY_SIGNATURE = bySignature();
@@ -122,6 +125,13 @@ public final class FunctionLibrary {
     registry.extension(Extension.LTREE, LtreeFunctions::register);
     registry.extension(Extension.PGCRYPTO, CryptoFunctions::register);
     registry.extension(Extension.UUID_OSSP, UuidFunctions::register);
+    registry.since(FormatFeature.TOOL_FUNCTIONS);
+    TransitionFunctions.register(registry);
+    InformationFunctions.register(registry);
+    ComparisonFunctions.registerBytewise(registry);
+    NetworkFunctions.registerBits(registry);
+    PatternFunctions.registerEscapes(registry);
+    PartitionHash.registerHashes(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);
@@ -166,12 +176,19 @@ public final class FunctionLibrary {
     return DerivedFunctions.isOne(function.name());
   }
 
-  /// Every entry, in the order of registration.
+  /// Every registered entry, in the order of registration. [SupportFunctions] are not among them.
   public static List<Function> functions() {
     return ALL;
   }
 
   public static List<Function> functions(String name) {
+    List<Function> registered = registered(name);
+    return registered.isEmpty() && !Function.isOperator(name)
+        ? SupportFunctions.named(name)
+        : registered;
+  }
+
+  static List<Function> registered(String name) {
     return BY_NAME.getOrDefault(name.equals("!=") ? "<>" : name, List.of());
   }
 
@@ -187,7 +204,7 @@ public final class FunctionLibrary {
         : Resolutions.of(name, arguments);
   }
 
-  /// As [#resolve], but throws PostgreSQL's 42883 when none fits.
+  /// As [#resolve], but throws [#undefined] when none fits.
   public static ResolvedFunction resolveOrThrow(String name, List<SqlType> arguments) {
     ResolvedFunction resolved = resolve(name, arguments);
     if (resolved == null) {
@@ -196,11 +213,21 @@ public final class FunctionLibrary {
     return resolved;
   }
 
-  /// Returns the error 42883 for a call that matches no entry.
+  /// Returns the error for a call that matches no entry: 0A000 if PostgreSQL has such a function or
+  /// operator, else 42883.
+  ///
+  /// @param name with its schema, if the call has one
   public static SqlException undefined(String name, List<SqlType> arguments) {
     List<String> types = arguments.stream().map(FunctionLibrary::argumentName).toList();
-    char first = name.charAt(0);
-    if (Character.isLetter(first) || first == '_') {
+    String simple = name.startsWith(OWN_SCHEMA) ? name.substring(OWN_SCHEMA.length()) : name;
+    if (OmittedFunctions.take(simple, arguments)) {
+      return new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          Function.isOperator(name)
+              ? "operator is not supported: " + operation(name, types)
+              : "function " + name + "(" + String.join(", ", types) + ") is not supported");
+    }
+    if (!Function.isOperator(name)) {
       return new SqlException(
           SqlState.UNDEFINED_FUNCTION,
           "function " + name + "(" + String.join(", ", types) + ") does not exist",
@@ -208,19 +235,21 @@ public final class FunctionLibrary {
           "No function matches the given name and argument types. You might need to add explicit"
               + " type casts.");
     }
-    String call =
-        types.size() == 1
-            ? name + " " + types.get(0)
-            : types.get(0) + " " + name + " " + types.get(1);
     return new SqlException(
         SqlState.UNDEFINED_FUNCTION,
-        "operator does not exist: " + call,
+        "operator does not exist: " + operation(name, types),
         null,
         types.size() == 1
             ? "No operator matches the given name and argument type. You might need to add an"
                 + " explicit type cast."
             : "No operator matches the given name and argument types. You might need to add"
                 + " explicit type casts.");
+  }
+
+  private static String operation(String symbol, List<String> types) {
+    return types.size() == 1
+        ? symbol + " " + types.get(0)
+        : types.get(0) + " " + symbol + " " + types.get(1);
   }
 
   private static String argumentName(SqlType type) {
@@ -231,6 +260,13 @@ public final class FunctionLibrary {
     Function function = BY_SIGNATURE.get(signature);
     if (function == null) {
       function = RoutineFunctions.bySignature(signature);
+    }
+    if (function == null && signature.indexOf('(') > 0) {
+      function =
+          functions(signature.substring(0, signature.indexOf('('))).stream()
+              .filter(it -> it.signature().equals(signature))
+              .findFirst()
+              .orElse(null);
     }
     if (function == null) {
       throw new SqlException(

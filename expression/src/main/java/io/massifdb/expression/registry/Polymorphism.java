@@ -145,6 +145,16 @@ public record Polymorphism(
     };
   }
 
+  /// A type that can stand for a polymorphic one; any other type stands for itself.
+  public static SqlType sample(SqlType type) {
+    return switch (type.kind()) {
+      case ANYRANGE, ANYCOMPATIBLERANGE -> SqlType.of(TypeKind.INT4RANGE);
+      case ANYMULTIRANGE, ANYCOMPATIBLEMULTIRANGE -> SqlType.of(TypeKind.INT4MULTIRANGE);
+      case ANYARRAY, ANYCOMPATIBLEARRAY -> SqlType.array(SqlType.INT4);
+      default -> type.kind().isPolymorphic() ? SqlType.INT4 : type;
+    };
+  }
+
   /// Resolves a possibly polymorphic type of a routine's signature for the actual argument types.
   public static SqlType instantiated(SqlType type, List<SqlType> declared, List<SqlType> actual) {
     if (type.user() instanceof RowType row && !row.isNamed()) {

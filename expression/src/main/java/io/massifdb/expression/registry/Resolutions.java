@@ -64,10 +64,30 @@ final class Resolutions {
     return resolved;
   }
 
-  /// An extension's functions compete equally only if an argument has an extension type. Otherwise
-  /// core functions win, so a call means the same whichever extensions are installed.
+  /// Stored definitions name a function and give each argument its type. So an overload of a later
+  /// release takes typed arguments only if no earlier one does.
   private static @Nullable ResolvedFunction resolve(String name, List<SqlType> arguments) {
     List<Function> all = FunctionLibrary.functions(name);
+    List<Function> earlier = Each.filter(all, it -> !it.yieldsToRoutines());
+    if (earlier.isEmpty() || earlier.size() == all.size()) {
+      return resolve(all, arguments);
+    }
+    boolean typed = !Each.any(arguments, it -> it.kind() == TypeKind.UNKNOWN);
+    try {
+      ResolvedFunction resolved = resolve(typed ? earlier : all, arguments);
+      return resolved == null && typed ? resolve(all, arguments) : resolved;
+    } catch (SqlException ambiguous) {
+      ResolvedFunction resolved = resolve(typed ? all : earlier, arguments);
+      if (resolved == null) {
+        throw ambiguous;
+      }
+      return resolved;
+    }
+  }
+
+  /// An extension's functions compete equally only if an argument has an extension type. Otherwise
+  /// core functions win, so a call means the same whichever extensions are installed.
+  private static @Nullable ResolvedFunction resolve(List<Function> all, List<SqlType> arguments) {
     if (Each.any(arguments, it -> Extension.of(it) != null)) {
       return FunctionResolver.resolve(all, arguments);
     }

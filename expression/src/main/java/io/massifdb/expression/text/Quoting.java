@@ -50,6 +50,11 @@ public final class Quoting {
 
   /// The parts of a dotted name; unquoted ones in lower case.
   public static List<String> parseIdentifier(String text) {
+    return parseIdentifier(text, true);
+  }
+
+  /// @param strict false to ignore whatever follows the last part
+  public static List<String> parseIdentifier(String text, boolean strict) {
     List<String> parts = new ArrayList<>();
     int at = 0;
     String trimmed = text.trim();
@@ -78,14 +83,23 @@ public final class Quoting {
       }
       LongLoop.turn(parts.size());
       parts.add(part.toString());
-      if (at == trimmed.length()) {
+      at = afterBlanks(trimmed, at);
+      if (at == trimmed.length() || (!strict && trimmed.charAt(at) != '.')) {
         return parts;
       }
       if (trimmed.charAt(at) != '.') {
         throw invalid(text);
       }
-      at++;
+      at = afterBlanks(trimmed, at + 1);
     }
+  }
+
+  private static int afterBlanks(String text, int from) {
+    int at = from;
+    while (at < text.length() && Texts.isSpace(text.charAt(at))) {
+      LongLoop.turn(at++);
+    }
+    return at;
   }
 
   private static boolean isNamePart(char c) {

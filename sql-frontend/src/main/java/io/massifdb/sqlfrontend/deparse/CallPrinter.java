@@ -3,8 +3,6 @@ package io.massifdb.sqlfrontend.deparse;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -44,9 +42,6 @@ final class CallPrinter {
           Map.entry("pg_typeof", 0),
           Map.entry("count", 0));
 
-  /// No format version has these yet, so another node might not know a definition that names one.
-  private static final Set<String> NOT_STORED = Set.of("pg_describe_object");
-
   private final Printer printer;
   private final Conversions conversions;
 
@@ -79,11 +74,6 @@ final class CallPrinter {
     RoutineDescriptor routine = printer.resolutions.routine(call);
     if (routine != null && routine.isOperator()) {
       return new PredicatePrinter(printer, conversions).defined(routine, call.arguments());
-    }
-    if (routine == null && printer.stores() && NOT_STORED.contains(name)) {
-      throw new SqlException(
-          SqlState.FEATURE_NOT_SUPPORTED,
-          "function " + name + " cannot be used in a stored definition");
     }
     boolean keyword = routine == null && KEYWORDS.contains(name);
     StringBuilder text =

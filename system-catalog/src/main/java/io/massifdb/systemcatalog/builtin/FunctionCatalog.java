@@ -1,25 +1,45 @@
 package io.massifdb.systemcatalog.builtin;
 
+import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.registry.FunctionLibrary;
+import io.massifdb.expression.registry.FunctionResolver;
+import io.massifdb.expression.registry.Polymorphism;
+import io.massifdb.expression.registry.PostgresListing;
+import io.massifdb.expression.registry.PostgresListing.Operator;
+import io.massifdb.expression.registry.PostgresSignature;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
+import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.SystemColumn;
 import io.massifdb.systemcatalog.listing.ResourceLines;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The function library with PostgreSQL's oids: those of `functions.txt` and `operators.txt` where
-/// PostgreSQL 15 has the same signature, others from 8000 on, which PostgreSQL leaves free.
+/// The built-in functions and operators as the catalog shows them. Each signature of PostgreSQL 15
+/// that a call can use has PostgreSQL's oid and parameters. The library's other entries have oids
+/// from 8000 on, which PostgreSQL leaves free.
 public final class FunctionCatalog {
   private static final long FIRST_OWN_OID = 8000;
 
-  /// A function. `function` is null for what only the catalog itself mentions, the input and output
-  /// functions of types.
+  /// The binder turns these into other calls once it knows their column definition lists.
+  private static final Set<String> OF_BINDER =
+      Set.of("json_to_record", "json_to_recordset", "jsonb_to_record", "jsonb_to_recordset");
+
+  /// A function.
+  ///
+  /// @param variadic the type of each further argument; 0 if it takes none
+  /// @param function null for a cast, a window function, and what only the catalog itself mentions,
+  ///   such as the input function of a type
   public record Entry(
       long oid,
       String name,
@@ -29,6 +49,9 @@ public final class FunctionCatalog {
       boolean strict,
       boolean returnsSet,
       String kind,
+      long variadic,
+      int optional,
+      List<Parameter> parameters,
       @Nullable Function function) {}
 
   /// An operator; the left type is 0 for a prefix operator.
@@ -76,6 +99,17 @@ public final class FunctionCatalog {
     return BY_NAME.getOrDefault(name, List.of());
   }
 
+  /// The oid of the function that takes these types, or else of the first of that name; 0 if there
+  /// is none.
+  public static long oid(String name, List<SqlType> types) {
+    List<Long> oids = Each.map(types, type -> (long) type.oid());
+    return Stream.concat(
+            named(name).stream().filter(it -> it.arguments().equals(oids)), named(name).stream())
+        .mapToLong(Entry::oid)
+        .findFirst()
+        .orElse(0);
+  }
+
   /// Whether PostgreSQL or the library has more than one function of this name.
   public static boolean isOverloaded(String name) {
     return named(name).stream().map(Entry::oid).distinct().count() > 1;
@@ -83,66 +117,120 @@ public final class FunctionCatalog {
 
   private static Map<Long, Entry> postgresFunctions() {
     Map<Long, Entry> functions = new LinkedHashMap<>();
-    for (String line : ResourceLines.of("functions.txt")) {
-      String[] fields = line.split("\t", -1);
-      List<Long> arguments =
-          fields[2].isEmpty()
-              ? List.of()
-              : Stream.of(fields[2].split(" ", -1)).map(Long::valueOf).toList();
-      long oid = Long.parseLong(fields[0]);
-      functions.put(
-          oid,
-          new Entry(
-              oid,
-              fields[1],
-              arguments,
-              Long.parseLong(fields[3]),
-              fields[4],
-              fields[5].equals("t"),
-              fields[6].equals("t"),
-              fields[7],
-              null));
-    }
+    Stream.concat(
+            PostgresListing.functions().stream(),
+            ResourceLines.of("extension-functions.txt").stream().map(PostgresListing::parse))
+        .forEach(it -> functions.put(it.oid(), entry(it, null)));
     return functions;
   }
 
   private static Map<Long, Entry> entries() {
-    Map<String, Entry> bySignature =
-        POSTGRES.values().stream()
-            .collect(
-                Collectors.toMap(
-                    entry -> entry.name() + entry.arguments(),
-                    entry -> entry,
-                    (first, _) -> first,
-                    LinkedHashMap::new));
     Map<Long, Entry> entries = new LinkedHashMap<>();
-    long next = FIRST_OWN_OID;
-    for (Function function : FunctionLibrary.functions()) {
-      if (function.isOperator() || FunctionLibrary.isInternal(function)) {
+    Set<Function> shown = new HashSet<>();
+    for (PostgresSignature signature : PostgresListing.functions()) {
+      List<SqlType> types = signature.types();
+      if (types == null) {
         continue;
       }
-      List<Long> arguments = new ArrayList<>();
-      function.arguments().forEach(type -> arguments.add((long) type.oid()));
-      Entry postgres = bySignature.get(function.name() + arguments);
-      long oid = postgres == null || entries.containsKey(postgres.oid()) ? next++ : postgres.oid();
-      entries.put(oid, entry(oid, function, arguments));
+      Function function = resolve(signature.name(), types);
+      if (isOfBinder(signature, types, function)) {
+        entries.put(signature.oid(), entry(signature, null));
+      } else if (function != null) {
+        entries.put(signature.oid(), entry(signature, function));
+        if (function.arguments().equals(types)) {
+          shown.add(function);
+        }
+      }
+    }
+    long next = FIRST_OWN_OID;
+    for (Function function : FunctionLibrary.functions()) {
+      if (!function.isOperator()
+          && !FunctionLibrary.isInternal(function)
+          && !shown.contains(function)) {
+        entries.put(next, entry(next, function));
+        next++;
+      }
     }
     ioFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
+    castFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
     return entries;
   }
 
-  private static Entry entry(long oid, Function function, List<Long> arguments) {
-    String volatility = function.isVolatile() ? "v" : function.isStable() ? "s" : "i";
+  /// The library's entry for a call with these declared types; null if there is none.
+  private static @Nullable Function resolve(String name, List<SqlType> types) {
+    List<Function> all = FunctionLibrary.functions(name);
+    for (Function function : all) {
+      if (function.arguments().equals(types)) {
+        return function;
+      }
+    }
+    try {
+      ResolvedFunction resolved =
+          FunctionResolver.resolve(
+              Each.filter(all, it -> it.origin().equals(Function.Origin.BUILT_IN)),
+              Each.map(types, Polymorphism::sample));
+      return resolved == null ? null : resolved.function();
+    } catch (SqlException _) {
+      // The call is ambiguous, so no client can use this signature.
+      return null;
+    }
+  }
+
+  /// Window functions, hypothetical-set aggregates and casts have no entry in the library.
+  private static boolean isOfBinder(
+      PostgresSignature signature, List<SqlType> types, @Nullable Function function) {
+    String name = signature.name();
+    SqlType target = function == null && types.size() == 1 ? SqlType.fromName(name) : null;
+    return OF_BINDER.contains(name)
+        || Each.any(PostgresListing.functions(name), it -> it.kind().equals("w"))
+        || (target != null && Casts.context(types.getFirst(), target) != null);
+  }
+
+  /// The library says how the function behaves. Strictness means nothing without arguments.
+  private static Entry entry(PostgresSignature signature, @Nullable Function function) {
+    return new Entry(
+        signature.oid(),
+        signature.name(),
+        signature.arguments(),
+        function == null || function.result().kind().isPolymorphic()
+            ? signature.result()
+            : function.result().oid(),
+        function == null ? signature.volatility() : volatility(function),
+        function == null || signature.arguments().isEmpty()
+            ? signature.strict()
+            : function.isStrict(),
+        function == null ? signature.returnsSet() : function.kind() == Function.Kind.SET_RETURNING,
+        signature.kind(),
+        signature.variadic(),
+        signature.optional(),
+        signature.parameters(),
+        function);
+  }
+
+  private static Entry entry(long oid, Function function) {
+    List<Long> arguments = Each.map(function.arguments(), type -> (long) type.oid());
+    List<Parameter> parameters = new ArrayList<>();
+    for (long type : arguments) {
+      boolean last = parameters.size() == arguments.size() - 1;
+      parameters.add(new Parameter("", last && function.variadic() ? "v" : "i", type, null));
+    }
     return new Entry(
         oid,
         function.name(),
-        List.copyOf(arguments),
+        arguments,
         function.result().oid(),
-        volatility,
+        volatility(function),
         function.isStrict(),
         function.kind() == Function.Kind.SET_RETURNING,
         function.kind() == Function.Kind.AGGREGATE ? "a" : "f",
+        function.variadic() ? arguments.getLast() : 0,
+        function.optional(),
+        List.copyOf(parameters),
         function);
+  }
+
+  private static String volatility(Function function) {
+    return function.isVolatile() ? "v" : function.isStable() ? "s" : "i";
   }
 
   private static List<Entry> ioFunctions() {
@@ -161,42 +249,30 @@ public final class FunctionCatalog {
     return found;
   }
 
+  private static Stream<Entry> castFunctions() {
+    return ResourceLines.of("pg_cast.txt").stream()
+        .flatMap(line -> Stream.ofNullable(POSTGRES.get(Long.valueOf(line.split("\t", -1)[3]))));
+  }
+
   private static List<OperatorEntry> operatorEntries() {
-    Map<String, OperatorEntry> postgres = new LinkedHashMap<>();
-    for (String line : ResourceLines.of("operators.txt")) {
-      String[] fields = line.split("\t", -1);
-      OperatorEntry entry =
-          new OperatorEntry(
-              Long.parseLong(fields[0]),
-              fields[1],
-              Long.parseLong(fields[2]),
-              Long.parseLong(fields[3]),
-              Long.parseLong(fields[4]),
-              Long.parseLong(fields[5]),
-              Long.parseLong(fields[6]),
-              fields[7].equals("t"),
-              fields[8].equals("t"),
-              Long.parseLong(fields[9]));
-      postgres.put(operatorKey(entry.name(), entry.left(), entry.right()), entry);
-    }
+    Map<String, Operator> postgres = new LinkedHashMap<>();
+    PostgresListing.operators().forEach(it -> postgres.put(it.name() + it.operands(), it));
     List<OperatorEntry> operators = new ArrayList<>();
     long next = FIRST_OWN_OID;
     for (Function function : FunctionLibrary.functions()) {
-      int count = function.arguments().size();
-      if (!function.isOperator() || count < 1 || count > 2) {
+      List<Long> operands = Each.map(function.arguments(), type -> (long) type.oid());
+      if (!function.isOperator() || operands.isEmpty() || operands.size() > 2) {
         continue;
       }
-      long left = count == 2 ? function.arguments().getFirst().oid() : 0;
-      long right = function.arguments().getLast().oid();
-      OperatorEntry known = postgres.get(operatorKey(function.name(), left, right));
+      Operator known = postgres.remove(function.name() + operands);
       operators.add(
           known != null
-              ? known
+              ? entry(known)
               : new OperatorEntry(
                   next++,
                   function.name(),
-                  left,
-                  right,
+                  operands.size() == 2 ? operands.getFirst() : 0,
+                  operands.getLast(),
                   function.result().oid(),
                   0,
                   0,
@@ -204,10 +280,24 @@ public final class FunctionCatalog {
                   false,
                   0));
     }
+    // The library converts an operand for these, as for `date < timestamp`.
+    postgres.values().stream()
+        .filter(it -> ENTRIES.containsKey(it.function()))
+        .forEach(it -> operators.add(entry(it)));
     return operators;
   }
 
-  private static String operatorKey(String name, long left, long right) {
-    return name + "(" + left + "," + right + ")";
+  private static OperatorEntry entry(Operator operator) {
+    return new OperatorEntry(
+        operator.oid(),
+        operator.name(),
+        operator.left(),
+        operator.right(),
+        operator.result(),
+        operator.commutator(),
+        operator.negator(),
+        operator.canHash(),
+        operator.canMerge(),
+        operator.function());
   }
 }

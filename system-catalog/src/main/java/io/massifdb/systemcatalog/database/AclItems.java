@@ -164,6 +164,18 @@ public final class AclItems {
         .orElse(Long.toString(oid));
   }
 
+  /// `makeaclitem`; the grantee 0 is PUBLIC.
+  public static String make(
+      long grantee, long grantor, String privilege, boolean grantable, DatabaseView database) {
+    String name = privilege.toLowerCase(Locale.ROOT);
+    String letters = spelled(Map.of(name.equals("temp") ? "temporary" : name, grantable));
+    if (letters.isEmpty() && !name.equals("rule")) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "unrecognized privilege type: \"" + privilege + "\"");
+    }
+    return item(grantee == 0 ? "" : role(grantee, database), letters, role(grantor, database));
+  }
+
   /// `aclexplode(items)`: a row for each privilege.
   public static List<RecordValue> explode(ArrayValue items, DatabaseView database) {
     List<SqlType> types = List.of(SqlType.OID, SqlType.OID, SqlType.TEXT, SqlType.BOOLEAN);

@@ -21,8 +21,11 @@ public record CalledFunction(String name, List<SqlType> arguments, SqlType resul
       throw new SqlException(
           SqlState.UNDEFINED_FUNCTION, "function with OID " + oid + " does not exist");
     }
+    List<SqlType> declared = entry.function().arguments();
     return new CalledFunction(
-        entry.name(), entry.function().arguments(), entry.function().result());
+        entry.name(),
+        declared.subList(0, Math.min(declared.size(), entry.arguments().size())),
+        entry.function().result());
   }
 
   /// The call as a query whose parameters are the arguments.

@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.CatalogFunctionPort;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.search.Configuration;
 import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.text.TextEncoding;
@@ -35,11 +36,13 @@ import io.massifdb.systemcatalog.definition.TriggerTexts;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionTexts;
+import io.massifdb.systemcatalog.pgcatalog.PgDatabase;
 import io.massifdb.systemcatalog.pgcatalog.PgDescription;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgShdescription;
 import io.massifdb.systemcatalog.replication.PublicationCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
+import io.massifdb.systemcatalog.routine.RoutineTexts;
 import io.massifdb.systemcatalog.state.SystemContext;
 import io.massifdb.systemcatalog.statistics.StatisticsFunctions;
 import java.util.List;
@@ -58,15 +61,19 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   private final RegisteredNames names;
   private final PrivilegeFunctions privileges;
   private final SizeFunctions sizes;
+  private final CatalogRows catalogRows;
   private final ObjectDescriptions objects;
+  private final ObjectAddresses addresses;
 
   public CatalogFunctionImplementations(SystemContext context) {
     this.database = new DatabaseView(context);
     this.definitions = new ObjectDefinitions(database);
     this.names = new RegisteredNames(database);
-    this.privileges = new PrivilegeFunctions(database, names);
+    this.catalogRows = new CatalogRows(database);
+    this.privileges = new PrivilegeFunctions(database, names, catalogRows);
     this.sizes = new SizeFunctions(database, privileges);
-    this.objects = new ObjectDescriptions(database, names);
+    this.objects = new ObjectDescriptions(database, names, catalogRows);
+    this.addresses = new ObjectAddresses(database, names, catalogRows);
   }
 
   /// Whether it answers for the same catalog, user and search path.
@@ -121,7 +128,15 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
 
   @Override
   public List<RecordValue> rows(String function, List<@Nullable Object> arguments) {
+    if (ViewFunctions.includes(function)) {
+      return ViewFunctions.rows(function, database);
+    }
     return switch (function) {
+      case "pg_tablespace_databases" ->
+          database.catalog().databases().stream()
+              .filter(_ -> oid(arguments, 0) == PgDatabase.DEFAULT_TABLESPACE)
+              .map(it -> new RecordValue(List.of(SqlType.OID), List.of(it.id())))
+              .toList();
       case "massif_ranges_of" -> RelationRanges.of(oid(arguments, 0), database);
       case "pg_get_publication_tables" -> PublicationCatalog.tablesOf(text(arguments, 0), database);
       case "pg_partition_tree" -> PartitionCatalog.tree(oid(arguments, 0), database);
@@ -141,6 +156,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
   }
 
   private @Nullable Object definition(String function, List<@Nullable Object> arguments) {
+    if (function.equals("pg_get_function_arg_default")) {
+      return argumentDefault(oid(arguments, 0), oid(arguments, 1) - 1);
+    }
     if (function.startsWith("pg_get_function")
         && RoutineRows.of(oid(arguments, 0), database).isPresent()) {
       return requireNonNull(names.routine(oid(arguments, 0))).get(function);
@@ -151,6 +169,11 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_constraintdef" -> constraintDefinition(oid(arguments, 0), flag(arguments, 1));
       case "pg_get_triggerdef" ->
           TriggerTexts.definition(database, oid(arguments, 0), flag(arguments, 1));
+      case "pg_get_object_address" ->
+          addresses.find(
+              text(arguments, 0),
+              (ArrayValue) requireNonNull(arguments.get(1)),
+              (ArrayValue) requireNonNull(arguments.get(2)));
       case "pg_get_viewdef" -> viewDefinition(arguments);
       case "pg_get_userbyid" ->
           database
@@ -160,7 +183,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .orElse("unknown (OID=" + oid(arguments, 0) + ")");
       case "pg_get_serial_sequence" -> serialSequence(text(arguments, 0), text(arguments, 1));
       case "pg_get_function_arguments", "pg_get_function_identity_arguments" ->
-          function(arguments).map(FunctionTexts::arguments).orElse(null);
+          function(arguments)
+              .map(it -> FunctionTexts.arguments(it, !function.contains("identity")))
+              .orElse(null);
       case "pg_get_function_result" -> function(arguments).map(FunctionTexts::result).orElse(null);
       case "pg_get_replica_identity_index" ->
           database
@@ -188,6 +213,24 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
           PgShdescription.of(oid(arguments, 0), text(arguments, 1), database);
       case "pg_describe_object" ->
           objects.of(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
+      case "pg_identify_object" ->
+          addresses.identity(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
+      case "pg_identify_object_as_address" ->
+          addresses.parts(oid(arguments, 0), oid(arguments, 1), oid(arguments, 2));
+      case "makeaclitem" ->
+          AclItems.make(
+              oid(arguments, 0),
+              oid(arguments, 1),
+              text(arguments, 2),
+              flag(arguments, 3),
+              database);
+      case "pg_filenode_relation" ->
+          database
+              .relation(oid(arguments, 1))
+              .filter(
+                  _ -> oid(arguments, 0) == 0 || oid(arguments, 0) == PgDatabase.DEFAULT_TABLESPACE)
+              .map(RelationView::oid)
+              .orElse(null);
       case "pg_partition_root" ->
           PartitionCatalog.ancestors(oid(arguments, 0), database).reversed().stream()
               .findFirst()
@@ -215,7 +258,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .map(
                   it -> IndexProperties.ofColumn(it.index(), oid(arguments, 1), text(arguments, 2)))
               .orElse(null);
-      case "pg_tablespace_size" -> sizes.tablespace(oid(arguments, 0));
+      case "pg_tablespace_size" ->
+          arguments.getFirst() instanceof String name
+              ? sizes.tablespace(name, catalogRows)
+              : sizes.tablespace(oid(arguments, 0));
       case "pg_relation_filenode" ->
           database.relation(oid(arguments, 0)).map(RelationView::oid).orElse(null);
       case "pg_relation_is_publishable" ->
@@ -269,6 +315,22 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
                     .filter(it -> it.relation().oid() == listedIn)
                     .isPresent(),
         database.context());
+  }
+
+  /// @param place among all parameters, from 0
+  private @Nullable String argumentDefault(long oid, long place) {
+    if (place < 0) {
+      return null;
+    }
+    FunctionCatalog.Entry builtIn = FunctionCatalog.function(oid);
+    if (builtIn != null) {
+      List<Parameter> parameters = builtIn.parameters();
+      return place < parameters.size() ? parameters.get((int) place).defaultSql() : null;
+    }
+    return RoutineRows.of(oid, database)
+        .filter(it -> place < it.parameters().size())
+        .map(it -> RoutineTexts.defaultOf(it, (int) place, database))
+        .orElse(null);
   }
 
   private static SqlException unsupported(String function) {

@@ -1,27 +1,52 @@
 package io.massifdb.systemcatalog.function;
 
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import java.util.List;
+import java.util.Set;
 
 /// Signatures of functions as `pg_get_function_arguments` and `pg_get_function_result` print them.
 final class FunctionTexts {
+  /// The last argument of these aggregates is the expression of WITHIN GROUP.
+  private static final Set<String> ORDERED_SET =
+      Set.of("percentile_cont", "percentile_disc", "mode");
+
+  private static final Set<String> HYPOTHETICAL_SET =
+      Set.of("rank", "dense_rank", "percent_rank", "cume_dist");
+
   private FunctionTexts() {}
 
   static String types(FunctionCatalog.Entry entry) {
     return String.join(", ", entry.arguments().stream().map(FunctionTexts::type).toList());
   }
 
-  static String arguments(FunctionCatalog.Entry entry) {
-    boolean variadic = entry.function() != null && entry.function().variadic();
-    List<Long> types = entry.arguments();
-    StringBuilder text = new StringBuilder();
-    for (int i = 0; i < types.size(); i++) {
-      text.append(i == 0 ? "" : ", ");
-      text.append(variadic && i == types.size() - 1 ? "VARIADIC " : "");
-      text.append(type(types.get(i)));
+  static String arguments(FunctionCatalog.Entry entry, boolean withDefaults) {
+    List<String> texts = Each.map(entry.parameters(), it -> parameter(it, withDefaults));
+    if (ORDERED_SET.contains(entry.name())) {
+      return (texts.size() > 1 ? texts.getFirst() + " " : "") + "ORDER BY " + texts.getLast();
     }
-    return text.toString();
+    String list = String.join(", ", texts);
+    return HYPOTHETICAL_SET.contains(entry.name()) && entry.kind().equals("a")
+        ? list + " ORDER BY " + list
+        : list;
+  }
+
+  private static String parameter(Parameter parameter, boolean withDefault) {
+    String mode =
+        switch (parameter.mode()) {
+          case "o" -> "OUT ";
+          case "v" -> "VARIADIC ";
+          default -> "";
+        };
+    return mode
+        + (parameter.name().isEmpty() ? "" : Quoting.identifier(parameter.name()) + " ")
+        + type(parameter.type())
+        + (withDefault && parameter.defaultSql() != null
+            ? " DEFAULT " + parameter.defaultSql()
+            : "");
   }
 
   static String result(FunctionCatalog.Entry entry) {

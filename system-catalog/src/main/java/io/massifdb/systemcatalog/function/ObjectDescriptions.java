@@ -1,22 +1,14 @@
 package io.massifdb.systemcatalog.function;
 
-import static java.util.Objects.requireNonNull;
-
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.TypeKind;
-import io.massifdb.sqlfrontend.algebra.SystemColumn;
-import io.massifdb.systemcatalog.SystemTables;
 import io.massifdb.systemcatalog.builtin.AccessMethods;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.database.RelationView;
 import io.massifdb.systemcatalog.definition.ObjectDefinitions;
-import io.massifdb.systemcatalog.table.SystemTable;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.massifdb.systemcatalog.function.CatalogRows.Row;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -27,39 +19,23 @@ final class ObjectDescriptions {
 
   private final DatabaseView database;
   private final RegisteredNames names;
+  private final CatalogRows rows;
 
-  /// By catalog and oid, since a statement usually describes many objects.
-  private final Map<String, Map<Object, Row>> catalogs = new HashMap<>();
-
-  private record Row(List<String> columns, List<@Nullable Object> values) {
-    String text(String column) {
-      return String.valueOf(values.get(columns.indexOf(column)));
-    }
-
-    long number(String column) {
-      return ((Number) requireNonNull(values.get(columns.indexOf(column)))).longValue();
-    }
-  }
-
-  ObjectDescriptions(DatabaseView database, RegisteredNames names) {
+  ObjectDescriptions(DatabaseView database, RegisteredNames names, CatalogRows rows) {
     this.database = database;
     this.names = names;
+    this.rows = rows;
   }
 
   /// Null if there is no such object.
   ///
   /// @param column the number of a relation's column, or 0
   @Nullable String of(long catalogOid, long oid, long column) {
-    String catalog =
-        database
-            .relation(catalogOid)
-            .filter(RelationView::isSystem)
-            .map(RelationView::name)
-            .orElse("");
+    String catalog = rows.catalog(catalogOid);
     if (catalog.equals("pg_class")) {
       return relation(oid, column);
     }
-    Row row = row(catalog, oid);
+    Row row = rows.row(catalog, oid);
     if (row == null) {
       return null;
     }
@@ -99,6 +75,9 @@ final class ObjectDescriptions {
               + database.schemaName(row.number("pnnspid"))
               + " in "
               + of(PUBLICATIONS, row.number("pnpubid"), 0);
+      case "pg_subscription" -> "subscription " + row.text("subname");
+      case "pg_statistic_ext" -> "statistics object " + Quoting.identifier(row.text("stxname"));
+      case "pg_largeobject" -> "large object " + oid;
       case "pg_default_acl" -> defaultPrivileges(row);
       default ->
           throw new SqlException(
@@ -106,41 +85,12 @@ final class ObjectDescriptions {
     };
   }
 
-  private @Nullable Row row(String catalog, long oid) {
-    return catalogs.computeIfAbsent(catalog, this::rows).get(oid);
-  }
-
-  private Map<Object, Row> rows(String catalog) {
-    // Everybody may read the names of roles.
-    String source = catalog.equals("pg_authid") ? "pg_roles" : catalog;
-    SystemTable table = SystemTables.standard().findInPgCatalog(source).orElse(null);
-    List<String> columns =
-        table == null ? List.of() : Each.map(table.columns(), SystemColumn::name);
-    Map<Object, Row> rows = new HashMap<>();
-    if (table != null && columns.contains("oid")) {
-      for (List<@Nullable Object> values : table.rows(database.context())) {
-        Row row = new Row(columns, values);
-        rows.put(row.number("oid"), row);
-      }
-    }
-    return rows;
-  }
-
   private @Nullable String relation(long oid, long column) {
     RelationView relation = database.relation(oid).orElse(null);
     if (relation == null) {
       return null;
     }
-    String noun =
-        switch (relation.kind().letter()) {
-          case "i", "I" -> "index ";
-          case "S" -> "sequence ";
-          case "v" -> "view ";
-          case "m" -> "materialized view ";
-          case "c" -> "composite type ";
-          default -> "table ";
-        };
-    String whole = noun + names.display(TypeKind.REGCLASS, oid);
+    String whole = ObjectAddresses.noun(relation) + " " + names.display(TypeKind.REGCLASS, oid);
     return column == 0
         ? whole
         : relation.attributes().stream()

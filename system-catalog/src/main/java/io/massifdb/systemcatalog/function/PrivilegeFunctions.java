@@ -21,6 +21,7 @@ import io.massifdb.systemcatalog.database.SystemRelationViews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -49,10 +50,37 @@ final class PrivilegeFunctions {
           "SET",
           "ALTER SYSTEM");
 
+  /// A kind of object on which no privileges are stored.
+  ///
+  /// @param catalog empty for settings, of which any name counts
+  /// @param ofEverybody whether every role has the privileges; else only superusers do
+  private record Fixed(
+      String noun,
+      String catalog,
+      String nameColumn,
+      Set<String> privileges,
+      boolean ofEverybody) {}
+
+  private static final Map<String, Fixed> FIXED =
+      Map.of(
+          "has_language_privilege",
+          new Fixed("language", "pg_language", "lanname", Set.of("usage"), true),
+          "has_tablespace_privilege",
+          new Fixed("tablespace", "pg_tablespace", "spcname", Set.of("create"), false),
+          "has_server_privilege",
+          new Fixed("server", "pg_foreign_server", "srvname", Set.of("usage"), false),
+          "has_foreign_data_wrapper_privilege",
+          new Fixed(
+              "foreign-data wrapper", "pg_foreign_data_wrapper", "fdwname", Set.of("usage"), false),
+          "has_parameter_privilege",
+          new Fixed("parameter", "", "", Set.of("set", "alter system"), false));
+
   private final DatabaseView database;
   private final RegisteredNames names;
+  private final CatalogRows rows;
 
-  PrivilegeFunctions(DatabaseView database, RegisteredNames names) {
+  PrivilegeFunctions(DatabaseView database, RegisteredNames names, CatalogRows rows) {
+    this.rows = rows;
     this.database = database;
     this.names = names;
   }
@@ -70,6 +98,10 @@ final class PrivilegeFunctions {
     if (function.equals("pg_has_role")) {
       return asked.stream().anyMatch(each -> hasRole(rights, arguments.get(object), each));
     }
+    Fixed fixed = FIXED.get(function);
+    if (fixed != null) {
+      return mayOnFixed(fixed, rights, arguments.get(object), asked);
+    }
     Long oid =
         arguments.get(object) instanceof String name
             ? existing(function, name)
@@ -83,10 +115,34 @@ final class PrivilegeFunctions {
     return asked.stream().anyMatch(each -> may(function, rights, oid, each));
   }
 
+  private @Nullable Boolean mayOnFixed(
+      Fixed kind, Rights rights, @Nullable Object nameOrOid, List<RequestedPrivilege> asked) {
+    for (RequestedPrivilege each : asked) {
+      if (!kind.privileges().contains(each.name())) {
+        throw new SqlException(
+            SqlState.INVALID_PARAMETER_VALUE,
+            "unrecognized privilege type: \"" + each.name() + "\"");
+      }
+    }
+    if (nameOrOid instanceof Long oid && rows.row(kind.catalog(), oid) == null) {
+      return null;
+    }
+    if (nameOrOid instanceof String name
+        && !kind.catalog().isEmpty()
+        && rows.all(kind.catalog()).stream()
+            .noneMatch(it -> it.text(kind.nameColumn()).equals(name))) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, kind.noun() + " \"" + name + "\" does not exist");
+    }
+    return rights.isUnrestricted()
+        || (kind.ofEverybody() && asked.stream().anyMatch(each -> !each.option()));
+  }
+
   private Rights rightsOf(@Nullable Object nameOrOid) {
+    // An oid that is no role's has what PUBLIC has.
     String name =
         nameOrOid instanceof Long oid
-            ? currentCatalog().role(oid).map(RoleDescriptor::name).orElse("")
+            ? currentCatalog().role(oid).map(RoleDescriptor::name).orElse("public")
             : String.valueOf(nameOrOid);
     if (name.equals("public")) {
       return database.context().rights().ofRole(name);

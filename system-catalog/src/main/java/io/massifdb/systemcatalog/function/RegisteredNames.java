@@ -126,7 +126,7 @@ final class RegisteredNames {
   }
 
   /// Returns the name, or throws 42501 if the role may not use the schema that qualifies it.
-  private List<String> usable(List<String> name) {
+  List<String> usable(List<String> name) {
     database.order().qualifier(name).ifPresent(usageCheck);
     return name;
   }

@@ -64,6 +64,15 @@ final class SizeFunctions {
         : null;
   }
 
+  @Nullable Long tablespace(String name, CatalogRows rows) {
+    for (CatalogRows.Row row : rows.all("pg_tablespace")) {
+      if (row.text("spcname").equals(name)) {
+        return tablespace(row.number("oid"));
+      }
+    }
+    throw new SqlException(SqlState.UNDEFINED_OBJECT, "tablespace \"" + name + "\" does not exist");
+  }
+
   long database(String name) {
     return bytes(
         database.catalog().database(name),

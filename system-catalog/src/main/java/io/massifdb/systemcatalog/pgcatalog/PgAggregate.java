@@ -7,6 +7,7 @@ import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_aggregate`: the aggregates that users defined.
@@ -39,9 +40,6 @@ public final class PgAggregate extends ListedTable {
     if (function == null || function.id() != 0) {
       return function == null ? 0 : function.id();
     }
-    return FunctionCatalog.named(function.name()).stream()
-        .mapToLong(FunctionCatalog.Entry::oid)
-        .findFirst()
-        .orElse(0);
+    return FunctionCatalog.oid(function.name(), List.of());
   }
 }

@@ -63,7 +63,11 @@ public final class PgOperator extends CatalogTable {
           .set("oprleft", operands.size() == 1 ? 0 : operands.getFirst().catalogOid())
           .set("oprright", operands.getLast().catalogOid())
           .set("oprresult", operator.result().catalogOid())
-          .set("oprcode", operator.functionId());
+          .set(
+              "oprcode",
+              operator.functionId() != 0
+                  ? operator.functionId()
+                  : FunctionCatalog.oid(operator.body().source(), operands));
     }
   }
 }

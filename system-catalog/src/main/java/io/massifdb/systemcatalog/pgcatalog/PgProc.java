@@ -1,8 +1,10 @@
 package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
-import io.massifdb.expression.call.Function;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
@@ -11,6 +13,8 @@ import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_proc`: the function library and users' routines.
@@ -25,27 +29,43 @@ public final class PgProc extends CatalogTable {
   @Override
   protected void fillBuiltIn(RowSet rows) {
     for (FunctionCatalog.Entry entry : FunctionCatalog.functions()) {
-      Function function = entry.function();
-      boolean variadic = function != null && function.variadic();
-      rows.add()
-          .set("oid", entry.oid())
+      RowSet.Row row = rows.add();
+      row.set("oid", entry.oid())
           .set("proname", entry.name())
           .set("pronamespace", SystemSchemas.PG_CATALOG_OID)
           .set("proowner", DatabaseView.BOOTSTRAP_ROLE)
           .set("prolang", INTERNAL_LANGUAGE)
           .set("procost", 1.0)
           .set("prorows", entry.returnsSet() ? 1000.0 : 0.0)
-          .set("provariadic", variadic ? entry.arguments().getLast() : 0)
+          .set("provariadic", entry.variadic())
           .set("prokind", entry.kind())
           .set("proisstrict", entry.strict())
           .set("proretset", entry.returnsSet())
           .set("provolatile", entry.volatility())
           .set("proparallel", "s")
           .set("pronargs", entry.arguments().size())
-          .set("pronargdefaults", function == null ? 0 : function.optional())
+          .set("pronargdefaults", entry.optional())
           .set("prorettype", entry.result())
           .set("proargtypes", RowSet.vector(SqlType.OID, entry.arguments()))
           .set("prosrc", entry.name());
+      parameters(row, entry.parameters());
+    }
+  }
+
+  private static void parameters(RowSet.Row row, List<Parameter> all) {
+    if (Each.any(all, it -> !it.mode().equals("i"))) {
+      row.set("proallargtypes", ArrayValue.of(SqlType.OID, Each.map(all, Parameter::type)))
+          .set("proargmodes", ArrayValue.of(SqlType.INTERNAL_CHAR, Each.map(all, Parameter::mode)));
+    }
+    if (Each.any(all, it -> !it.name().isEmpty())) {
+      row.set("proargnames", ArrayValue.of(SqlType.TEXT, Each.map(all, Parameter::name)));
+    }
+    if (Each.any(all, it -> it.defaultSql() != null)) {
+      row.set(
+          "proargdefaults",
+          all.stream()
+              .flatMap(it -> Stream.ofNullable(it.defaultSql()))
+              .collect(Collectors.joining(", ")));
     }
   }
 

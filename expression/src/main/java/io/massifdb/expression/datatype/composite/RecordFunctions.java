@@ -17,6 +17,7 @@ import io.massifdb.expression.function.json.JsonRows;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +49,19 @@ public final class RecordFunctions {
               (a, site) -> records(a, site, type).iterator())
           .with(Flag.STABLE);
     }
+    // PostgreSQL has ignored the third argument since version 9.4.
+    registry
+        .lax(
+            "json_populate_record(anyelement,json,bool) anyelement",
+            (a, site) -> a[1] == null ? a[0] : record(text(a, 1), a[0], site))
+        .with(Flag.STABLE)
+        .since(FormatFeature.TOOL_FUNCTIONS);
+    registry
+        .laxRows(
+            "json_populate_recordset(anyelement,json,bool) anyelement",
+            (a, site) -> records(a, site, "json").iterator())
+        .with(Flag.STABLE)
+        .since(FormatFeature.TOOL_FUNCTIONS);
   }
 
   private static boolean areIdentical(@Nullable Object[] a) {

@@ -9,6 +9,8 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.value.NetworkAddresses;
 import java.math.BigInteger;
 import java.util.Arrays;
+import java.util.StringJoiner;
+import java.util.function.IntBinaryOperator;
 
 /// Operators and functions on `inet`, `cidr` ([NetworkAddresses]) and `macaddr`.
 public final class NetworkFunctions {
@@ -21,6 +23,82 @@ public final class NetworkFunctions {
     registerArithmetic(registry);
     registry.strict(
         "trunc(macaddr) macaddr", (a, _) -> Arrays.copyOf(Arrays.copyOf(bytes(a, 0), 3), 6));
+  }
+
+  /// The bitwise operators and `abbrev`.
+  public static void registerBits(FunctionRegistry registry) {
+    registry.strict(
+        "~(inet) inet",
+        (a, _) ->
+            NetworkAddresses.of(
+                complement(NetworkAddresses.address(bytes(a, 0))),
+                NetworkAddresses.bits(bytes(a, 0))));
+    registry.strict(
+        "&(inet,inet) inet", (a, _) -> combined("AND", bytes(a, 0), bytes(a, 1), (x, y) -> x & y));
+    registry.strict(
+        "|(inet,inet) inet", (a, _) -> combined("OR", bytes(a, 0), bytes(a, 1), (x, y) -> x | y));
+    registry.strict("abbrev(inet) text", (a, _) -> NetworkAddresses.format(bytes(a, 0), false));
+    registry.strict("abbrev(cidr) text", (a, _) -> abbreviated(bytes(a, 0)));
+  }
+
+  private static byte[] combined(String name, byte[] left, byte[] right, IntBinaryOperator bits) {
+    if (left[0] != right[0]) {
+      throw new SqlException(
+          SqlState.INVALID_PARAMETER_VALUE, "cannot " + name + " inet values of different sizes");
+    }
+    byte[] address = NetworkAddresses.address(left);
+    byte[] other = NetworkAddresses.address(right);
+    for (int i = 0; i < address.length; i++) {
+      address[i] = (byte) bits.applyAsInt(address[i], other[i]);
+    }
+    return NetworkAddresses.of(
+        address, Math.max(NetworkAddresses.bits(left), NetworkAddresses.bits(right)));
+  }
+
+  /// Leaves out the bytes or words that lie behind the mask.
+  private static String abbreviated(byte[] network) {
+    byte[] address = NetworkAddresses.address(network);
+    int bits = NetworkAddresses.bits(network);
+    if (address.length > 4) {
+      return abbreviatedWords(address, bits) + "/" + bits;
+    }
+    StringJoiner text = new StringJoiner(".", "", "/" + bits);
+    for (int i = 0; i < Math.max(1, Math.ceilDiv(bits, 8)); i++) {
+      text.add(Integer.toString(address[i] & 0xff));
+    }
+    return text.toString();
+  }
+
+  /// Unlike the output of an address, this has `::` also for a single word of zeros.
+  private static String abbreviatedWords(byte[] address, int bits) {
+    if (bits == 0) {
+      return "::";
+    }
+    int words = Math.max(2, Math.ceilDiv(bits, 16));
+    int start = 0;
+    int length = 0;
+    int run = 0;
+    for (int i = 0; i < words; i++) {
+      run = address[2 * i] == 0 && address[2 * i + 1] == 0 ? run + 1 : 0;
+      if (run > length) {
+        length = run;
+        start = i + 1 - run;
+      }
+    }
+    if (words == 8 && start == 0 && NetworkAddresses.formatAddress(address).contains(".")) {
+      String embedded = NetworkAddresses.formatAddress(address);
+      return bits > 120 ? embedded : embedded.substring(0, embedded.lastIndexOf('.'));
+    }
+    StringBuilder text = new StringBuilder();
+    for (int i = 0; i < words; i++) {
+      if (i >= start && i < start + length) {
+        text.append(i == start ? ":" : "").append(i == words - 1 ? ":" : "");
+      } else {
+        int word = (address[2 * i] & 0xff) << 8 | (address[2 * i + 1] & 0xff);
+        text.append(i == 0 ? "" : ":").append(Integer.toHexString(word));
+      }
+    }
+    return text.toString();
   }
 
   private static void registerContainment(FunctionRegistry registry) {

@@ -18,7 +18,10 @@ public final class OverlapsFunctions {
       for (String first : List.of(type, "interval")) {
         for (String second : List.of(type, "interval")) {
           String signature = "overlaps(%s,%s,%s,%s) bool".formatted(type, first, type, second);
-          registry.lax(signature, (a, site) -> overlap(a, site)).with(Function.Flag.STABLE);
+          FunctionRegistry.Entry entry = registry.lax(signature, (a, site) -> overlap(a, site));
+          if (type.equals("timestamptz") && signature.contains("interval")) {
+            entry.with(Function.Flag.STABLE);
+          }
         }
       }
     }

@@ -49,6 +49,29 @@ public final class PartitionHash {
         });
   }
 
+  /// The hash functions of the types that can be partitioned, other than those of `text`.
+  public static void registerHashes(FunctionRegistry registry) {
+    for (String call :
+        Texts.words(
+            """
+            hashint2(int2 hashint4(int4 hashint8(int8 hashoid(oid hashfloat4(float4
+            hashfloat8(float8 hashbpchar(bpchar hashname(name hash_numeric(numeric time_hash(time
+            timestamp_hash(timestamp uuid_hash(uuid
+            """)) {
+      registry.strict(
+          call + ") int4",
+          (a, site) ->
+              (long) (int) of(Arguments.value(a, 0), site.arguments().getFirst().kind(), 0));
+      registry.strict(
+          call.replace("(", call.contains("_") ? "_extended(" : "extended(") + ",int8) int8",
+          (a, site) ->
+              of(
+                  Arguments.value(a, 0),
+                  site.arguments().getFirst().kind(),
+                  Arguments.integer(a, 1)));
+    }
+  }
+
   public static boolean accepts(SqlType type) {
     return switch (type.kind()) {
       case BOOLEAN, INT2, INT4, INT8, OID, NUMERIC, FLOAT4, FLOAT8 -> true;
@@ -66,32 +89,37 @@ public final class PartitionHash {
     for (int i = 0; i < key.length; i++) {
       Object value = key[i];
       if (value != null) {
-        hash ^= of(value, types.get(i).kind()) + COMBINER + (hash << 54) + (hash >>> 7);
+        hash ^= of(value, types.get(i).kind(), SEED) + COMBINER + (hash << 54) + (hash >>> 7);
       }
     }
     return hash;
   }
 
-  private static long of(Object value, TypeKind kind) {
+  private static long of(Object value, TypeKind kind, long seed) {
     return switch (value) {
-      case Boolean truth -> ofInteger(truth ? 1 : 0);
+      case Boolean truth -> ofInteger(truth ? 1 : 0, seed);
       case Long days when kind == TypeKind.DATE ->
-          ofInteger(DateTimes.isInfiniteDate(days) ? days : days - DateTimes.DAYS_2000);
+          ofInteger(DateTimes.isInfiniteDate(days) ? days : days - DateTimes.DAYS_2000, seed);
       case Long micros when kind == TypeKind.TIMESTAMP || kind == TypeKind.TIMESTAMPTZ ->
-          ofInteger(DateTimes.isInfinite(micros) ? micros : micros - DateTimes.MICROS_2000);
-      case Long number -> ofInteger(number);
+          ofInteger(DateTimes.isInfinite(micros) ? micros : micros - DateTimes.MICROS_2000, seed);
+      case Long number -> ofInteger(number, seed);
       case Double number ->
-          number == 0 ? SEED : ofBytes(buffer(8).putLong(Double.doubleToLongBits(number)).array());
-      case Numeric number -> number.isFinite() ? ofDecimal(number.value().abs()) : SEED;
+          number == 0
+              ? seed
+              : PostgresHash.extended(
+                  buffer(8).putLong(Double.doubleToLongBits(number)).array(), seed);
+      case Numeric number -> number.isFinite() ? ofDecimal(number.value().abs(), seed) : seed;
       case String text ->
-          ofBytes((kind == TypeKind.CHAR ? Texts.stripBlanks(text) : text).getBytes(UTF_8));
-      case byte[] bytes -> ofBytes(bytes);
+          PostgresHash.extended(
+              (kind == TypeKind.CHAR ? Texts.stripBlanks(text) : text).getBytes(UTF_8), seed);
+      case byte[] bytes -> PostgresHash.extended(bytes, seed);
       case UUID uuid ->
-          ofBytes(
+          PostgresHash.extended(
               ByteBuffer.allocate(16)
                   .putLong(uuid.getMostSignificantBits())
                   .putLong(uuid.getLeastSignificantBits())
-                  .array());
+                  .array(),
+              seed);
       default ->
           throw new SqlException(
               SqlState.FEATURE_NOT_SUPPORTED,
@@ -100,15 +128,16 @@ public final class PartitionHash {
   }
 
   /// Equal integers of different widths have the same hash.
-  private static long ofInteger(long number) {
+  private static long ofInteger(long number, long seed) {
     int high = (int) (number >> 32);
-    return ofBytes(buffer(4).putInt((int) number ^ (number >= 0 ? high : ~high)).array());
+    return PostgresHash.extended(
+        buffer(4).putInt((int) number ^ (number >= 0 ? high : ~high)).array(), seed);
   }
 
   /// Hashes the base-10,000 digits and the weight of the first digit.
-  private static long ofDecimal(BigDecimal number) {
+  private static long ofDecimal(BigDecimal number, long seed) {
     if (number.signum() == 0) {
-      return SEED - 1;
+      return seed - 1;
     }
     BigDecimal bare = number.stripTrailingZeros();
     int fractionDigits = Math.ceilDiv(bare.scale(), 4);
@@ -118,14 +147,10 @@ public final class PartitionHash {
     for (int end = decimals.length() - 4 * (count - 1); end <= decimals.length(); end += 4) {
       digits.putShort(Short.parseShort(decimals.substring(Math.max(0, end - 4), end)));
     }
-    return ofBytes(digits.array()) ^ (count - fractionDigits - 1);
+    return PostgresHash.extended(digits.array(), seed) ^ (count - fractionDigits - 1);
   }
 
   private static ByteBuffer buffer(int bytes) {
     return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
-  }
-
-  private static long ofBytes(byte[] bytes) {
-    return PostgresHash.extended(bytes, SEED);
   }
 }

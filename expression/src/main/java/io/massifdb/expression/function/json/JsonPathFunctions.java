@@ -69,6 +69,7 @@ public final class JsonPathFunctions {
       }
       variables = given;
     }
-    return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables, site.context()).usingZone(zoned);
+    return new JsonPathSteps(path, JsonText.parse(text(a, 0)), variables, site.context())
+        .usingZone(zoned);
   }
 }

@@ -14,6 +14,8 @@ import io.massifdb.expression.datatype.scalar.ByteaType;
 import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.memory.LongLoop;
 import io.massifdb.expression.text.LongTexts;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.CheckedArithmetic;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -185,7 +187,12 @@ public final class BinaryFunctions {
     registerTrims(registry);
     registry.strict(
         "overlay(bytea,bytea,int4,int4=) bytea",
-        (a, _) -> overlay(bytes(a, 0), bytes(a, 1), small(a, 2), a.length > 3 ? small(a, 3) : -1));
+        (a, _) ->
+            overlay(
+                bytes(a, 0),
+                bytes(a, 1),
+                small(a, 2),
+                a.length > 3 ? small(a, 3) : bytes(a, 1).length));
     registry.strict(
         "get_bit(bytea,int8) int4",
         (a, _) -> {
@@ -236,7 +243,8 @@ public final class BinaryFunctions {
       throw new SqlException(SqlState.SUBSTRING_ERROR, "negative substring length not allowed");
     }
     byte[] before = part(data, 1, start - 1);
-    byte[] after = part(data, start + (count < 0 ? placed.length : count), Integer.MAX_VALUE);
+    int end = CheckedArithmetic.checkedInteger((long) start + count, SqlType.INT4).intValue();
+    byte[] after = part(data, Math.max(1, end), Integer.MAX_VALUE);
     return ByteBuffer.allocate(before.length + placed.length + after.length)
         .put(before)
         .put(placed)

@@ -42,6 +42,24 @@ public final class PatternFunctions {
         StringFunctions.lower(text(a, 0), site), StringFunctions.lower(text(a, 1), site));
   }
 
+  /// LIKE with ESCAPE over bytes, and the SIMILAR TO that dumps of PostgreSQL 12 and before name.
+  public static void registerEscapes(FunctionRegistry registry) {
+    registry.strict("like(bytea,bytea) bool", (a, _) -> bytesLike(a));
+    registry.strict(
+        "like_escape(bytea,bytea) bytea",
+        (a, _) ->
+            LikeMatcher.withEscape(
+                    new String(Arguments.bytes(a, 0), StandardCharsets.ISO_8859_1),
+                    new String(Arguments.bytes(a, 1), StandardCharsets.ISO_8859_1))
+                .getBytes(StandardCharsets.ISO_8859_1));
+    registry.lax(
+        "similar_escape(text,text) text",
+        (a, _) ->
+            a[0] == null
+                ? null
+                : SimilarPattern.translate(text(a, 0), a[1] == null ? "\\" : text(a, 1)));
+  }
+
   private static boolean bytesLike(@Nullable Object[] a) {
     return LikeMatcher.matches(
         new String(Arguments.bytes(a, 0), StandardCharsets.ISO_8859_1),

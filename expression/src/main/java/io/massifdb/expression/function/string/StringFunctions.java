@@ -22,6 +22,7 @@ import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.text.Texts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -500,5 +501,22 @@ public final class StringFunctions {
     registry.strict(
         "parse_ident(text) text[]",
         (a, _) -> ArrayValue.of(SqlType.TEXT, Quoting.parseIdentifier(text(a, 0))));
+    registry
+        .strict(
+            "parse_ident(text,bool) text[]",
+            (a, _) ->
+                ArrayValue.of(
+                    SqlType.TEXT, Quoting.parseIdentifier(text(a, 0), Arguments.truth(a, 1))))
+        .since(FormatFeature.TOOL_FUNCTIONS);
+    registry
+        .strict(
+            "nameconcatoid(name,oid) name",
+            (a, _) -> withSuffix(text(a, 0), "_" + Arguments.integer(a, 1)))
+        .since(FormatFeature.TOOL_FUNCTIONS);
+  }
+
+  /// Shortens the name, so that the ASCII suffix always fits.
+  private static String withSuffix(String name, String suffix) {
+    return Texts.cutName(suffix + name).substring(suffix.length()) + suffix;
   }
 }

@@ -61,7 +61,6 @@ public final class CatalogFunctionSignatures {
           "pg_get_partkeydef(oid) text",
           "pg_partition_root(regclass) regclass",
           "pg_get_partition_constraintdef(oid) text",
-          "pg_describe_object(oid,oid,int4) text",
           "obj_description(oid) text",
           "obj_description(oid,name) text",
           "col_description(oid,int4) text",

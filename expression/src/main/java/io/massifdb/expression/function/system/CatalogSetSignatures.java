@@ -11,7 +11,9 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.NumberText;
+import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
@@ -42,6 +44,9 @@ public final class CatalogSetSignatures {
   public static void register(FunctionRegistry registry) {
     registry.strict("pg_size_bytes(text) int8", (a, _) -> bytes(Arguments.text(a, 0)));
     registry.strict("pg_size_pretty(int8) text", (a, _) -> pretty(Arguments.integer(a, 0)));
+    registry
+        .strict("pg_size_pretty(numeric) text", (a, _) -> pretty(Arguments.numeric(a, 0)))
+        .since(FormatFeature.TOOL_FUNCTIONS);
     registry
         .rows(
             "pg_timezone_names() record",
@@ -114,6 +119,20 @@ public final class CatalogSetSignatures {
     } catch (ArithmeticException _) {
       throw new SqlException(SqlState.NUMERIC_VALUE_OUT_OF_RANGE, "bigint out of range");
     }
+  }
+
+  private static String pretty(Numeric bytes) {
+    if (!bytes.isFinite()) {
+      return bytes + " PB";
+    }
+    BigDecimal size = bytes.value();
+    if (size.abs().compareTo(BigDecimal.valueOf(BYTES_LIMIT)) < 0) {
+      return bytes + " bytes";
+    }
+    return size.toBigInteger().bitLength() < Long.SIZE
+        ? pretty(size.longValue())
+        : size.divide(BigDecimal.valueOf(1L << 50), 0, RoundingMode.HALF_UP).toPlainString()
+            + " PB";
   }
 
   /// As PostgreSQL: units of 1024, rounded half up, the next one from about 10 on.

@@ -16,6 +16,7 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.Lsns;
 import io.massifdb.expression.value.Numeric;
 import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.FormatFeature;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -104,6 +105,12 @@ public final class ReplicationFunctions {
     registry
         .strict("-(pg_lsn,numeric) pg_lsn", (a, _) -> datum(unsigned(a, 0).subtract(whole(a, 1))))
         .with(Flag.GATEWAY_ONLY);
+    registry
+        .strict("+(numeric,pg_lsn) pg_lsn", (a, _) -> datum(unsigned(a, 1).add(whole(a, 0))))
+        .since(FormatFeature.TOOL_FUNCTIONS);
+    registry
+        .strict("pg_lsn(numeric) pg_lsn", (a, _) -> datum(whole(a, 0)))
+        .since(FormatFeature.TOOL_FUNCTIONS);
     registry
         .strict("pg_lsn(text) pg_lsn", (a, _) -> Lsns.datum(Lsns.parse(text(a, 0))))
         .with(Flag.GATEWAY_ONLY);

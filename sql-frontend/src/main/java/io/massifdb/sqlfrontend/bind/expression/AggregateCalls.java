@@ -119,6 +119,7 @@ final class AggregateCalls {
       result = binding.types().type(SqlType.INT8, false);
     } else {
       ResolvedFunction resolved = Comparisons.resolve(name, types, call.position());
+      binding.resolutions().noteFunction(null, resolved.function());
       types = resolved.arguments();
       function = new AggregateOperator(name);
       result = binding.types().type(resolved.result(), true);

@@ -62,7 +62,7 @@ final class FunctionCalls {
       return bindAs(call, send);
     }
     List<Value> arguments = expressions.bind(NamedArguments.positional(call));
-    Expr size = RewrittenCalls.prettySize(call, arguments);
+    Expr size = binding.resolutions().areKept() ? RewrittenCalls.prettySize(call, arguments) : null;
     return size != null ? bindAs(call, size) : builtIn(call, arguments);
   }
 
@@ -123,7 +123,13 @@ final class FunctionCalls {
             new ResolvedFunction(function, resolved.arguments(), resolved.result()),
             operands,
             call.position())
-        : binding.call(resolved.result(), true, new ResolvedOperator(function), operands);
+        : binding.call(result(resolved), true, new ResolvedOperator(function), operands);
+  }
+
+  private SqlType result(ResolvedFunction resolved) {
+    return resolved.result().equals(SqlType.RECORD)
+        ? ResultColumns.type(resolved, binding.context().systemTables())
+        : resolved.result();
   }
 
   private static boolean isAggregate(String name) {

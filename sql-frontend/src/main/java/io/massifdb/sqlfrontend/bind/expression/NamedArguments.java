@@ -1,50 +1,59 @@
 package io.massifdb.sqlfrontend.bind.expression;
 
-import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.PostgresListing;
+import io.massifdb.expression.registry.PostgresSignature;
+import io.massifdb.expression.registry.PostgresSignature.Parameter;
+import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
 import io.massifdb.sqlfrontend.tree.Expr;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// Puts named arguments, as in `make_interval(days => 10)`, into positional order and fills in
-/// defaults. Only a few built-in functions have named parameters.
+/// Puts the named arguments of a built-in function, as in `make_interval(days => 10)`, into
+/// positional order and fills in defaults. Names and defaults are PostgreSQL's.
 final class NamedArguments {
-  /// Parameters with their defaults; one with `?` may be left out, the others must be given.
-  private static final Map<String, String> PARAMETERS =
-      Map.ofEntries(
-          Map.entry("pg_stat_statements_reset", "userid=0 dbid=0 queryid=0"),
-          Map.entry("pg_stat_statements", "showtext"),
-          Map.entry("make_interval", "years=0 months=0 weeks=0 days=0 hours=0 mins=0 secs=0"),
-          Map.entry("make_date", "year month day"),
-          Map.entry("make_time", "hour min sec"),
-          Map.entry("make_timestamp", "year month mday hour min sec"),
-          Map.entry("make_timestamptz", "year month mday hour min sec timezone?"),
-          Map.entry("jsonb_set", "jsonb_in path replacement create_if_missing=true"),
-          Map.entry(
-              "jsonb_set_lax",
-              "jsonb_in path replacement create_if_missing=true"
-                  + " null_value_treatment=use_json_null"),
-          Map.entry("jsonb_insert", "jsonb_in path replacement insert_after=false"),
-          Map.entry("jsonb_path_exists", "target path vars={} silent=false"),
-          Map.entry("jsonb_path_match", "target path vars={} silent=false"),
-          Map.entry("jsonb_path_query", "target path vars={} silent=false"),
-          Map.entry("jsonb_path_query_array", "target path vars={} silent=false"),
-          Map.entry("jsonb_path_query_first", "target path vars={} silent=false"));
+  /// PostgreSQL has these functions in an extension, so its listing lacks them.
+  private static final Map<String, List<Parameter>> OF_EXTENSIONS =
+      Map.of(
+          "pg_stat_statements_reset",
+          List.of(
+              new Parameter("userid", "i", TypeKind.OID.oid(), "0"),
+              new Parameter("dbid", "i", TypeKind.OID.oid(), "0"),
+              new Parameter("queryid", "i", TypeKind.INT8.oid(), "0")),
+          "pg_stat_statements",
+          List.of(new Parameter("showtext", "i", TypeKind.BOOLEAN.oid(), null)));
 
   private NamedArguments() {}
 
   static List<Expr> positional(Expr.Call call) {
-    List<Expr> arguments = call.arguments();
-    if (!Each.any(arguments, Expr.NamedArgument.class::isInstance)) {
-      return arguments;
+    if (!Each.any(call.arguments(), Expr.NamedArgument.class::isInstance)) {
+      return call.arguments();
     }
-    List<String> parameters =
-        List.of(PARAMETERS.getOrDefault(call.simpleName(), "").split(" ", -1));
-    List<String> names = Each.map(parameters, it -> it.split("[=?]", -1)[0]);
+    List<Parameter> own = OF_EXTENSIONS.get(call.simpleName());
+    List<List<Parameter>> overloads =
+        own != null
+            ? List.of(own)
+            : Each.map(PostgresListing.functions(call.simpleName()), PostgresSignature::inputs);
+    for (List<Parameter> parameters : overloads) {
+      List<Expr> ordered = ordered(call.arguments(), parameters);
+      if (ordered != null) {
+        return ordered;
+      }
+    }
+    throw Errors.at(
+        call.position(),
+        SqlState.UNDEFINED_FUNCTION,
+        "function " + String.join(".", call.name()) + " with these named arguments does not exist");
+  }
+
+  /// Returns null if the arguments do not fit the parameters.
+  private static @Nullable List<Expr> ordered(List<Expr> arguments, List<Parameter> parameters) {
+    List<String> names = Each.map(parameters, Parameter::name);
     Map<Integer, Expr> given = new HashMap<>();
     for (int i = 0; i < arguments.size(); i++) {
       Expr argument = arguments.get(i);
@@ -53,29 +62,26 @@ final class NamedArguments {
         place = names.indexOf(named.name());
         argument = named.value();
       }
-      if (place < 0 || place >= names.size() || given.put(place, argument) != null) {
-        throw undefined(call);
+      if (place < 0
+          || place >= names.size()
+          || parameters.get(place).mode().equals("v")
+          || given.put(place, argument) != null) {
+        return null;
       }
     }
     List<Expr> all = new ArrayList<>();
     for (int i = 0; i < parameters.size(); i++) {
-      String parameter = parameters.get(i);
       Expr value = given.get(i);
+      String fallback = parameters.get(i).defaultSql();
       if (value != null) {
         all.add(value);
-      } else if (parameter.contains("=")) {
-        all.add(Expr.Literal.string(parameter.substring(parameter.indexOf('=') + 1), 0));
-      } else if (!parameter.endsWith("?")) {
-        throw undefined(call);
+      } else if (fallback == null) {
+        return null;
+      } else if (!parameters.get(i).mode().equals("v")) {
+        // Each default is a constant, perhaps quoted and cast.
+        all.add(Expr.Literal.string(fallback.replaceFirst("^'(.*)'::.*", "$1"), 0));
       }
     }
     return all;
-  }
-
-  private static SqlException undefined(Expr.Call call) {
-    return Errors.at(
-        call.position(),
-        SqlState.UNDEFINED_FUNCTION,
-        "function " + String.join(".", call.name()) + " with these named arguments does not exist");
   }
 }

@@ -71,8 +71,8 @@ final class Overloads {
     }
     List<Match> all = List.copyOf(matches);
     matches.removeIf(it -> Each.any(all, other -> hides(other, it, all)));
-    List<Function> functions = new ArrayList<>(builtIn);
-    for (Function function : builtIn) {
+    List<Function> functions = new ArrayList<>(Each.filter(builtIn, it -> !it.yieldsToRoutines()));
+    for (Function function : List.copyOf(functions)) {
       Predicate<Match> same = it -> CatalogRoutines.areSame(it.types(), function.arguments());
 
       if (matches.stream()

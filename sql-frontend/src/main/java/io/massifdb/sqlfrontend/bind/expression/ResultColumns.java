@@ -3,6 +3,9 @@ package io.massifdb.sqlfrontend.bind.expression;
 import static java.util.Objects.requireNonNull;
 
 import io.massifdb.catalog.SystemSchemas;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.registry.PostgresListing;
+import io.massifdb.expression.registry.PostgresSignature;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
@@ -95,7 +98,7 @@ public final class ResultColumns {
       return SqlType.row(system.relation(SystemSchemas.PG_CATALOG, name).orElseThrow().rowType());
     }
     List<RowType.Field> fields =
-        NAMED.get(name.equals("unnest") ? function.function().signature() : name);
+        name.equals("unnest") ? NAMED.get(function.function().signature()) : columns(name);
     return fields == null || fields.size() == 1
         ? function.result()
         : SqlType.row(RowType.of(fields));
@@ -103,7 +106,18 @@ public final class ResultColumns {
 
   /// The name of a function's one column; null when an alias or the function gives it.
   public static @Nullable String single(String function) {
-    List<RowType.Field> fields = NAMED.get(function);
+    List<RowType.Field> fields = function.equals("unnest") ? null : columns(function);
     return fields == null ? null : fields.getFirst().name();
+  }
+
+  /// The OUT parameters that PostgreSQL lists, unless MassifDB has its own; null if there are none.
+  private static @Nullable List<RowType.Field> columns(String function) {
+    List<PostgresSignature> listed = PostgresListing.functions(function);
+    if (NAMED.containsKey(function) || listed.isEmpty() || listed.getFirst().outputs().isEmpty()) {
+      return NAMED.get(function);
+    }
+    return Each.map(
+        listed.getFirst().outputs(),
+        it -> new RowType.Field(it.name(), requireNonNull(SqlType.fromOid((int) it.type(), -1))));
   }
 }

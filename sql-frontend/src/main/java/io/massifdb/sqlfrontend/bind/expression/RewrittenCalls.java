@@ -16,7 +16,7 @@ final class RewrittenCalls {
 
   private RewrittenCalls() {}
 
-  /// `pg_size_pretty(numeric)`, as of a `sum`; null for any other call.
+  /// `pg_size_pretty(numeric)`, as of a `sum`, in a stored definition; null for any other call.
   static @Nullable Expr prettySize(Expr.Call call, List<Value> arguments) {
     if (!isBuiltInOfOne(call)
         || !call.simpleName().equals("pg_size_pretty")

@@ -16,6 +16,7 @@ import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.Polymorphism;
+import io.massifdb.expression.registry.PostgresListing;
 import io.massifdb.expression.registry.ResolvedFunction;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.CollationDerivation;
@@ -80,7 +81,11 @@ final class RoutineCalls {
     Overloads.Match match =
         overloads.choose(routines, named || procedure ? List.of() : library, context.order());
     if (match == null) {
-      if (procedure || !mayBeBuiltIn || (named && library.isEmpty())) {
+      if (procedure
+          || !mayBeBuiltIn
+          || (named
+              && PostgresListing.functions(call.simpleName()).isEmpty()
+              && library.isEmpty())) {
         throw overloads.undefined();
       }
       return named ? null : builtIn.apply(arguments);
@@ -110,6 +115,9 @@ final class RoutineCalls {
   private RexNode chosen(Expr written, Overloads.Match match, List<Value> arguments) {
     RoutineDescriptor routine = match.routine();
     binding.resolutions().noteRoutine(written, routine);
+    if (routine.isOperator() && routine.functionId() == 0) {
+      return ofBuiltIn(routine, inputs(match, arguments, null), arguments);
+    }
     if (routine.isOperator()) {
       routine =
           CatalogRoutines.current(
@@ -130,6 +138,21 @@ final class RoutineCalls {
         .filter(it -> it.type().isCollatable())
         .forEach(it -> binding.codePointCollations().noted(it, codePoints));
     return bind(routine, inputs, collation, codePoints);
+  }
+
+  /// Calls the built-in function of a user's operator, under the collation of the operands.
+  private RexNode ofBuiltIn(RoutineDescriptor operator, List<Value> inputs, List<Value> written) {
+    Collation collation = CollationDerivation.of(Value.types(written), false);
+    ResolvedFunction resolved =
+        Comparisons.resolve(
+            operator.body().source(),
+            Each.map(inputs, it -> CollationDerivation.inherited(collation, it.type())),
+            call.position());
+    return binding.call(
+        resolved.result(),
+        true,
+        new ResolvedOperator(resolved.function()),
+        expressions.coercion().implicit(inputs, resolved.arguments()));
   }
 
   private List<Value> arguments(List<String> names) {

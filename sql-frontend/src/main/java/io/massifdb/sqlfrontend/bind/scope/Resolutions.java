@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.FromItem;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -55,6 +56,7 @@ public final class Resolutions {
   private final IdentityHashMap<Expr, Boolean> constructors = new IdentityHashMap<>();
   private final IdentityHashMap<Expr, Set<Function>> extensionFunctions = new IdentityHashMap<>();
   private final Set<Long> requiredKeys = new LinkedHashSet<>();
+  private FormatFeature feature = FormatFeature.BASE;
 
   public Resolutions() {
     this(true);
@@ -151,7 +153,15 @@ public final class Resolutions {
     return extensionFunctions.getOrDefault(expression, Set.of());
   }
 
+  /// What a node needs to know the built-in functions and operators that were noted.
+  public FormatFeature feature() {
+    return feature;
+  }
+
   public void noteFunction(@Nullable Expr expression, Function function) {
+    if (keeps) {
+      feature = FormatFeature.later(feature, function.feature());
+    }
     if (keeps && expression != null && Extension.of(function) != null) {
       extensionFunctions.computeIfAbsent(expression, _ -> new LinkedHashSet<>()).add(function);
     }
