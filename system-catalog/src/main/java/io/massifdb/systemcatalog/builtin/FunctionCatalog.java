@@ -196,7 +196,7 @@ public final class FunctionCatalog {
             ? signature.result()
             : function.result().oid(),
         function == null ? signature.volatility() : volatility(function),
-        function == null || signature.arguments().isEmpty()
+        (function == null || signature.arguments().isEmpty())
             ? signature.strict()
             : function.isStrict(),
         function == null ? signature.returnsSet() : function.kind() == Function.Kind.SET_RETURNING,

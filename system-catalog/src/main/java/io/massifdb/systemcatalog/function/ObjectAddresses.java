@@ -176,7 +176,7 @@ final class ObjectAddresses {
         yield new Address(type, null, null, "for " + of.identity(), of.names(), List.of());
       }
       case "pg_opclass", "pg_opfamily" -> {
-        String method = AccessMethods.name(row.number(kind.prefix() + "method"));
+        String method = requireNonNull(AccessMethods.name(row.number(kind.prefix() + "method")));
         String schema = schema(kind, row);
         String name = name(kind, row);
         String identity = dotted(List.of(schema, name)) + " USING " + Quoting.identifier(method);
@@ -346,18 +346,14 @@ final class ObjectAddresses {
 
   /// The full names that the given ones may mean, in the order of the search path.
   private List<List<String>> qualified(Kind kind, List<String> names) {
-    switch (kind.type()) {
-      case "type", "cast", "domain constraint" -> {
-        return List.of(List.of(typeNamed(names.getFirst())));
-      }
+    return switch (kind.type()) {
+      case "type", "cast", "domain constraint" -> List.of(List.of(typeNamed(names.getFirst())));
       case "table constraint", "default value", "rule", "trigger", "policy" -> {
         List<String> all = new ArrayList<>(relationNamed(withoutLast(names)).names());
         all.add(names.getLast());
-        return List.of(all);
+        yield List.of(all);
       }
-      case "publication relation" -> {
-        return List.of(relationNamed(names).names());
-      }
+      case "publication relation" -> List.of(relationNamed(names).names());
       default -> {
         int at = kind.type().startsWith("operator ") ? 1 : 0;
         if (names.size() > at + 1) {
@@ -369,9 +365,9 @@ final class ObjectAddresses {
           all.add(at, schema);
           candidates.add(all);
         }
-        return candidates;
+        yield candidates;
       }
-    }
+    };
   }
 
   private RecordValue findRelation(String noun, List<String> names, boolean ofColumn) {
