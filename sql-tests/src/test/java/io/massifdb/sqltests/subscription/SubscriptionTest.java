@@ -181,6 +181,10 @@ class SubscriptionTest {
           .contains("subscription");
       run(pair.target(), "REASSIGN OWNED BY keeper TO massif", "DROP ROLE keeper");
 
+      // A copy of the database must not read the same slot.
+      run(admin, "CREATE DATABASE jobs_copy TEMPLATE jobs");
+      assertThat(rows(admin, "SELECT subname FROM pg_subscription")).containsExactly("jobs");
+
       run(pair.target(), "DROP TABLE t", "CREATE TABLE t (id int PRIMARY KEY)");
       run(pair.source(), "INSERT INTO t VALUES (2)");
       pair.alter("ENABLE");

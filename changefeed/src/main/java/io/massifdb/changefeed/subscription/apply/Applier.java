@@ -234,6 +234,10 @@ public final class Applier {
         Targets.table(writes.catalog(), databaseId, relation.schema(), relation.name())
             .orElseThrow(() -> Targets.missing(relation.schema(), relation.name()));
     SubscribedTable state = byId.get(table.id());
+    if (state != null && state.state() != SubscribedTable.State.FOLLOWING) {
+      // The table was dropped before its copy, and has come back. The next attempt copies it.
+      throw new SqlException(SqlState.OBJECT_IN_USE, "relation \"" + relation.qualified() + "\" awaits its first copy");
+    }
     if (state != null) {
       return lsn >= state.lsn() ? table : null;
     }
