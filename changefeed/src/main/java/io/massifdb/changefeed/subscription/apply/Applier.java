@@ -236,7 +236,9 @@ public final class Applier {
     SubscribedTable state = byId.get(table.id());
     if (state != null && state.state() != SubscribedTable.State.FOLLOWING) {
       // The table was dropped before its copy, and has come back. The next attempt copies it.
-      throw new SqlException(SqlState.OBJECT_IN_USE, "relation \"" + relation.qualified() + "\" awaits its first copy");
+      throw new SqlException(
+          SqlState.OBJECT_IN_USE,
+          "relation \"" + relation.qualified() + "\" awaits its first copy");
     }
     if (state != null) {
       return lsn >= state.lsn() ? table : null;

@@ -73,7 +73,7 @@ public final class ConnectionInfo {
           Pattern.DOTALL);
   private static final Pattern URI =
       Pattern.compile(
-          "postgres(?:ql)?://(?:([^:@/]*)(?::([^@/]*))?@)?([^/?]*)(?:/([^?@]*))?(?:\\?(.*))?");
+          "postgres(?:ql)?://(?:([^:@/?]*)(?::([^@/]*))?@)?([^/?]*)(?:/([^?@]*))?(?:\\?(.*))?");
   private static final Pattern ADDRESS = Pattern.compile("(?:\\[([^]]*)]|([^:]*))(?::(.*))?");
   private static final Pattern HOST = Pattern.compile("[\\w.:%-]*");
 

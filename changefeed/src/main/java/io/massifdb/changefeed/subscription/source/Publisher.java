@@ -50,9 +50,9 @@ public final class Publisher implements AutoCloseable {
     this.connection = connection;
     connection.query(SETTINGS);
     this.version = Integer.parseInt(field(connection.query("SHOW server_version_num"), 0)) / 10_000;
- if (version >= 17) {
- connection.query("SET transaction_timeout = 0");
- }
+    if (version >= 17) {
+      connection.query("SET transaction_timeout = 0");
+    }
   }
 
   /// @throws SqlException 08006 whatever keeps it from logging in, as in PostgreSQL
