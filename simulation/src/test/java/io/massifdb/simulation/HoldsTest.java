@@ -85,6 +85,30 @@ class HoldsTest {
   }
 
   @Test
+  void aRestoreFromLostHistoryFailsAndLeavesNothing() {
+    world.play(() -> {
+      try (SimulatedClient client = connect()) {
+        KeySpan held = create(client, "held");
+        List.of("dropped", "emptied").forEach(name -> create(client, name));
+        Timestamp at = justNow();
+        // The catalog stays, so that only the rows are missing.
+        holds(0).create(new Hold("h", "me", List.of(held), at, HOUR));
+        List.of("DROP TABLE held, dropped", "TRUNCATE emptied").forEach(client::query);
+        world.sleep(SWEPT);
+
+        String then = " AS OF SYSTEM TIME " + at.millis() * 1_000_000;
+        for (String sql : List.of("RESTORE TABLE dropped", "RESTORE TABLE emptied", "CREATE DATABASE c TEMPLATE massif")) {
+          assertRefused("72000", () -> client.query(sql + then));
+        }
+        client.query("RESTORE TABLE held" + then);
+        assertThat(client.query("SELECT v FROM held").rows()).containsExactly(List.of("old"));
+        assertThat(node(0).catalog().latest().database("c")).isEmpty();
+        assertThat(holds(0).all()).extracting(Hold::name).containsExactly("h");
+      }
+    });
+  }
+
+  @Test
   void aHoldKeepsItsTablesAndTheCatalogUntilItMovesOrIsLost() {
     world.play(() -> {
       try (SimulatedClient client = connect()) {

@@ -1,5 +1,7 @@
 package io.massifdb.backup.restore;
 
+import static java.util.Objects.requireNonNull;
+
 import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.RestoreRequest;
@@ -18,6 +20,8 @@ import io.massifdb.ddl.store.LargeObjectKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.text.Quoting;
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.KeySpans;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
@@ -119,13 +123,11 @@ public final class CloneCommand {
         throw pastDenied(template, Selection.describe(relation, catalog));
       }
     }
-    source.forEachLaterValue(
-        LargeObjectKeys.entries(template.id()),
-        value -> {
-          if (!user.owns(Owner.named(LargeObjectEntry.decode(value).owner(catalog)))) {
-            throw pastDenied(template, "a large object that has changed since");
-          }
-        });
+    for (Change change : source.laterVersions(KeySpans.of(LargeObjectKeys.entries(template.id())))) {
+      if (!user.owns(Owner.named(LargeObjectEntry.decode(requireNonNull(change.value())).owner(catalog)))) {
+        throw pastDenied(template, "a large object that has changed since");
+      }
+    }
   }
 
   private static SqlException pastDenied(DatabaseDescriptor template, String object) {

@@ -102,34 +102,22 @@ final class HistorySource {
 
   PastCatalog catalogOf(Set<Long> databaseIds) {
     List<Descriptor> objects = PastCatalog.objectsOf(databaseIds, then);
-    List<Change> changes = new ArrayList<>();
-    if (then.version() != today.version()) {
-      KeySpans keys = KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it))));
-      history
-          .changes()
-          .forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
-    }
-    changes.sort(Comparator.comparing(Change::at));
     Map<Long, List<Descriptor>> versions = new TreeMap<>();
-    for (Change change : changes) {
-      byte[] value = change.value();
-      if (value != null) {
-        versions
-            .computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>())
-            .add(DescriptorCodec.decode(value));
+    if (then.version() != today.version()) {
+      for (Change change : laterVersions(KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it)))))) {
+        versions.computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>()).add(DescriptorCodec.decode(requireNonNull(change.value())));
       }
     }
     return new PastCatalog(then, today, objects, versions);
   }
 
-  /// Passes on the values that the span's keys were given after the moment.
-  void forEachLaterValue(KeySpan span, Consumer<byte[]> action) {
-    history
-        .changes()
-        .forEach(
-            ChangeQuery.all(span, moment, now),
-            PAGE_BUDGET,
-            it -> Optional.ofNullable(it.value()).ifPresent(action));
+  /// The values that the keys were given after the moment, oldest first and without deletions.
+  List<Change> laterVersions(KeySpans keys) {
+    List<Change> changes = new ArrayList<>();
+    history.changes().forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
+    changes.removeIf(it -> it.value() == null);
+    changes.sort(Comparator.comparing(Change::at));
+    return changes;
   }
 
   /// Allocates the new ids.
@@ -221,9 +209,9 @@ final class HistorySource {
         services, runner.restoreServices().sequences(), restored, cancelled);
   }
 
-  /// Passes on the entries of the spans as of the moment, a page at a time and in key order.
-  void forEachPage(KeySpans spans, Runnable cancelled, Consumer<List<Change>> action) {
-    ChangeQuery query = ChangeQuery.live(spans.hull(), moment).over(spans);
+  /// Passes on the entries of the spans as of a time, a page at a time and in key order.
+  void forEachPage(KeySpans spans, Timestamp at, Runnable cancelled, Consumer<List<Change>> action) {
+    ChangeQuery query = ChangeQuery.live(spans.hull(), at).over(spans);
     ChangePosition resume = null;
     do {
       cancelled.run();
@@ -262,8 +250,7 @@ final class HistorySource {
 
     void run(SortedEntries.Visitor visitor) {
       forEachPage(
-          KeySpans.union(spans),
-          cancelled,
+          KeySpans.union(spans), moment, cancelled,
           page -> {
             for (Change entry : page) {
               Work.checkpoint();

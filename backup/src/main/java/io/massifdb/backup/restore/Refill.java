@@ -89,8 +89,7 @@ record Refill(TableDescriptor old) {
         || (before.user() == null
             && now.user() == null
             && !before.isArray()
-            && ((before.kind().isInteger() && now.kind().isInteger())
-                || KeyComparison.areAlike(before, now)));
+            && KeyComparison.areAlike(before, now));
   }
 
   List<ColumnDescriptor> droppedColumns(TableDescriptor table) {
@@ -143,7 +142,7 @@ record Refill(TableDescriptor old) {
         columns,
         into ->
             source.forEachPage(
-                KeySpans.of(span()), cancelled, page -> decode(page, primary, columns, into)));
+                KeySpans.of(span()), source.moment(), cancelled, page -> decode(page, primary, columns, into)));
   }
 
   private void decode(

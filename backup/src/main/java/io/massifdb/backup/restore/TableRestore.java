@@ -143,7 +143,7 @@ final class TableRestore {
       } else if (!addLosses(relation) && !byStar) {
         rights.requireOwner(relation);
         throw intact(
-            Selection.describe(relation, catalog) + " already exists, and was not truncated since");
+            Selection.describe(relation, catalog) + " already exists, and no later TRUNCATE was found");
       }
     }
     if (copied.isEmpty() && refills.isEmpty()) {
@@ -173,14 +173,14 @@ final class TableRestore {
 
   /// Notes what was dropped or truncated of a relation and its partitions. False if nothing was.
   private boolean addLosses(Relation relation) {
-    if (source.today().relation(relation.id()).isEmpty() && !isRestarted(relation)) {
+    if (source.today().relation(relation.id()).isEmpty() && !isRetiredSequence(relation)) {
       copy(relation);
       return true;
     }
     if (!(relation instanceof TableDescriptor table)) {
       return false;
     }
-    boolean any = past.wasTruncated(table);
+    boolean any = new Truncations(source, job.session().interruption()::check).hasOccurred(table);
     if (any) {
       rights.requireOwner(table);
       refills.put(table.id(), new Refill(table));
@@ -191,13 +191,14 @@ final class TableRestore {
     return any;
   }
 
-  /// RESTART IDENTITY gives a sequence a new id, which is no loss.
-  private boolean isRestarted(Relation relation) {
-    return relation instanceof SequenceDescriptor sequence
-        && !source
-            .today()
-            .ownedSequences(sequence.ownerTableId(), sequence.ownerColumnId())
-            .isEmpty();
+  /// RESTART IDENTITY gives a sequence a new id, and DROP COLUMN takes it along. Neither is a loss
+  /// that RESTORE can undo.
+  private boolean isRetiredSequence(Relation relation) {
+    if (!(relation instanceof SequenceDescriptor sequence) || !(source.today().relation(sequence.ownerTableId()).orElse(null) instanceof TableDescriptor table)) {
+      return false;
+    }
+    return table.findColumn(sequence.ownerColumnId()).filter(it -> it.state().isPublic()).isEmpty()
+        || !source.today().ownedSequences(table.id(), sequence.ownerColumnId()).isEmpty();
   }
 
   /// Detaches the orphans, whose parents give them their triggers again, and lists the tables in

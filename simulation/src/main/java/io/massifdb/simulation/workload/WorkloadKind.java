@@ -48,6 +48,8 @@ public enum WorkloadKind {
   SEQUENCES,
   /// The bank, with backups and restores to chosen moments.
   BACKUP,
+  /// The bank, with clones in which tables are dropped, truncated and restored.
+  CLONES,
   /// The bank in three zones, with changing zone configurations and a skewed load.
   PLACEMENT,
   /// DDL of all clients at once, on their own objects and on common ones.
@@ -87,6 +89,7 @@ public enum WorkloadKind {
       case INGESTION -> new IngestionWorkload();
       case SEQUENCES -> new SequenceWorkload(isolation, random);
       case BACKUP -> new BackupWorkload(isolation, random);
+      case CLONES -> new CloneWorkload(isolation, random);
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
       case MUTEX -> new MutexWorkload();

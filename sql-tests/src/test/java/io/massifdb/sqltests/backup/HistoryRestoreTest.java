@@ -2,10 +2,17 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.holds.Hold;
+import io.massifdb.ddl.store.CatalogKeys;
+import io.massifdb.kvapi.LockStrength;
+import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -290,6 +297,42 @@ class HistoryRestoreTest {
         owner,
         "ALTER TABLE heap DROP CONSTRAINT heap_t_fkey, ALTER t TYPE numeric USING t / 100.0");
     refused(owner, "55000", "RESTORE TABLE heap" + then);
+  }
+
+  @Test
+  void aRewriteIsNoTruncation() throws SQLException {
+    sql(owner, "CREATE TABLE t (id int PRIMARY KEY)", "INSERT INTO t VALUES (1), (2)");
+    String then = moment();
+    sql(owner, "ALTER TABLE t ALTER id TYPE int USING id * 10");
+    refused(owner, "42P07", "RESTORE TABLE t" + then);
+    sql(owner, "TRUNCATE t; INSERT INTO t VALUES (3)", "RESTORE TABLE t" + then);
+    assertThat(rows(owner, "TABLE t")).containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void typesMayHaveBeenRenamedButNotNarrowed() throws SQLException {
+    sql(owner, "CREATE DOMAIN small AS int", "CREATE TYPE pair AS (a small)", "CREATE TABLE shape (a int)", "CREATE TABLE t (p pair, s shape)", "INSERT INTO t VALUES ('(5)', '(6)')");
+    String then = moment();
+    sql(owner, "DROP TABLE t", "ALTER TYPE pair RENAME TO couple", "ALTER DOMAIN small RENAME TO tiny", "ALTER DOMAIN tiny ADD CONSTRAINT c CHECK (VALUE < 3)");
+    refused(owner, "42710", "RESTORE TABLE t" + then);
+    sql(owner, "ALTER DOMAIN tiny DROP CONSTRAINT c", "RESTORE TABLE t" + then);
+    assertThat(rows(owner, "SELECT *, pg_typeof(p), pg_typeof(s) FROM t")).containsExactly("(5)|(6)|couple|shape");
+  }
+
+  @Test
+  void aCancelledCloneLeavesNothing() throws SQLException {
+    // The clone cannot commit while another transaction locks the catalog's version.
+    SqlServices node = requireNonNull(CLUSTER.running().nodes().getFirst().node()).services();
+    Transaction blocker = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+    sql(owner, "CREATE TABLE t AS SELECT 1", "SET statement_timeout = '500ms'");
+    try {
+      var _ = blocker.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
+      refused(owner, "57014", "CREATE DATABASE @_2 TEMPLATE @");
+    } finally {
+      blocker.rollback();
+    }
+    assertThat(node.history().holds().all()).extracting(Hold::name).noneMatch(it -> it.startsWith("restore"));
+    sql(owner, "RESET statement_timeout", "CREATE DATABASE @_2 TEMPLATE @");
   }
 
   @Test

@@ -289,26 +289,6 @@ public final class PastCatalog {
         : relation instanceof TableDescriptor table && table.viewSql() != null;
   }
 
-  /// Whether TRUNCATE has emptied the table since the moment. Other DDL moves the rows to a new
-  /// primary index too, but changes the columns or the key as it does so.
-  public boolean wasTruncated(TableDescriptor table) {
-    TableDescriptor before = table;
-    for (Descriptor version : versions.getOrDefault(table.id(), List.of())) {
-      TableDescriptor after = (TableDescriptor) version;
-      if (after.primary().id() != before.primary().id() && shape(after).equals(shape(before))) {
-        return table.kind() == TableDescriptor.Kind.TABLE && !table.isPartitioned();
-      }
-      before = after;
-    }
-    return false;
-  }
-
-  private static List<Object> shape(TableDescriptor table) {
-    return List.of(
-        table.primary().columns(),
-        Each.map(table.publicColumns(), it -> List.of(it.id(), it.type())));
-  }
-
   /// The publications that listed the table last, as far as they fit its columns of the moment.
   public TableDescriptor withLastPublications(TableDescriptor table) {
     List<Descriptor> later = versions.getOrDefault(table.id(), List.of(table));

@@ -17,11 +17,15 @@ import io.massifdb.catalog.name.CatalogRoutines;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
+import io.massifdb.expression.type.RowType;
+import io.massifdb.expression.type.SqlType;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /// A catalog with the restored objects added. RESTORE computes it twice: at its start, to fail
 /// early, and again in the transaction that publishes it, because other DDL may run meanwhile.
@@ -122,7 +126,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
   }
 
   /// Rows store enum labels by position, so the existing type may add labels but must not change
-  /// any. The original type qualifies whatever its labels are called now, since none ever moves.
+  /// any. The original type also qualifies if it [still holds][#stillHolds] its former values.
   private static void requireSame(
       TypeDescriptor wanted, boolean isOriginal, CatalogSnapshot target) {
     if (!(LiveObjects.reliedOn(wanted.id(), target).orElse(null)
@@ -133,18 +137,34 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
     boolean same =
         (wanted.type().user() instanceof EnumType labels
                 && present.type().user() instanceof EnumType there)
-            ? isOriginal || there.labels().containsAll(labels.labels())
+            ? there.labels().containsAll(labels.labels())
             : Arrays.equals(
                 DescriptorCodec.encode(present),
                 DescriptorCodec.encode(
                     present.withType(wanted.type()).withVersion(present.version())));
-    if (!same) {
+    if (!same && !(isOriginal && stillHolds(present.type(), wanted.type()))) {
       throw new SqlException(
           SqlState.DUPLICATE_OBJECT,
           "type \"" + schema + "." + wanted.name() + "\" already exists with another definition",
           null,
           "Restore into another database WITH into_db.");
     }
+  }
+
+  /// Whether a type has only been renamed or loosened. The labels of an enum never move.
+  private static boolean stillHolds(SqlType now, SqlType before) {
+    if (now.user() instanceof DomainType domain && before.user() instanceof DomainType former) {
+      return (former.notNull() || !domain.notNull())
+          && Each.map(former.checks(), DomainType.Check::sql).containsAll(Each.map(domain.checks(), DomainType.Check::sql));
+    }
+    if (now.user() instanceof RowType row && before.user() instanceof RowType former) {
+      return row.fields().size() == former.fields().size()
+          && IntStream.range(0, row.fields().size()).allMatch(i ->
+              row.fields().get(i).name().equals(former.fields().get(i).name())
+                  && row.types().get(i).catalogOid() == former.types().get(i).catalogOid()
+                  && row.types().get(i).typmod() == former.types().get(i).typmod());
+    }
+    return true;
   }
 
   /// An immutable function must have the same body, because restored indexes and generated columns

@@ -134,6 +134,7 @@ public final class CrossCampaign {
       case 0 -> Copy.DUMP;
       case 1 -> Copy.BACKUP;
       case 2 -> Copy.SUBSCRIBER;
+      case 4 -> Copy.CLONE;
       default -> Copy.NONE;
     };
   }

@@ -31,7 +31,8 @@ final class CrossGenerator {
     NONE,
     DUMP,
     BACKUP,
-    SUBSCRIBER
+    SUBSCRIBER,
+    CLONE
   }
 
   CrossGenerator(Choices choices) {
@@ -68,6 +69,9 @@ final class CrossGenerator {
     }
     if (copy == Copy.DUMP) {
       draft.add(CrossDump.COMMAND);
+    }
+    if (copy == Copy.CLONE) {
+      draft.add(CrossHistory.STEP);
     }
     return draft.steps();
   }

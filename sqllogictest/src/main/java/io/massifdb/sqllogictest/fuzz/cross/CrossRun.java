@@ -116,6 +116,10 @@ final class CrossRun {
       requireOfBoth(text);
       script.append("-- PostgreSQL subscribes here.\n");
       subscriber.start(expected);
+    } else if (text.equals(CrossHistory.STEP)) {
+      List<String> tables = compareRows();
+      script.append(text).append('\n');
+      new CrossHistory(servers, actual).compare(tables);
     } else if (text.equals(CrossDump.COMMAND)) {
       compareRows();
       script.append(text).append('\n');
