@@ -62,7 +62,8 @@ class GeneratedSchemasTest {
             "--shrink-attempts=40");
     System.out.print(report.text());
     assertThat(report.exit()).as(report.text()).isZero();
-    assertThat(report.text()).contains("equal dump", "equal backup", "equal clone", "equal subscriber");
+    assertThat(report.text())
+        .contains("equal dump", "equal backup", "equal clone", "equal subscriber");
   }
 
   /// Only PostgreSQL's new databases have a type with the name of the first generated table.

@@ -97,7 +97,11 @@ class HoldsTest {
         world.sleep(SWEPT);
 
         String then = " AS OF SYSTEM TIME " + at.millis() * 1_000_000;
-        for (String sql : List.of("RESTORE TABLE dropped", "RESTORE TABLE emptied", "CREATE DATABASE c TEMPLATE massif")) {
+        for (String sql :
+            List.of(
+                "RESTORE TABLE dropped",
+                "RESTORE TABLE emptied",
+                "CREATE DATABASE c TEMPLATE massif")) {
           assertRefused("72000", () -> client.query(sql + then));
         }
         client.query("RESTORE TABLE held" + then);

@@ -123,8 +123,10 @@ public final class CloneCommand {
         throw pastDenied(template, Selection.describe(relation, catalog));
       }
     }
-    for (Change change : source.laterVersions(KeySpans.of(LargeObjectKeys.entries(template.id())))) {
-      if (!user.owns(Owner.named(LargeObjectEntry.decode(requireNonNull(change.value())).owner(catalog)))) {
+    for (Change change :
+        source.laterVersions(KeySpans.of(LargeObjectKeys.entries(template.id())))) {
+      if (!user.owns(
+          Owner.named(LargeObjectEntry.decode(requireNonNull(change.value())).owner(catalog)))) {
         throw pastDenied(template, "a large object that has changed since");
       }
     }

@@ -42,7 +42,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -104,8 +103,11 @@ final class HistorySource {
     List<Descriptor> objects = PastCatalog.objectsOf(databaseIds, then);
     Map<Long, List<Descriptor>> versions = new TreeMap<>();
     if (then.version() != today.version()) {
-      for (Change change : laterVersions(KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it)))))) {
-        versions.computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>()).add(DescriptorCodec.decode(requireNonNull(change.value())));
+      for (Change change :
+          laterVersions(KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it)))))) {
+        versions
+            .computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>())
+            .add(DescriptorCodec.decode(requireNonNull(change.value())));
       }
     }
     return new PastCatalog(then, today, objects, versions);
@@ -114,7 +116,9 @@ final class HistorySource {
   /// The values that the keys were given after the moment, oldest first and without deletions.
   List<Change> laterVersions(KeySpans keys) {
     List<Change> changes = new ArrayList<>();
-    history.changes().forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
+    history
+        .changes()
+        .forEach(ChangeQuery.all(keys.hull(), moment, now).over(keys), PAGE_BUDGET, changes::add);
     changes.removeIf(it -> it.value() == null);
     changes.sort(Comparator.comparing(Change::at));
     return changes;
@@ -210,7 +214,8 @@ final class HistorySource {
   }
 
   /// Passes on the entries of the spans as of a time, a page at a time and in key order.
-  void forEachPage(KeySpans spans, Timestamp at, Runnable cancelled, Consumer<List<Change>> action) {
+  void forEachPage(
+      KeySpans spans, Timestamp at, Runnable cancelled, Consumer<List<Change>> action) {
     ChangeQuery query = ChangeQuery.live(spans.hull(), at).over(spans);
     ChangePosition resume = null;
     do {
@@ -250,7 +255,9 @@ final class HistorySource {
 
     void run(SortedEntries.Visitor visitor) {
       forEachPage(
-          KeySpans.union(spans), moment, cancelled,
+          KeySpans.union(spans),
+          moment,
+          cancelled,
           page -> {
             for (Change entry : page) {
               Work.checkpoint();

@@ -142,7 +142,10 @@ record Refill(TableDescriptor old) {
         columns,
         into ->
             source.forEachPage(
-                KeySpans.of(span()), source.moment(), cancelled, page -> decode(page, primary, columns, into)));
+                KeySpans.of(span()),
+                source.moment(),
+                cancelled,
+                page -> decode(page, primary, columns, into)));
   }
 
   private void decode(

@@ -143,7 +143,8 @@ final class TableRestore {
       } else if (!addLosses(relation) && !byStar) {
         rights.requireOwner(relation);
         throw intact(
-            Selection.describe(relation, catalog) + " already exists, and no later TRUNCATE was found");
+            Selection.describe(relation, catalog)
+                + " already exists, and no later TRUNCATE was found");
       }
     }
     if (copied.isEmpty() && refills.isEmpty()) {
@@ -194,7 +195,9 @@ final class TableRestore {
   /// RESTART IDENTITY gives a sequence a new id, and DROP COLUMN takes it along. Neither is a loss
   /// that RESTORE can undo.
   private boolean isRetiredSequence(Relation relation) {
-    if (!(relation instanceof SequenceDescriptor sequence) || !(source.today().relation(sequence.ownerTableId()).orElse(null) instanceof TableDescriptor table)) {
+    if (!(relation instanceof SequenceDescriptor sequence)
+        || !(source.today().relation(sequence.ownerTableId()).orElse(null)
+            instanceof TableDescriptor table)) {
       return false;
     }
     return table.findColumn(sequence.ownerColumnId()).filter(it -> it.state().isPublic()).isEmpty()

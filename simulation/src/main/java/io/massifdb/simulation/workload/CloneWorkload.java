@@ -56,13 +56,15 @@ final class CloneWorkload implements Workload {
         moments.add(new Moment(clause, certain, bank.history().asked()));
       }
     } else {
-      var _ = cloneAndUndo(actor, moments.isEmpty() || random.chance(0.5) ? null : moments.getLast());
+      var _ =
+          cloneAndUndo(actor, moments.isEmpty() || random.chance(0.5) ? null : moments.getLast());
     }
   }
 
   private static @Nullable String clauseOfNow(Actor actor) {
     List<@Nullable String> row = new ArrayList<>();
-    var _ = actor.alone(answer -> row.addAll(answer.rows().getFirst()), "SELECT massif_cluster_time()");
+    var _ =
+        actor.alone(answer -> row.addAll(answer.rows().getFirst()), "SELECT massif_cluster_time()");
     actor.sleep(Duration.ofMillis(2));
     return row.isEmpty() ? null : " AS OF SYSTEM TIME '" + row.getFirst() + "'";
   }
@@ -71,7 +73,13 @@ final class CloneWorkload implements Workload {
   private boolean cloneAndUndo(Actor actor, @Nullable Moment past) {
     String database = "clone" + ++clones;
     Set<Long> certain = bank.history().mustSee();
-    boolean made = succeeds(actor, "CREATE DATABASE " + database + " TEMPLATE massif" + (past == null ? "" : past.clause()));
+    boolean made =
+        succeeds(
+            actor,
+            "CREATE DATABASE "
+                + database
+                + " TEMPLATE massif"
+                + (past == null ? "" : past.clause()));
     Moment moment = past != null ? past : new Moment("", certain, bank.history().asked());
     if (!made) {
       // The statement may have begun after its client gave up.
@@ -116,7 +124,8 @@ final class CloneWorkload implements Workload {
     return true;
   }
 
-  /// Each call takes one step: a last clone, the end of all jobs and holds, and the doubtful clones.
+  /// Each call takes one step: a last clone, the end of all jobs and holds, and the doubtful
+  /// clones.
   @Override
   public boolean finish(Actor actor) {
     if (!undoneAtLast) {
@@ -148,7 +157,12 @@ final class CloneWorkload implements Workload {
   /// Negative if the query has failed.
   private static long count(Actor actor, String from) {
     long[] count = {-1};
-    var _ = actor.alone(answer -> count[0] = Long.parseLong(Objects.requireNonNull(answer.rows().getFirst().getFirst())), "SELECT count(*) FROM " + from);
+    var _ =
+        actor.alone(
+            answer ->
+                count[0] =
+                    Long.parseLong(Objects.requireNonNull(answer.rows().getFirst().getFirst())),
+            "SELECT count(*) FROM " + from);
     return count[0];
   }
 

@@ -2,23 +2,18 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.massifdb.cluster.holds.Hold;
-import io.massifdb.ddl.store.CatalogKeys;
-import io.massifdb.kvapi.LockStrength;
-import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqltests.TestCluster;
-import io.massifdb.txnlayer.IsolationLevel;
-import io.massifdb.txnlayer.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -311,28 +306,58 @@ class HistoryRestoreTest {
 
   @Test
   void typesMayHaveBeenRenamedButNotNarrowed() throws SQLException {
-    sql(owner, "CREATE DOMAIN small AS int", "CREATE TYPE pair AS (a small)", "CREATE TABLE shape (a int)", "CREATE TABLE t (p pair, s shape)", "INSERT INTO t VALUES ('(5)', '(6)')");
+    sql(
+        owner,
+        "CREATE DOMAIN small AS int",
+        "CREATE TYPE pair AS (a small)",
+        "CREATE TABLE shape (a int)",
+        "CREATE TABLE t (p pair, s shape)",
+        "INSERT INTO t VALUES ('(5)', '(6)')");
     String then = moment();
-    sql(owner, "DROP TABLE t", "ALTER TYPE pair RENAME TO couple", "ALTER DOMAIN small RENAME TO tiny", "ALTER DOMAIN tiny ADD CONSTRAINT c CHECK (VALUE < 3)");
+    sql(
+        owner,
+        "DROP TABLE t",
+        "ALTER TYPE pair RENAME TO couple",
+        "ALTER DOMAIN small RENAME TO tiny",
+        "ALTER DOMAIN tiny ADD CONSTRAINT c CHECK (VALUE < 3)");
     refused(owner, "42710", "RESTORE TABLE t" + then);
     sql(owner, "ALTER DOMAIN tiny DROP CONSTRAINT c", "RESTORE TABLE t" + then);
-    assertThat(rows(owner, "SELECT *, pg_typeof(p), pg_typeof(s) FROM t")).containsExactly("(5)|(6)|couple|shape");
+    assertThat(rows(owner, "SELECT *, pg_typeof(p), pg_typeof(s) FROM t"))
+        .containsExactly("(5)|(6)|couple|shape");
   }
 
   @Test
-  void aCancelledCloneLeavesNothing() throws SQLException {
-    // The clone cannot commit while another transaction locks the catalog's version.
-    SqlServices node = requireNonNull(CLUSTER.running().nodes().getFirst().node()).services();
-    Transaction blocker = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
-    sql(owner, "CREATE TABLE t AS SELECT 1", "SET statement_timeout = '500ms'");
-    try {
-      var _ = blocker.getNewest(CatalogKeys.VERSION, LockStrength.EXCLUSIVE);
-      refused(owner, "57014", "CREATE DATABASE @_2 TEMPLATE @");
-    } finally {
-      blocker.rollback();
+  void aRestoreThatIsStoppedLeavesNothing() throws Exception {
+    sql(owner, "CREATE TABLE dropped AS SELECT 1", "CREATE TABLE emptied AS SELECT 2");
+    String restore = "RESTORE TABLE dropped, emptied" + moment();
+    sql(owner, "DROP TABLE dropped", "TRUNCATE emptied", "SET statement_timeout = '300ms'");
+    try (Connection blocker = open("@", "@");
+        var threads = Executors.newSingleThreadExecutor()) {
+      sql(blocker, "SET idle_in_transaction_session_timeout = '20s'", "BEGIN", "LOCK emptied");
+      refused(owner, "57014", restore);
+      sql(owner, "RESET statement_timeout");
+      Future<?> cancelled = threads.submit(() -> refused(owner, "57014", restore));
+      sql(admin, "CANCEL JOB " + waitingJob());
+      cancelled.get();
+      refused(owner, "42P01", "TABLE dropped");
+      assertThat(rows(admin, "SELECT name FROM massif_internal.massif_history_holds")).isEmpty();
+
+      Future<List<String>> paused = threads.submit(() -> rows(owner, restore));
+      String job = waitingJob();
+      sql(admin, "PAUSE JOB " + job, "RESUME JOB " + job);
+      sql(blocker, "COMMIT");
+      assertThat(paused.get().getFirst()).startsWith(job + "|succeeded|1|2|");
     }
-    assertThat(node.history().holds().all()).extracting(Hold::name).noneMatch(it -> it.startsWith("restore"));
-    sql(owner, "RESET statement_timeout", "CREATE DATABASE @_2 TEMPLATE @");
+    assertThat(rows(owner, "TABLE dropped UNION ALL TABLE emptied")).containsExactly("1", "2");
+  }
+
+  /// The id of the running job, once it waits for a lock.
+  private String waitingJob() throws SQLException {
+    while (rows(admin, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
+      run(admin, "SELECT pg_sleep(0.01)");
+    }
+    return rows(admin, "SELECT job_id FROM massif_internal.massif_jobs WHERE status = 'running'")
+        .getFirst();
   }
 
   @Test
@@ -416,8 +441,8 @@ class HistoryRestoreTest {
                     rows(
                         admin,
                         ("SELECT chr(get_byte(data, 0)) FROM"
-                             + " pg_logical_slot_get_binary_changes('@', NULL, NULL,"
-                             + " 'proto_version', '1', 'publication_names', 'pub')")
+                                + " pg_logical_slot_get_binary_changes('@', NULL, NULL,"
+                                + " 'proto_version', '1', 'publication_names', 'pub')")
                             .replace("@", name)))
                 .replace("R", ""))
         .isIn("BTIIIC", "BIITIC");

@@ -155,14 +155,16 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
   private static boolean stillHolds(SqlType now, SqlType before) {
     if (now.user() instanceof DomainType domain && before.user() instanceof DomainType former) {
       return (former.notNull() || !domain.notNull())
-          && Each.map(former.checks(), DomainType.Check::sql).containsAll(Each.map(domain.checks(), DomainType.Check::sql));
+          && Each.map(former.checks(), DomainType.Check::sql)
+              .containsAll(Each.map(domain.checks(), DomainType.Check::sql));
     }
     if (now.user() instanceof RowType row && before.user() instanceof RowType former) {
       return row.fields().size() == former.fields().size()
-          && IntStream.range(0, row.fields().size()).allMatch(i ->
-              row.fields().get(i).name().equals(former.fields().get(i).name())
-                  && row.types().get(i).catalogOid() == former.types().get(i).catalogOid()
-                  && row.types().get(i).typmod() == former.types().get(i).typmod());
+          && IntStream.range(0, row.fields().size())
+              .allMatch(i ->
+                  row.fields().get(i).name().equals(former.fields().get(i).name())
+                      && row.types().get(i).catalogOid() == former.types().get(i).catalogOid()
+                      && row.types().get(i).typmod() == former.types().get(i).typmod());
     }
     return true;
   }

@@ -4,6 +4,7 @@ import static io.massifdb.sqllogictest.fuzz.compare.CrossDifference.require;
 import static io.massifdb.sqllogictest.fuzz.compare.CrossDifference.requireEqual;
 import static io.massifdb.sqllogictest.fuzz.cross.CrossServers.COPY;
 import static io.massifdb.sqllogictest.fuzz.cross.CrossServers.DATABASE;
+
 import io.massifdb.sqllogictest.fuzz.compare.CrossContents;
 import io.massifdb.sqllogictest.fuzz.compare.CrossDifference;
 import io.massifdb.sqllogictest.fuzz.compare.Server;
@@ -13,7 +14,8 @@ import java.util.List;
 /// clone's tables, and has RESTORE undo each mistake.
 final class CrossHistory {
   /// The step, as a comment in a printed script.
-  static final String STEP = "-- MassifDB clones the database here, and undoes mistakes in the clone";
+  static final String STEP =
+      "-- MassifDB clones the database here, and undoes mistakes in the clone";
 
   private static final String KEYS =
       "SELECT concat_ws(' ', conrelid::regclass, conname, pg_get_constraintdef(oid))"
@@ -33,9 +35,18 @@ final class CrossHistory {
     try (Server copy = servers.massif().connect(COPY)) {
       require(source, "CREATE DATABASE " + COPY + " TEMPLATE " + DATABASE);
       requireSameRows("cloned", copy, tables);
-      requireEqual("cloned sequences", "the source", require(source, POSITIONS), "the clone", require(copy, POSITIONS));
+      requireEqual(
+          "cloned sequences",
+          "the source",
+          require(source, POSITIONS),
+          "the clone",
+          require(copy, POSITIONS));
       requireSameDump("cloned", "--no-sync");
-      List<String> plain = require(copy, "SELECT oid::regclass::text FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1");
+      List<String> plain =
+          require(
+              copy,
+              "SELECT oid::regclass::text FROM pg_class WHERE relnamespace = 'public'::regnamespace"
+                  + " AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1");
       if (!plain.isEmpty()) {
         undoMistakes(copy, plain, tables);
       }
@@ -44,14 +55,19 @@ final class CrossHistory {
     }
   }
 
-  private void undoMistakes(Server copy, List<String> plain, List<String> tables) throws CrossDifference {
+  private void undoMistakes(Server copy, List<String> plain, List<String> tables)
+      throws CrossDifference {
     String all = String.join(", ", plain);
     undo(copy, "DROP TABLE " + all + " CASCADE");
     requireSameRows("undropped", copy, tables);
     requireSameDump("undropped", "--table=public.*");
 
     // TRUNCATE triggers would add rows.
-    for (String table : require(copy, "SELECT DISTINCT tgrelid::regclass::text FROM pg_trigger WHERE NOT tgisinternal AND tgtype & 32 <> 0")) {
+    for (String table :
+        require(
+            copy,
+            "SELECT DISTINCT tgrelid::regclass::text FROM pg_trigger WHERE NOT tgisinternal AND"
+                + " tgtype & 32 <> 0")) {
       require(copy, "ALTER TABLE " + table + " DISABLE TRIGGER USER");
     }
     undo(copy, "TRUNCATE " + all + " RESTART IDENTITY");
@@ -59,7 +75,8 @@ final class CrossHistory {
 
     undo(copy, "DROP TABLE " + plain.getLast() + " CASCADE");
     requireSameRows("undropped", copy, tables);
-    requireEqual("undropped keys", "the source", require(source, KEYS), "the clone", require(copy, KEYS));
+    requireEqual(
+        "undropped keys", "the source", require(source, KEYS), "the clone", require(copy, KEYS));
   }
 
   private static void undo(Server copy, String mistake) throws CrossDifference {
@@ -70,13 +87,20 @@ final class CrossHistory {
     require(copy, "RESTORE TABLE public.* AS OF SYSTEM TIME '" + moment + "'");
   }
 
-  private void requireSameRows(String kind, Server copy, List<String> tables) throws CrossDifference {
-    requireEqual(kind + " rows", "the source", CrossContents.rows(source, tables), "the clone", CrossContents.rows(copy, tables));
+  private void requireSameRows(String kind, Server copy, List<String> tables)
+      throws CrossDifference {
+    requireEqual(
+        kind + " rows",
+        "the source",
+        CrossContents.rows(source, tables),
+        "the clone",
+        CrossContents.rows(copy, tables));
     CrossContents.check(copy, tables, "CHECK TABLE of " + kind + " tables");
   }
 
   private void requireSameDump(String kind, String option) throws CrossDifference {
-    requireEqual(kind + " schema", "the source", dump(option, DATABASE), "the clone", dump(option, COPY));
+    requireEqual(
+        kind + " schema", "the source", dump(option, DATABASE), "the clone", dump(option, COPY));
   }
 
   private List<String> dump(String option, String database) throws CrossDifference {
