@@ -169,6 +169,36 @@ class HoldsTest {
   }
 
   @Test
+  void anUndoFailsAndTheVersionsEndWhereTheHistoryDoes() {
+    world.play(() -> {
+      try (SimulatedClient client = connect()) {
+        List<String> tables = List.of("deleted", "truncated", "dropped", "other");
+        List<KeySpan> spans = tables.stream().map(it -> create(client, it)).toList();
+        Timestamp at = justNow();
+        // The hold keeps the catalog, so that it is the rows' history that is missing.
+        holds(0).create(new Hold("h", "me", List.of(spans.getLast()), at, HOUR));
+        client.query("DELETE FROM deleted");
+        client.query("TRUNCATE truncated");
+        client.query("DROP TABLE dropped");
+        client.query("INSERT INTO deleted VALUES (1, 'unknown when')");
+        world.sleep(SWEPT);
+        for (String table : tables.subList(0, 3)) {
+          String undo = "INSERT INTO other SELECT 2, v FROM %s AS OF SYSTEM TIME %d WHERE id = 1";
+          assertRefused(
+              "72000", () -> client.query(undo.formatted(table, at.millis() * 1_000_000)));
+        }
+        client.query("UPDATE deleted SET v = 'new'");
+        String versions = "SELECT operation, new_row->>'v' FROM massif_row_versions('%s', 1)";
+        assertThat(client.query(versions.formatted("deleted")).rows())
+            .containsExactly(List.of("UPDATE", "new"), List.of("EARLIER", "unknown when"));
+        assertThat(client.query(versions.formatted("truncated")).rows()).isEmpty();
+        assertThat(client.query("SELECT updated FROM massif_table_changes('deleted')").rows())
+            .containsExactly(List.of("1"));
+      }
+    });
+  }
+
+  @Test
   void aTableKeepsItsOwnRetentionAndTheCatalogTheLongest() {
     world.play(() -> {
       try (SimulatedClient client = connect()) {

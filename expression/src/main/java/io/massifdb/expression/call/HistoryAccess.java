@@ -15,4 +15,10 @@ public interface HistoryAccess {
   /// Runs a query as a transaction of that time would.
   Iterator<RecordValue> query(
       Reader reader, String sql, List<SqlType> types, List<@Nullable Object> parameters);
+
+  /// `massif_row_versions`, for the values of a primary key in their text forms.
+  Iterator<RecordValue> rowVersions(long tableId, List<String> key);
+
+  /// `massif_table_changes`.
+  Iterator<RecordValue> tableChanges(long tableId);
 }

@@ -44,6 +44,7 @@ import io.massifdb.expression.function.string.StringFunctions;
 import io.massifdb.expression.function.system.AdvisoryFunctions;
 import io.massifdb.expression.function.system.CatalogFunctionSignatures;
 import io.massifdb.expression.function.system.CatalogSetSignatures;
+import io.massifdb.expression.function.system.HistoryFunctions;
 import io.massifdb.expression.function.system.InformationFunctions;
 import io.massifdb.expression.function.system.LargeObjectFunctions;
 import io.massifdb.expression.function.system.MonitoringFunctions;
@@ -103,6 +104,7 @@ public final class FunctionLibrary {
     CatalogFunctionSignatures.register(registry);
     CatalogSetSignatures.register(registry);
     MonitoringFunctions.register(registry);
+    HistoryFunctions.register(registry);
     TypeMeasures.register(registry);
     SetFunctions.register(registry);
     EnumFunctions.register(registry);

@@ -3,11 +3,13 @@ package io.massifdb.simulation.workload;
 import io.massifdb.testkit.SeededRandom;
 import io.massifdb.testkit.history.ClientOutcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
 /// Queues through which many rows pass, read in the present, in the past and by slow transactions.
 /// A row of `lanes` says which ids its queue holds, so every snapshot can be checked by itself.
+/// Some transactions take a lane back to a past state, which must leave it just as consistent.
 final class HistoryWorkload implements Workload {
   private static final int LANES = 3;
   private static final int PAST_MILLIS_MAX = 3_000;
@@ -38,9 +40,18 @@ final class HistoryWorkload implements Workload {
   @Override
   public void act(Actor actor) {
     int lane = actor.random().nextInt(LANES);
-    int choice = actor.random().nextInt(10);
-    if (choice < 5) {
-      var _ = actor.transact(isolation.begin(), () -> advance(actor, lane));
+    int choice = actor.random().nextInt(11);
+    if (choice == 10) {
+      // The tables may not have been there.
+      var _ = actor.tolerating("42P01").transact(isolation.begin(), () -> undo(actor, lane));
+      var _ = actor.tolerating();
+    } else if (choice < 5) {
+      List<Long> ends = new ArrayList<>();
+      if (actor.transact(isolation.begin(), () -> ends.addAll(advance(actor, lane)))
+              == ClientOutcome.COMMITTED
+          && actor.random().chance(0.2)) {
+        requireVersion(actor, lane, ends);
+      }
     } else if (choice < 7) {
       var _ = audit(actor, lane, "BEGIN READ ONLY", 0);
     } else if (choice < 8) {
@@ -54,8 +65,8 @@ final class HistoryWorkload implements Workload {
     }
   }
 
-  /// Adds rows at the tail and deletes rows at the head, often all of them.
-  private static boolean advance(Actor actor, int lane) {
+  /// Adds rows at the tail and deletes rows at the head, often all of them. Returns the new ends.
+  private static List<Long> advance(Actor actor, int lane) {
     List<Long> ends =
         actor.numbers("SELECT low, high FROM lanes WHERE lane = $1 FOR UPDATE", lane).getFirst();
     long high = ends.get(1) + 1 + actor.random().nextInt(6);
@@ -71,7 +82,39 @@ final class HistoryWorkload implements Workload {
         low);
     actor.expectTag(
         "UPDATE 1", "UPDATE lanes SET low = $1, high = $2 WHERE lane = $3", low, high, lane);
-    return true;
+    return List.of(low, high);
+  }
+
+  /// One statement restores the bounds and the rows, so both must come from one moment.
+  private static boolean undo(Actor actor, int lane) {
+    String past = "AS OF SYSTEM TIME '-" + (1 + actor.random().nextInt(PAST_MILLIS_MAX)) + "ms'";
+    var _ = actor.numbers("SELECT low FROM lanes WHERE lane = $1 FOR UPDATE", lane);
+    var _ = actor.query("DELETE FROM passing WHERE lane = $1", lane);
+    List<List<Long>> ends =
+        actor.numbers(
+            ("WITH back AS (INSERT INTO passing SELECT * FROM passing %1$s WHERE lane = $1)"
+                    + " UPDATE lanes SET low = old.low, high = old.high FROM lanes old %1$s"
+                    + " WHERE lanes.lane = $1 AND old.lane = $1 RETURNING old.low, old.high")
+                .formatted(past),
+            lane);
+    for (List<Long> it : ends) {
+      check(actor, lane, LongStream.range(it.get(0), it.get(1)).boxed().toList());
+    }
+    return !ends.isEmpty();
+  }
+
+  /// A committed change is among the lane's versions, unless their list ends with the history.
+  private static void requireVersion(Actor actor, int lane, List<Long> ends) {
+    var _ =
+        actor.alone(
+            answer -> {
+              if (answer.rows().isEmpty()) {
+                throw new InvariantViolation("lane %d has no version %s".formatted(lane, ends));
+              }
+            },
+            ("SELECT 1 FROM massif_row_versions('lanes', %d) WHERE operation = 'EARLIER'"
+                    + " OR (operation = 'UPDATE' AND new_row @> '{\"low\": %d, \"high\": %d}')")
+                .formatted(lane, ends.get(0), ends.get(1)));
   }
 
   private static boolean audit(Actor actor, int lane, String begin, int pauseMillis) {

@@ -12,6 +12,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.kvapi.Timestamp;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
@@ -56,7 +57,7 @@ public final class PastReads implements PastMoments {
   private @Nullable View current;
 
   /// A snapshot, with what was checked under it.
-  static final class View {
+  public static final class View {
     private final PastSnapshot snapshot;
     private final PolicyInputs policyInputs;
     private int cursors;
@@ -66,7 +67,11 @@ public final class PastReads implements PastMoments {
       this.policyInputs = policyInputs;
     }
 
-    CatalogSnapshot catalog() {
+    public Transaction reader() {
+      return snapshot.reader();
+    }
+
+    public CatalogSnapshot catalog() {
       return snapshot.catalog();
     }
   }
@@ -84,13 +89,8 @@ public final class PastReads implements PastMoments {
     this.catalogs = catalogs;
     this.history = history;
     this.executor = executor;
-    transaction.shown().activity().afterEachStatement(this::statementEnded);
+    transaction.shown().activity().afterEachStatement(() -> closeIdle(0));
     transaction.onEnd(this::transactionEnded);
-  }
-
-  private void statementEnded() {
-    transaction.anchors().statementEnded();
-    closeIdle(0);
   }
 
   private void transactionEnded(boolean committed) {
@@ -128,7 +128,7 @@ public final class PastReads implements PastMoments {
     return new Moment(reader, during(view(reader), session.searchPath()::order));
   }
 
-  void requirePresent() {
+  private void requirePresent() {
     if (transaction.readsPast()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "a read of the past cannot read at another time");
@@ -151,8 +151,13 @@ public final class PastReads implements PastMoments {
     return view;
   }
 
-  /// The caller ends the transaction, if it needs that.
-  View view(Transaction reader, String role) {
+  /// Returns a role's view of an exact timestamp. It keeps no history and needs no end.
+  public View at(Timestamp timestamp, String role) {
+    requirePresent();
+    return view(history.readAt(timestamp), role);
+  }
+
+  private View view(Transaction reader, String role) {
     return new View(
         new PastSnapshot(reader, catalogs.read(reader), role),
         new PolicyInputs(transaction, history));
@@ -163,7 +168,7 @@ public final class PastReads implements PastMoments {
     return during(view(reader), work);
   }
 
-  <T extends @Nullable Object> T during(View view, Supplier<T> work) {
+  public <T extends @Nullable Object> T during(View view, Supplier<T> work) {
     requirePresent();
     String role = view.snapshot.role();
     Supplier<T> inPast =
@@ -192,7 +197,7 @@ public final class PastReads implements PastMoments {
     return query(view(reader), sql, types, parameters);
   }
 
-  QueryRows query(View view, String sql, List<SqlType> types, List<@Nullable Object> parameters) {
+  public QueryRows query(View view, String sql, List<SqlType> types, List<@Nullable Object> parameters) {
     ResultCursor cursor =
         during(
             view,
@@ -209,7 +214,7 @@ public final class PastReads implements PastMoments {
   }
 
   /// The rows of a query, which are fetched one batch at a time.
-  final class QueryRows implements Iterator<RecordValue>, ClosableRows {
+  public final class QueryRows implements Iterator<RecordValue>, ClosableRows {
     private final View view;
     private final ResultCursor cursor;
     private final List<SqlType> types;

@@ -23,7 +23,6 @@ import io.massifdb.execution.write.fastpath.PostponedWrites;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
@@ -73,7 +72,6 @@ public final class PlanExecutor {
   private final BulkLoads bulk;
   private final PolicyInputs policyInputs;
   private final PastReads past;
-  private final HistoryAccess sessionHistory;
   private final SessionTriggers triggers;
   private final SessionJournal journal;
   private final StatementRetries retries;
@@ -109,7 +107,6 @@ public final class PlanExecutor {
     this.policyInputs = new PolicyInputs(transaction, history);
     transaction.onEnd(_ -> policyInputs.clear());
     this.past = new PastReads(session, transaction, transactions, catalogStore, history, this);
-    this.sessionHistory = new SessionHistory(past);
     plans.resolvePastBy(past);
     this.bulk = bulk;
     this.triggers = new SessionTriggers(session, transaction, this);
@@ -121,10 +118,6 @@ public final class PlanExecutor {
 
   public PastReads past() {
     return past;
-  }
-
-  public HistoryAccess history() {
-    return sessionHistory;
   }
 
   public StatementRetries retries() {

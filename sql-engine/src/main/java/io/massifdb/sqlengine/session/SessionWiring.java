@@ -7,6 +7,7 @@ import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.execution.PortalRunner;
 import io.massifdb.sqlengine.execution.TransactionOpener;
 import io.massifdb.sqlengine.execution.bulk.BulkLoads;
+import io.massifdb.sqlengine.execution.history.SessionPast;
 import io.massifdb.sqlengine.execution.nested.NestedStatements;
 import io.massifdb.sqlengine.execution.nested.SqlLanguage;
 import io.massifdb.sqlengine.execution.plan.PreparedStatement;
@@ -126,7 +127,7 @@ final class SessionWiring {
     // Queries and DML.
     executor = executor();
     resources.routines().spoolBy(executor::spool);
-    resources.connect(executor.history());
+    resources.connect(new SessionPast(session, transaction, services.history(), executor));
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
         new PortalRunner(

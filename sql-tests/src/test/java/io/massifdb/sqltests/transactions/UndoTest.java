@@ -11,6 +11,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -251,6 +252,25 @@ class UndoTest {
         }
         assertThat(ask("SELECT *, kept() FROM inlined()")).containsExactly(rows + "|" + rows);
       }
+    }
+  }
+
+  @Test
+  void aStatementThatIsPlannedAgainKeepsItsMoment() throws Exception {
+    execute("CREATE TABLE counted (n int8)");
+    String waiting =
+        "SELECT 1 FROM pg_locks WHERE relation = 'u.counted'::regclass AND NOT granted";
+    try (Connection other = CLUSTER.connect(0);
+        var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      run(other, "BEGIN", "ALTER TABLE u.counted ADD added int", "INSERT INTO u.t VALUES (4)");
+      var insert =
+          threads.submit(() ->
+              ask("INSERT INTO counted SELECT count(*) FROM t AS OF SYSTEM TIME '-1us' RETURNING *"));
+      while (rows(other, waiting).isEmpty() && !insert.isDone()) {
+        Thread.sleep(5);
+      }
+      run(other, "COMMIT");
+      assertThat(insert.get()).containsExactly("3|null");
     }
   }
 

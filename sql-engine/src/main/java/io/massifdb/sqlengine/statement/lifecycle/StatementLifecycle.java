@@ -124,6 +124,7 @@ public final class StatementLifecycle {
       watch.end(null);
       timeout.cancel();
       sequences.statementEnded(!failed);
+      transaction.anchors().statementEnded();
       interruption.end();
       activity.becomeIdle(transaction.protocolStatus());
       if (transaction.status() == SessionTransaction.Status.IDLE) {

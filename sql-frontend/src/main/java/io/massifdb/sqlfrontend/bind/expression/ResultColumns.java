@@ -35,6 +35,14 @@ public final class ResultColumns {
               "range_id int8, start_key text, end_key text, leaseholder int8, replicas int8[],"
                   + " size_bytes int8, reads_per_second float8, writes_per_second float8,"
                   + " state text"),
+          entry(
+              "massif_row_versions",
+              "committed_at timestamptz, just_before timestamptz, operation text, old_row jsonb,"
+                  + " new_row jsonb"),
+          entry(
+              "massif_table_changes",
+              "committed_at timestamptz, just_before timestamptz, operation text, inserted int8,"
+                  + " updated int8, deleted int8"),
           entry("pg_ls_waldir", "name text, size int8, modification timestamptz"),
           entry("pg_ls_archive_statusdir", "name text, size int8, modification timestamptz"),
           entry(

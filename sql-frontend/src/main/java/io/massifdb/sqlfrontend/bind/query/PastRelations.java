@@ -58,7 +58,7 @@ final class PastRelations {
     if (table != null) {
       opening.add(select(table, Access.ANY_COLUMN));
     }
-    scope.access().note(new Access.InPast(moment.reader(), opening));
+    binding.user().note(new Access.InPast(moment.reader(), opening));
     String source =
         (item.only() ? "ONLY " : "")
             + Quoting.identifier(found.schema())
@@ -81,7 +81,7 @@ final class PastRelations {
               null,
               true,
               position -> {
-                scope.access().note(new Access.InPast(moment.reader(), needed));
+                binding.user().note(new Access.InPast(moment.reader(), needed));
                 return column.read(position);
               }));
     }

@@ -1,7 +1,10 @@
 package io.massifdb.sqlfrontend.bind.query;
 
+import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
+import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.privilege.Rights;
@@ -239,8 +242,32 @@ public final class TablePolicies {
             SqlType.BOOLEAN, operator, List.copyOf(RexUtil.flatten(conditions, operator)));
   }
 
+  /// Today's policy may name a routine, a table or a column that a read of the past does not have.
+  private void requireObjectsOf(Policy policy, String sql) {
+    CatalogSnapshot catalog = binding.context().catalog();
+    if (role.catalog().version() <= catalog.version()) {
+      return;
+    }
+    for (StoredText.Reference reference : StoredText.references(sql)) {
+      Relation then = reference.objectId() == 0 ? table : catalog.relation(reference.objectId()).orElse(null);
+      if (then == null
+          ? role.catalog().relation(reference.objectId()).isPresent()
+          : reference.columnId() > 0
+              && then instanceof TableDescriptor other
+              && other.findColumn(reference.columnId()).isEmpty()) {
+        throw new SqlException(
+                SqlState.INSUFFICIENT_PRIVILEGE,
+                "cannot apply an access rule to a read of the past")
+            .withDetail(
+                "Policy \"%s\" of table \"%s\" uses an object that did not exist then."
+                    .formatted(policy.name(), table.name()));
+      }
+    }
+  }
+
   /// A policy may read each column of its row; its sub-queries take the role's privileges.
   private RexNode bind(Policy policy, String sql, List<Column> row) {
+    requireObjectsOf(policy, sql);
     if (!binding.openPolicies().add(policy.id())) {
       throw new SqlException(
           INFINITE_RECURSION,

@@ -17,6 +17,11 @@ public final class Choices {
     return new Choices(mix(seed * GAMMA + mix(part + 1)));
   }
 
+  /// Further choices, whose use leaves these as they are.
+  public Choices aside() {
+    return new Choices(mix(~state));
+  }
+
   private static long mix(long value) {
     long z = (value ^ value >>> 30) * 0xBF58476D1CE4E5B9L;
     z = (z ^ z >>> 27) * 0x94D049BB133111EBL;

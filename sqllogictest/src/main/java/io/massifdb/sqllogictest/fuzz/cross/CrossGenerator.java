@@ -24,6 +24,7 @@ final class CrossGenerator {
   private final CrossRules rules;
   private final CrossStatements statements;
   private final CrossMigrations migrations;
+  private final CrossUndos undos;
   private final List<Supplier<Tree>> shapes = new ArrayList<>();
 
   /// The kind of copy that a case compares besides answers and rows.
@@ -43,6 +44,7 @@ final class CrossGenerator {
     rules = new CrossRules(draft, routines);
     statements = new CrossStatements(draft, routines, rules);
     migrations = new CrossMigrations(draft, routines, tables, rules);
+    undos = new CrossUndos(draft, choices.aside());
   }
 
   List<Tree> steps(Copy copy) {
@@ -130,6 +132,7 @@ final class CrossGenerator {
           addAsAnybody(shape.get());
         }
       }
+      undos.maybeAdd();
     }
   }
 

@@ -34,6 +34,7 @@ final class CrossRun {
   private final Server actual;
   private final CrossBackup backup;
   private final CrossSubscriber subscriber;
+  private final CrossPast past;
   private final StringBuilder script = new StringBuilder();
   private boolean hasSequences;
   private boolean inTransaction;
@@ -51,6 +52,7 @@ final class CrossRun {
     actual = servers.massif().connect(DATABASE);
     backup = new CrossBackup(servers, actual, this::print);
     subscriber = new CrossSubscriber(servers, actual);
+    past = new CrossPast(actual, line -> script.append(line).append('\n'));
   }
 
   Optional<Finding> play(List<Tree> steps) {
@@ -189,7 +191,7 @@ final class CrossRun {
 
   /// Returns whether the statement succeeded.
   private boolean compare(String sql) throws CrossDifference {
-    Outcome second = actual.run(sql);
+    Outcome second = actual.run(past.forMassif(sql));
     Optional<String> limit = CrossAllowances.refusal(sql, second);
     if (limit.isPresent()) {
       count.accept(
@@ -199,7 +201,7 @@ final class CrossRun {
       return false;
     }
     print(sql);
-    Outcome first = expected.run(sql);
+    Outcome first = expected.run(past.forPostgres(sql));
     boolean succeeded = !(first instanceof Outcome.Failure);
     count.accept(succeeded ? "statements that succeeded" : "statements that failed");
     if (Comparison.compare(
@@ -230,13 +232,16 @@ final class CrossRun {
             case KEYS_TO_CHECK -> true;
           };
     }
+    if (succeeded) {
+      past.succeeded(sql);
+    }
     return succeeded;
   }
 
   /// Tries a statement that MassifDB has refused, and leaves no change, so that the case goes on.
   private boolean failsAlike(String sql, Outcome refusal) throws CrossDifference {
     require(expected, inTransaction ? "SAVEPOINT trial" : "BEGIN");
-    Outcome outcome = expected.run(sql);
+    Outcome outcome = expected.run(past.forPostgres(sql));
     require(expected, inTransaction ? "ROLLBACK TO trial" : "ROLLBACK");
     return outcome instanceof Outcome.Failure first
         && refusal instanceof Outcome.Failure second
@@ -266,6 +271,7 @@ final class CrossRun {
   /// Returns the tables. Temporary objects go first, since no dump or backup has them.
   private List<String> compareRows() throws CrossDifference {
     assume(SUPERUSER);
+    past.compareVersions();
     requireOfBoth("DISCARD TEMP");
     List<String> tables = CrossContents.tables(expected);
     requireEqual("tables", "PostgreSQL", tables, "MassifDB", CrossContents.tables(actual));

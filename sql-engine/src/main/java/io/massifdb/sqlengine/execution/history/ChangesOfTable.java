@@ -1,0 +1,117 @@
+package io.massifdb.sqlengine.execution.history;
+
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.execution.bulk.TableProbe;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.RecordValue;
+import io.massifdb.kvapi.KeySpan;
+import io.massifdb.sqlengine.execution.PlanExecutor;
+import io.massifdb.sqlfrontend.bind.result.Access;
+import io.massifdb.txnlayer.SnapshotTooOldException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// `massif_table_changes`: the commits that changed a table, newest first. Its counts cover all
+/// rows, so the role must be allowed to read all rows.
+final class ChangesOfTable extends ComputedRows {
+  private static final List<SqlType> COLUMNS =
+      List.of(
+          SqlType.TIMESTAMPTZ,
+          SqlType.TIMESTAMPTZ,
+          SqlType.TEXT,
+          SqlType.INT8,
+          SqlType.INT8,
+          SqlType.INT8);
+
+  private final TablePast table;
+  private final PlanExecutor executor;
+  private final Timeline timeline;
+
+  ChangesOfTable(TablePast table, PlanExecutor executor) {
+    this.table = table;
+    this.executor = executor;
+    this.timeline = new Timeline(table, (version, _) -> readableSpans(version));
+    var _ = readableSpans(table.present());
+  }
+
+  private List<KeySpan> readableSpans(TablePast.Version version) {
+    TableDescriptor then = version.table();
+    return table.withRights(
+        version,
+        rights -> {
+          executor.requireRights(
+              List.of(
+                  new Access.OnSchema(then.schemaId()),
+                  new Access.OnRelation(then.id(), "select", 0, null)));
+          if (rights.isSubjectToPolicies(then)) {
+            throw Rights.denied("table", then.name())
+                .withDetail("The changes would count rows that its policies hide.");
+          }
+          return spans(version);
+        });
+  }
+
+  private static List<KeySpan> spans(TablePast.Version version) {
+    return Each.map(version.leaves(), ChangesOfTable::span);
+  }
+
+  private static KeySpan span(TableDescriptor leaf) {
+    return TableLayout.of(leaf, "").primary().span();
+  }
+
+  @Override
+  @Nullable RecordValue compute() {
+    Timeline.Commit commit = timeline.next();
+    if (commit == null) {
+      return null;
+    }
+    if (!commit.isDdl) {
+      return row(commit, "WRITE", true);
+    }
+    TablePast.Version after = Objects.requireNonNull(table.at(commit.at));
+    TablePast.Version before = table.at(TablePast.before(commit.at));
+    if (before == null) {
+      return row(commit, "CREATE", false);
+    }
+    boolean sameSpans = spans(before).equals(spans(after));
+    return row(commit, !sameSpans && wasEmptied(before, after) ? "TRUNCATE" : "DDL", sameSpans);
+  }
+
+  /// Whether the table or a partition got new, empty storage in place of one with rows.
+  private static boolean wasEmptied(TablePast.Version before, TablePast.Version after) {
+    for (TableDescriptor leaf : after.leaves()) {
+      TableDescriptor old = before.view().catalog().table(leaf.id()).orElse(leaf);
+      if (!span(old).equals(span(leaf))
+          && TableProbe.count(leaf, after.view().reader(), 1) == 0
+          && mayHaveHadRows(old, before)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean mayHaveHadRows(TableDescriptor leaf, TablePast.Version version) {
+    try {
+      return TableProbe.count(leaf, version.view().reader(), 1) > 0;
+    } catch (SnapshotTooOldException _) {
+      return true;
+    }
+  }
+
+  /// @param counted false if rows came or went with their storage, which writes no versions
+  private static RecordValue row(Timeline.Commit commit, String operation, boolean counted) {
+    List<@Nullable Object> values = new ArrayList<>();
+    values.add(TablePast.micros(commit.at));
+    values.add(TablePast.microsBefore(commit.at));
+    values.add(operation);
+    for (long count : List.of(commit.inserted, commit.updated, commit.deleted)) {
+      values.add(counted ? count : null);
+    }
+    return new RecordValue(COLUMNS, values);
+  }
+}
