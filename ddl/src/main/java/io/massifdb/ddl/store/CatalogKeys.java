@@ -52,6 +52,10 @@ public final class CatalogKeys {
     return object(kind, descriptor.id());
   }
 
+  public static Key relation(long id) {
+    return object(RELATIONS, id);
+  }
+
   /// Extracts the id from a descriptor's key.
   public static long idOf(Key object) {
     byte[] bytes = object.bytes();

@@ -34,7 +34,11 @@ class ManualIT {
 
   /// Their SQL runs in this order, in one session of the demo.
   private static final List<String> SQL_PAGES =
-      List.of("docs/tutorial.md", "docs/sql/schema-design.md", "docs/sql/transactions.md");
+      List.of(
+          "docs/tutorial.md",
+          "docs/sql/schema-design.md",
+          "docs/sql/transactions.md",
+          "docs/operations/undo.md");
 
   private static final Pattern PORT = Pattern.compile("(?<=127\\.0\\.0\\.1:)\\d+");
   private static final String END_OF_BLOCK = "end-of-block";

@@ -197,7 +197,8 @@ public final class PastReads implements PastMoments {
     return query(view(reader), sql, types, parameters);
   }
 
-  public QueryRows query(View view, String sql, List<SqlType> types, List<@Nullable Object> parameters) {
+  public QueryRows query(
+      View view, String sql, List<SqlType> types, List<@Nullable Object> parameters) {
     ResultCursor cursor =
         during(
             view,

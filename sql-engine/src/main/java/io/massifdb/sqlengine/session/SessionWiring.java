@@ -127,7 +127,7 @@ final class SessionWiring {
     // Queries and DML.
     executor = executor();
     resources.routines().spoolBy(executor::spool);
-    resources.connect(new SessionPast(session, transaction, services.history(), executor));
+    resources.connect(new SessionPast(session, services.history(), executor));
     var opener = new TransactionOpener(transaction, executor);
     var portalRunner =
         new PortalRunner(

@@ -85,7 +85,9 @@ class PastRightsTest {
         for (String query : QUERIES) {
           String past = "INSERT INTO sink " + query.replace("@", pick(moments, random));
           String today = outcome(user, query.replace("@", ""));
-          assertThat(outcome(user, past + " RETURNING *")).as("%s: %s", script, past).isEqualTo(today);
+          assertThat(outcome(user, past + " RETURNING *"))
+              .as("%s: %s", script, past)
+              .isEqualTo(today);
           seen.add(today);
         }
         String versions = "SELECT new_row->>'%s' FROM massif_row_versions('s.t', 2)";
@@ -106,24 +108,29 @@ class PastRightsTest {
         Connection user = CLUSTER.connect(0)) {
       run(
           admin,
-          "CREATE ROLE eve; CREATE TABLE gone AS SELECT 1; CREATE TABLE members AS SELECT 'eve' who",
+          "CREATE ROLE eve; CREATE TABLE gone AS SELECT 1; CREATE TABLE members AS SELECT 'eve'"
+              + " who",
           "CREATE TABLE guarded (id int PRIMARY KEY); INSERT INTO guarded VALUES (1)",
           "ALTER TABLE guarded ENABLE ROW LEVEL SECURITY",
           "CREATE POLICY member ON guarded USING (current_user IN (SELECT who FROM members))",
           "CREATE TABLE notes (id int PRIMARY KEY, who text, body text)",
           "ALTER TABLE notes ENABLE ROW LEVEL SECURITY",
-          "CREATE FUNCTION me() RETURNS text STABLE LANGUAGE plpgsql AS 'BEGIN RETURN current_user; END'",
+          "CREATE FUNCTION me() RETURNS text STABLE LANGUAGE plpgsql AS 'BEGIN RETURN current_user;"
+              + " END'",
           "CREATE POLICY own ON notes USING (who = me())",
           "INSERT INTO notes VALUES (1, 'eve', 'mine'), (2, 'ann', 'hers')",
           "GRANT ALL ON gone, members, guarded, notes TO eve");
       String then = moment(admin);
+      String gone = rows(admin, "SELECT 'gone'::regclass::oid").getFirst();
       run(
           admin,
           "DROP TABLE gone; DELETE FROM members",
           "UPDATE notes SET who = 'ann', body = 'secret'",
           "DELETE FROM notes",
           "CREATE FUNCTION rescue() RETURNS int8 SECURITY DEFINER LANGUAGE plpgsql"
-              + " AS $$BEGIN RETURN (SELECT count(*) FROM gone" + then + "); END$$",
+              + " AS $$BEGIN RETURN (SELECT count(*) FROM gone"
+              + then
+              + "); END$$",
           "CREATE FUNCTION fetch_all() RETURNS int SECURITY DEFINER LANGUAGE plpgsql AS $$DECLARE"
               + " c refcursor := 'c'; n int; BEGIN MOVE ALL FROM c; GET DIAGNOSTICS n = ROW_COUNT;"
               + " RETURN n; END$$");
@@ -131,9 +138,13 @@ class PastRightsTest {
       assertThat(outcome(user, "(TABLE gone" + then + ")")).isEqualTo("42501");
       assertThat(outcome(user, "(TABLE guarded" + then + ")")).isEqualTo("42501");
       assertThat(outcome(user, "SELECT massif_row_versions('guarded', 1)")).isEqualTo("[]");
+      assertThat(outcome(user, "SELECT massif_table_changes(" + gone + ")")).isEqualTo("42501");
       assertThat(outcome(user, "SELECT rescue()")).isEqualTo("[1]");
       assertThat(
-              rows(user, "SELECT operation, old_row->>'body', new_row->>'body' FROM massif_row_versions('notes', 1)"))
+              rows(
+                  user,
+                  "SELECT operation, old_row->>'body', new_row->>'body' FROM"
+                      + " massif_row_versions('notes', 1)"))
           .containsExactly("DELETE|mine|null", "INSERT|null|mine");
       assertThat(outcome(user, "SELECT massif_row_versions('notes', 2)")).isEqualTo("[]");
       assertThat(outcome(user, "SELECT massif_table_changes('notes')")).isEqualTo("42501");
@@ -157,9 +168,6 @@ class PastRightsTest {
 
   private static String moment(Connection connection) throws SQLException {
     String now = rows(connection, "SELECT massif_cluster_time()").getFirst();
-    while (rows(connection, "SELECT massif_cluster_time()").getFirst().equals(now)) {
-      Thread.onSpinWait();
-    }
     return " AS OF SYSTEM TIME '" + now + "'";
   }
 

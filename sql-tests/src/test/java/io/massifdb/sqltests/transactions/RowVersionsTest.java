@@ -37,16 +37,20 @@ class RowVersionsTest {
   private List<String> versions(String key) throws SQLException {
     return rows(
         one,
-        "SELECT operation, old_row->>'v', new_row->>'v' FROM massif_row_versions('t', " + key + ")");
+        "SELECT operation, old_row->>'v', new_row->>'v' FROM massif_row_versions('t', "
+            + key
+            + ")");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
         "CREATE TABLE t (a int, b text, v text, PRIMARY KEY (b, a))",
-        "CREATE TABLE t (a int, b char(3), v text, PRIMARY KEY (b, a)); CREATE INDEX ON t USING hash (b, a)",
+        "CREATE TABLE t (a int, b char(3), v text, PRIMARY KEY (b, a)); CREATE INDEX ON t USING"
+            + " hash (b, a)",
         "CREATE TABLE t (a int, b text, v text, PRIMARY KEY (b, a) DEFERRABLE)",
-        "CREATE TABLE t (a numeric(4, 1), b varchar(9), v text); ALTER TABLE t ADD PRIMARY KEY (b, a)",
+        "CREATE TABLE t (a numeric(4, 1), b varchar(9), v text); ALTER TABLE t ADD PRIMARY KEY (b,"
+            + " a)",
         "CREATE TABLE t (a int, b text, v text, PRIMARY KEY (b, a)) PARTITION BY LIST (a);"
             + " CREATE TABLE rest PARTITION OF t DEFAULT;"
             + " CREATE TABLE t1 (v text, b text NOT NULL, a int NOT NULL);"
@@ -81,7 +85,8 @@ class RowVersionsTest {
   @Test
   void theTimesCanBePastedIntoTheClause() throws SQLException {
     run(one, "CREATE TABLE t (id int PRIMARY KEY, v text)");
-    for (String sql : List.of("INSERT INTO t VALUES (1, 'a')", "UPDATE t SET v = 'b'", "DELETE FROM t")) {
+    for (String sql :
+        List.of("INSERT INTO t VALUES (1, 'a')", "UPDATE t SET v = 'b'", "DELETE FROM t")) {
       run(one, sql, "SELECT pg_sleep(0.003)");
     }
     List<String> versions =
@@ -133,6 +138,18 @@ class RowVersionsTest {
         "UPDATE p SET v = 'b'",
         "DROP TABLE p");
     assertThat(versions("1")).containsExactly("DELETE|b|null", "UPDATE|a|b", "INSERT|null|a");
+  }
+
+  @Test
+  void aDroppedTableIsNamedByItsOid() throws SQLException {
+    run(one, "CREATE TABLE t (id int PRIMARY KEY, v text)", "INSERT INTO t VALUES (1, 'a')");
+    String oid = rows(one, "SELECT 't'::regclass::oid").getFirst();
+    run(one, "DROP TABLE t");
+    assertThat(rows(one, "SELECT operation FROM massif_table_changes(" + oid + ")"))
+        .containsExactly("DROP", "WRITE", "CREATE");
+    assertThat(
+            rows(one, "SELECT operation, old_row->>'v' FROM massif_row_versions(" + oid + ", 1)"))
+        .containsExactly("DELETE|a", "INSERT|null");
   }
 
   @Test

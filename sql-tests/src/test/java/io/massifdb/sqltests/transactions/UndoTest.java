@@ -46,12 +46,8 @@ class UndoTest {
     one.close();
   }
 
-  /// Ends the millisecond that it marks, so that nothing later commits within it.
   private void mark() throws SQLException {
     String now = rows(one, "SELECT massif_cluster_time()").getFirst();
-    while (rows(one, "SELECT massif_cluster_time()").getFirst().equals(now)) {
-      Thread.onSpinWait();
-    }
     clause = " AS OF SYSTEM TIME '" + now + "' ";
   }
 
@@ -265,7 +261,9 @@ class UndoTest {
       run(other, "BEGIN", "ALTER TABLE u.counted ADD added int", "INSERT INTO u.t VALUES (4)");
       var insert =
           threads.submit(() ->
-              ask("INSERT INTO counted SELECT count(*) FROM t AS OF SYSTEM TIME '-1us' RETURNING *"));
+              ask(
+                  "INSERT INTO counted SELECT count(*) FROM t AS OF SYSTEM TIME '-1us' RETURNING"
+                      + " *"));
       while (rows(other, waiting).isEmpty() && !insert.isDone()) {
         Thread.sleep(5);
       }

@@ -91,12 +91,12 @@ final class BoundedWritesTest {
         "INSERT INTO t SELECT g, g, repeat('x', 100) FROM ~");
     String past = "t old AS OF SYSTEM TIME '" + value("SELECT massif_cluster_time()") + "'";
     run(
-        "SELECT pg_sleep(0.003)",
         "DELETE FROM t WHERE id % 10 > 0",
         "UPDATE t SET n = 0",
         "INSERT INTO t SELECT * FROM " + past + " WHERE id NOT IN (SELECT id FROM t)",
         "UPDATE t SET n = old.n, pad = old.pad FROM " + past + " WHERE old.id = t.id");
-    assertEquals(ROWS + "|" + ROWS, value("SELECT count(*), count(*) FILTER (WHERE n = id) FROM t"));
+    assertEquals(
+        ROWS + "|" + ROWS, value("SELECT count(*), count(*) FILTER (WHERE n = id) FROM t"));
   }
 
   @Test

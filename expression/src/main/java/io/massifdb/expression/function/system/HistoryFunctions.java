@@ -18,7 +18,8 @@ public final class HistoryFunctions {
     registry
         .rows(
             "massif_row_versions(regclass,variadic any) record",
-            (a, site) -> site.context().history().rowVersions(Arguments.integer(a, 0), key(a, site)))
+            (a, site) ->
+                site.context().history().rowVersions(Arguments.integer(a, 0), key(a, site)))
         .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY)
         .since(FormatFeature.TOOL_FUNCTIONS);
     registry

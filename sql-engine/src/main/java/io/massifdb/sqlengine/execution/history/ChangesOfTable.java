@@ -13,7 +13,6 @@ import io.massifdb.sqlfrontend.bind.result.Access;
 import io.massifdb.txnlayer.SnapshotTooOldException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `massif_table_changes`: the commits that changed a table, newest first. Its counts cover all
@@ -36,7 +35,7 @@ final class ChangesOfTable extends ComputedRows {
     this.table = table;
     this.executor = executor;
     this.timeline = new Timeline(table, (version, _) -> readableSpans(version));
-    var _ = readableSpans(table.present());
+    var _ = readableSpans(table.last());
   }
 
   private List<KeySpan> readableSpans(TablePast.Version version) {
@@ -73,7 +72,10 @@ final class ChangesOfTable extends ComputedRows {
     if (!commit.isDdl) {
       return row(commit, "WRITE", true);
     }
-    TablePast.Version after = Objects.requireNonNull(table.at(commit.at));
+    TablePast.Version after = table.at(commit.at);
+    if (after == null) {
+      return row(commit, "DROP", false);
+    }
     TablePast.Version before = table.at(TablePast.before(commit.at));
     if (before == null) {
       return row(commit, "CREATE", false);

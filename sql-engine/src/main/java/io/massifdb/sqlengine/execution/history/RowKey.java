@@ -41,7 +41,8 @@ final class RowKey {
       throw new SqlException(
           SqlState.INVALID_PARAMETER_VALUE,
           "the primary key of table \"%s\" needs a value for each of (%s)"
-              .formatted(table.name(), String.join(", ", Each.map(columns, ColumnDescriptor::name))));
+              .formatted(
+                  table.name(), String.join(", ", Each.map(columns, ColumnDescriptor::name))));
     }
     var _ = parse(columns);
   }

@@ -1,14 +1,10 @@
 package io.massifdb.sqlengine.execution.history;
 
-import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.expression.SqlException;
-import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.HistoryAccess;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
 import java.util.Iterator;
 import java.util.List;
@@ -17,17 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// What the functions of a session's statements can read of the past.
 public final class SessionPast implements HistoryAccess {
   private final SessionContext session;
-  private final SessionTransaction transaction;
   private final History history;
   private final PlanExecutor executor;
 
-  public SessionPast(
-      SessionContext session,
-      SessionTransaction transaction,
-      History history,
-      PlanExecutor executor) {
+  public SessionPast(SessionContext session, History history, PlanExecutor executor) {
     this.session = session;
-    this.transaction = transaction;
     this.history = history;
     this.executor = executor;
   }
@@ -49,15 +39,6 @@ public final class SessionPast implements HistoryAccess {
   }
 
   private TablePast table(long id) {
-    TableDescriptor table =
-        transaction
-            .catalog()
-            .table(id)
-            .filter(it -> it.databaseId() == session.databaseId() && !it.isView())
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.WRONG_OBJECT_TYPE,
-                    "relation with OID " + id + " is not a table, and has no history"));
-    return new TablePast(table, session.user(), history, executor.past());
+    return new TablePast(id, session.databaseId(), session.user(), history, executor.past());
   }
 }

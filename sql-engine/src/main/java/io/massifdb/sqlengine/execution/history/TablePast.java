@@ -3,13 +3,18 @@ package io.massifdb.sqlengine.execution.history;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.kvapi.Change;
+import io.massifdb.kvapi.ChangeQuery;
+import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.sqlengine.execution.PastReads;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
 import io.massifdb.txnlayer.changes.ChangeReader;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,8 +25,9 @@ final class TablePast {
   private final String role;
   private final History history;
   private final PastReads reads;
-  private final Timestamp now;
-  private final Version present;
+  private final @Nullable Timestamp dropped;
+  private final Timestamp end;
+  private final Version last;
 
   /// The table at one time.
   record Version(PastReads.View view, TableDescriptor table) {
@@ -30,28 +36,47 @@ final class TablePast {
     }
   }
 
-  TablePast(TableDescriptor table, SessionUser user, History history, PastReads reads) {
-    this.id = table.id();
+  /// @param id of a table of this database, which may have been dropped
+  TablePast(long id, long databaseId, SessionUser user, History history, PastReads reads) {
+    this.id = id;
     this.user = user;
     this.role = user.current();
     this.history = history;
     this.reads = reads;
-    this.now = history.changes().now();
-    Version committed = at(now);
-    if (committed == null) {
+    Timestamp now = history.changes().now();
+    Version present = at(now);
+    this.dropped = present == null ? lastDefinition(id, now, history.changes()) : null;
+    this.end = dropped == null ? now : before(dropped);
+    Version found = dropped == null ? present : at(end);
+    if (found == null || found.table().isView() || found.table().databaseId() != databaseId) {
       throw new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "table \"" + table.name() + "\" has no history before it is committed");
+          SqlState.WRONG_OBJECT_TYPE, "relation with OID " + id + " has no history of rows");
     }
-    this.present = committed;
+    this.last = found;
   }
 
-  Timestamp now() {
-    return now;
+  /// When the relation's descriptor was last written or deleted, if that is still known.
+  private static @Nullable Timestamp lastDefinition(long id, Timestamp now, ChangeReader changes) {
+    KeySpan key = KeySpan.of(CatalogKeys.relation(id));
+    Timestamp from = new HistoryHorizon(changes).begin(List.of(key), Timestamp.ZERO, now);
+    List<Change> newest = new ArrayList<>();
+    changes.forEach(ChangeQuery.newest(key, from, now), HistoryHorizon.PAGE_BUDGET, newest::add);
+    return newest.isEmpty() ? null : newest.getFirst().at();
   }
 
-  Version present() {
-    return present;
+  /// The commit that dropped the table, if one did.
+  @Nullable Timestamp dropped() {
+    return dropped;
+  }
+
+  /// The last time at which the table is known to exist.
+  Timestamp end() {
+    return end;
+  }
+
+  /// The table at its [#end].
+  Version last() {
+    return last;
   }
 
   ChangeReader changes() {

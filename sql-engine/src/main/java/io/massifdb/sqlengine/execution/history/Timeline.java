@@ -13,9 +13,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.state.history.History;
-import io.massifdb.txnlayer.SnapshotTooOldException;
 import io.massifdb.txnlayer.changes.ChangeReader;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -28,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// the history reaches. Between two changes of the definition the rows lie in the same spans, so
 /// each such period is read by itself.
 final class Timeline {
-  private static final Duration PAGE_BUDGET = Duration.ofSeconds(10);
-
   /// The store answers by key, so each pass over a period can only keep its newest commits.
   private static final int COMMITS_PER_PASS = 100_000;
 
@@ -70,7 +66,12 @@ final class Timeline {
     this.table = table;
     this.changes = table.changes();
     this.keys = keys;
-    this.ceiling = table.now();
+    this.ceiling = table.end();
+    Timestamp dropped = table.dropped();
+    if (dropped != null) {
+      ready.add(new Commit(dropped));
+      ready.getFirst().isDdl = true;
+    }
   }
 
   /// Returns null at the table's creation, or where the history ends.
@@ -113,8 +114,8 @@ final class Timeline {
   void forEachValue(KeySpan span, Consumer<Change> visitor) {
     keepToHistoryOf(List.of(span));
     if (floor.isBefore(ceiling)) {
-      changes.forEach(ChangeQuery.live(span, floor), PAGE_BUDGET, visitor);
-      changes.forEach(ChangeQuery.all(span, floor, ceiling), PAGE_BUDGET, visitor);
+      changes.forEach(ChangeQuery.live(span, floor), HistoryHorizon.PAGE_BUDGET, visitor);
+      changes.forEach(ChangeQuery.all(span, floor, ceiling), HistoryHorizon.PAGE_BUDGET, visitor);
     }
   }
 
@@ -143,7 +144,7 @@ final class Timeline {
     ChangePosition resume = null;
     do {
       Work.checkpoint();
-      ChangePage page = changes.page(query, resume, PAGE_BUDGET);
+      ChangePage page = changes.page(query, resume, HistoryHorizon.PAGE_BUDGET);
       for (Change change : page.changes()) {
         count(change, commits.computeIfAbsent(change.at(), Commit::new));
         if (commits.size() > limit) {
@@ -171,37 +172,7 @@ final class Timeline {
     }
   }
 
-  /// Raises the floor to where every range of the spans still has its history. No request tells a
-  /// range's threshold, so this searches for it.
   private void keepToHistoryOf(List<KeySpan> spans) {
-    if (spans.isEmpty()) {
-      return;
-    }
-    for (KeySpans ofRange : changes.byRange(KeySpans.union(spans), PAGE_BUDGET)) {
-      KeySpan probe = KeySpan.of(ofRange.hull().start());
-      if (floor.isBefore(ceiling) && !isKept(probe, floor)) {
-        long gone = floor.millis() - 1;
-        long kept = ceiling.millis();
-        while (kept - gone > 1) {
-          long middle = gone + (kept - gone) / 2;
-          if (isKept(probe, Timestamp.endOfMillis(middle))) {
-            kept = middle;
-          } else {
-            gone = middle;
-          }
-        }
-        floor = Timestamp.min(Timestamp.endOfMillis(kept), ceiling);
-      }
-    }
-  }
-
-  private boolean isKept(KeySpan probe, Timestamp at) {
-    Work.checkpoint();
-    try {
-      var _ = changes.page(ChangeQuery.all(probe, at, at), null, PAGE_BUDGET);
-      return true;
-    } catch (SnapshotTooOldException _) {
-      return false;
-    }
+    floor = new HistoryHorizon(changes).begin(spans, floor, ceiling);
   }
 }

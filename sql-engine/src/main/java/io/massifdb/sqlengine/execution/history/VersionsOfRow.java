@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// `massif_row_versions`: what became of one row, newest first. The store only says when its key
-/// was written. A query of the past then reads each version, so the role learns nothing that
-/// AS OF SYSTEM TIME would not show it.
+/// was written. A query of the past then reads each version, so the role learns nothing that AS OF
+/// SYSTEM TIME would not show it.
 final class VersionsOfRow extends ComputedRows {
   private static final List<SqlType> COLUMNS =
       List.of(SqlType.TIMESTAMPTZ, SqlType.TIMESTAMPTZ, SqlType.TEXT, SqlType.JSONB, SqlType.JSONB);
@@ -40,9 +40,10 @@ final class VersionsOfRow extends ComputedRows {
   VersionsOfRow(TablePast table, List<String> values, PlanExecutor executor) {
     this.table = table;
     this.executor = executor;
-    this.key = new RowKey(table.present().table(), values, executor);
+    this.key = new RowKey(table.last().table(), values, executor);
     this.timeline = new Timeline(table, key::spans);
-    this.newer = read(table.present(), Objects.requireNonNull(key.in(table.present().table())));
+    Row last = read(table.last(), Objects.requireNonNull(key.in(table.last().table())));
+    this.newer = table.dropped() == null ? last : null;
   }
 
   @Override
@@ -73,7 +74,8 @@ final class VersionsOfRow extends ComputedRows {
       }
       Row written = newer;
       newer = older;
-      if (!Objects.equals(older == null ? null : older.text(), written == null ? null : written.text())) {
+      if (!Objects.equals(
+          older == null ? null : older.text(), written == null ? null : written.text())) {
         String operation =
             older == null ? "INSERT" : written == null ? "DELETE" : commit.isDdl ? "DDL" : "UPDATE";
         return row(commit.at, operation, older, written);
@@ -106,7 +108,8 @@ final class VersionsOfRow extends ComputedRows {
         table.withRights(
             version,
             rights ->
-                Each.filter(then.visibleColumns(), it -> rights.mayOnColumn("select", then, it.id())));
+                Each.filter(
+                    then.visibleColumns(), it -> rights.mayOnColumn("select", then, it.id())));
     List<String> tests = new ArrayList<>();
     for (ColumnDescriptor column : bound.columns()) {
       tests.add(Names.quoted(column.name()) + " = $" + (tests.size() + 1));

@@ -249,7 +249,8 @@ public final class TablePolicies {
       return;
     }
     for (StoredText.Reference reference : StoredText.references(sql)) {
-      Relation then = reference.objectId() == 0 ? table : catalog.relation(reference.objectId()).orElse(null);
+      Relation then =
+          reference.objectId() == 0 ? table : catalog.relation(reference.objectId()).orElse(null);
       if (then == null
           ? role.catalog().relation(reference.objectId()).isPresent()
           : reference.columnId() > 0

@@ -61,21 +61,17 @@ final class CrossPast {
   void succeeded(String sql) throws CrossDifference {
     Matcher copy = COPY.matcher(sql);
     if (copy.matches()) {
-      String key = "SELECT oid FROM pg_constraint WHERE contype = 'p' AND conrelid = '%s'::regclass";
+      String key =
+          "SELECT oid FROM pg_constraint WHERE contype = 'p' AND conrelid = '%s'::regclass";
       marks.put(
           copy.group(1),
           new Mark(time(copy.group(1)), require(massif, key.formatted(copy.group(2)))));
     }
   }
 
-  /// Returns the present, once its millisecond has ended.
   private String time(String variable) throws CrossDifference {
-    printLine.accept(TIME + " AS " + variable + ", pg_sleep(0.002) \\gset");
-    String now = require(massif, TIME).getFirst();
-    while (require(massif, TIME).getFirst().equals(now)) {
-      Thread.onSpinWait();
-    }
-    return now;
+    printLine.accept(TIME + " AS " + variable + " \\gset");
+    return require(massif, TIME).getFirst();
   }
 
   /// Each copied row must be among the versions of its key, if the table still has that key. The
@@ -95,9 +91,9 @@ final class CrossPast {
             + " FROM pg_constraint WHERE oid = ";
     for (String arguments : require(massif, describe + key)) {
       String versions =
-          ("SELECT (SELECT concat_ws(' ', new_row->>'id', new_row->>'n', new_row->>'s')"
-                  + " FROM massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
-                  + " LIMIT 1) FROM %s")
+          ("SELECT (SELECT concat_ws(' ', new_row->>'id', new_row->>'n', new_row->>'s') FROM"
+               + " massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
+               + " LIMIT 1) FROM %s")
               .formatted(arguments, time, copy);
       requireEqual(
           "row versions",

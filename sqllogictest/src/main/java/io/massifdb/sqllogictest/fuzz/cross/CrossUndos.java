@@ -34,11 +34,13 @@ final class CrossUndos {
       // A copy has neither the table's privileges nor its policies, so the superuser reads it.
       draft.add(undo(choices.of(marks)));
     } else if (choice == 4) {
-      String source = table.views.isEmpty() || choices.percent(50) ? table.name : choices.of(table.views);
+      String source =
+          table.views.isEmpty() || choices.percent(50) ? table.name : choices.of(table.views);
       draft.addAs(
           choices.of(CrossDraft.ROLES),
           "(SELECT %s FROM %s%s)"
-              .formatted(choices.any("*", "id, k", "count(*)"), source, CrossPast.clause(CrossPast.NOW)));
+              .formatted(
+                  choices.any("*", "id, k", "count(*)"), source, CrossPast.clause(CrossPast.NOW)));
     }
   }
 
