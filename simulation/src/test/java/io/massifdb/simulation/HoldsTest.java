@@ -183,9 +183,10 @@ class HoldsTest {
         client.query("INSERT INTO deleted VALUES (1, 'unknown when')");
         world.sleep(SWEPT);
         for (String table : tables.subList(0, 3)) {
-          String undo = "INSERT INTO other SELECT 2, v FROM %s AS OF SYSTEM TIME %d WHERE id = 1";
-          assertRefused(
-              "72000", () -> client.query(undo.formatted(table, at.millis() * 1_000_000)));
+          String undo =
+              "INSERT INTO other SELECT 2, v FROM %s AS OF SYSTEM TIME %d WHERE id = 1"
+                  .formatted(table, at.millis() * 1_000_000);
+          assertRefused("72000", () -> client.query(undo));
         }
         client.query("UPDATE deleted SET v = 'new'");
         String versions = "SELECT operation, new_row->>'v' FROM massif_row_versions('%s', 1)";

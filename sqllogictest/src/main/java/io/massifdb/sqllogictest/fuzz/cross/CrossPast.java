@@ -58,14 +58,16 @@ final class CrossPast {
     return sql.replace(":'" + name + "'", "'" + mark.time() + "'");
   }
 
-  void succeeded(String sql) throws CrossDifference {
+  void succeeded(String sql, Consumer<String> count) throws CrossDifference {
+    if (READ.matcher(sql).find()) {
+      count.accept("statements that read the past");
+    }
     Matcher copy = COPY.matcher(sql);
     if (copy.matches()) {
       String key =
-          "SELECT oid FROM pg_constraint WHERE contype = 'p' AND conrelid = '%s'::regclass";
-      marks.put(
-          copy.group(1),
-          new Mark(time(copy.group(1)), require(massif, key.formatted(copy.group(2)))));
+          "SELECT oid FROM pg_constraint WHERE contype = 'p' AND conrelid = '%s'::regclass"
+              .formatted(copy.group(2));
+      marks.put(copy.group(1), new Mark(time(copy.group(1)), require(massif, key)));
     }
   }
 
@@ -92,8 +94,8 @@ final class CrossPast {
     for (String arguments : require(massif, describe + key)) {
       String versions =
           ("SELECT (SELECT concat_ws(' ', new_row->>'id', new_row->>'n', new_row->>'s') FROM"
-               + " massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
-               + " LIMIT 1) FROM %s")
+                  + " massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
+                  + " LIMIT 1) FROM %s")
               .formatted(arguments, time, copy);
       requireEqual(
           "row versions",

@@ -233,7 +233,7 @@ final class CrossRun {
           };
     }
     if (succeeded) {
-      past.succeeded(sql);
+      past.succeeded(sql, count);
     }
     return succeeded;
   }

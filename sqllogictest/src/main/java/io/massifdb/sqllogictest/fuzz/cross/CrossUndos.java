@@ -67,7 +67,7 @@ final class CrossUndos {
           case 4 ->
               "DELETE FROM %s r USING %s o WHERE o.id = r.id AND o.%s".formatted(table, past, id);
           case 5 ->
-              ("MERGE INTO %s r USING %s ON o.id = r.id WHEN MATCHED THEN UPDATE SET n = o.n")
+              "MERGE INTO %s r USING %s ON o.id = r.id WHEN MATCHED THEN UPDATE SET n = o.n"
                   .formatted(table, one);
           default -> "(SELECT %s FROM %s WHERE k < 3)".formatted(COLUMNS, past);
         };
