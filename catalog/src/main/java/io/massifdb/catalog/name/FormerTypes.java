@@ -1,6 +1,8 @@
 package io.massifdb.catalog.name;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.expression.call.Extension;
+import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
@@ -24,12 +26,27 @@ public record FormerTypes(CatalogSnapshot catalog, long databaseId) {
       return now == null ? null : now.equals(element) ? former : SqlType.declaredArray(now);
     }
     if (former.user() == null) {
-      return former;
+      return builtIn(former);
     }
     SqlType now = sameObject(former);
     RowType row = former.row();
     // An enum only gains labels or renames them, and its values keep their places.
     return now == null || row == null || hasSameFields(row, now.row()) ? now : null;
+  }
+
+  /// A table that is created from the values must not depend on a dropped extension or collation.
+  private @Nullable SqlType builtIn(SqlType former) {
+    Extension extension = Extension.of(former);
+    if (extension != null && new CatalogExtensions(catalog, databaseId).schema(extension) == null) {
+      return null;
+    }
+    Collation collation = former.statedCollation();
+    boolean remains =
+        collation == null
+            || collation.isByCodePoints()
+            || BuiltInCollations.find(collation.name()) != null
+            || new CatalogCollations(catalog, databaseId).defined(collation.name()).isPresent();
+    return remains ? former : former.withCollation(null);
   }
 
   private @Nullable SqlType sameObject(SqlType former) {

@@ -174,6 +174,22 @@ class UndoTest {
   }
 
   @Test
+  void aCopyDependsOnNoDroppedExtensionOrCollation() throws SQLException {
+    execute(
+        "CREATE EXTENSION citext; CREATE COLLATION own (provider = icu, locale = 'de')",
+        "CREATE TABLE w (c citext, k text COLLATE own); INSERT INTO w VALUES ('Ab', 'Cd')");
+    mark();
+    execute(
+        "DROP TABLE w; DROP EXTENSION citext; DROP COLLATION own", "CREATE TABLE w AS TABLE w @");
+    assertThat(ask("TABLE w")).containsExactly("Ab|Cd");
+    assertThat(
+            ask(
+                "SELECT data_type, collation_name FROM information_schema.columns"
+                    + " WHERE table_schema = 'u' AND table_name = 'w'"))
+        .containsExactly("text|null", "text|null");
+  }
+
+  @Test
   void partitionsAndViewsAreThoseOfThatTime() throws SQLException {
     execute(
         "CREATE TABLE p (id int PRIMARY KEY, v text) PARTITION BY LIST (id)",
