@@ -99,6 +99,8 @@ class RestoreClusterTest {
       for (String query : reads()) {
         assertThat(rows(target, query)).as(query).isEqualTo(rows(source, query));
       }
+      assertThat(rows(source, "SELECT subname FROM pg_subscription")).containsExactly("follower");
+      assertThat(rows(target, "SELECT subname FROM pg_subscription")).isEmpty();
       String oid = "SELECT 'accounts'::regclass::oid";
       assertThat(rows(target, oid)).isNotEqualTo(rows(source, oid));
       assertThat(rows(target, "SELECT relname FROM pg_class WHERE relname = 'fleeting'")).isEmpty();
@@ -137,7 +139,9 @@ class RestoreClusterTest {
     return Stream.concat(
             Files.readAllLines(FIXTURES.resolve("reads.sql")).stream()
                 .filter(line -> line.startsWith("SELECT") && !line.contains(":past"))
-                .filter(line -> !line.contains("FROM late") && !line.contains("massif_jobs")),
+                .filter(line -> !line.contains("FROM late") && !line.contains("massif_jobs"))
+                // A restored database must not read the slot of the original.
+                .filter(line -> !line.contains("FROM pg_subscription")),
             READS.stream())
         .toList();
   }
@@ -174,7 +178,16 @@ class RestoreClusterTest {
     String port = Integer.toString(cluster.running().sqlPort(0));
     Process process =
         new ProcessBuilder(
-                program.toString(), "-h", "127.0.0.1", "-p", port, "-U", "massif", "-C", database)
+                program.toString(),
+                "-h",
+                "127.0.0.1",
+                "-p",
+                port,
+                "-U",
+                "massif",
+                "-C",
+                "--no-subscriptions",
+                database)
             .redirectErrorStream(true)
             .redirectOutput(file.toFile())
             .start();

@@ -76,6 +76,8 @@ class PostgresSubscriptionTest {
               + " ms mood[], c couple, a amount, b bytea, z timestamptz, p char(3))",
           "CREATE TABLE heap (LIKE t)",
           "ALTER TABLE heap REPLICA IDENTITY FULL",
+          "CREATE TABLE bare ()",
+          "ALTER TABLE bare REPLICA IDENTITY FULL",
           "CREATE TABLE ranks (id int PRIMARY KEY, place int UNIQUE DEFERRABLE)");
       String insert =
           "INSERT INTO %s SELECT '%s' || g %% %d, repeat('é', 3000), '2020-02-03', '-1 day -2"
@@ -90,6 +92,7 @@ class PostgresSubscriptionTest {
           "ALTER TABLE heap ALTER big SET STORAGE EXTERNAL",
           insert.formatted("t", "Copied", 9),
           insert.formatted("heap", "Copied", 2),
+          "INSERT INTO bare SELECT FROM generate_series(1, 3)",
           "INSERT INTO ranks VALUES (1, 1), (2, 2), (3, 3)");
       pair.subscribe("FOR ALL TABLES", "WITH (binary = " + binary + ")");
       run(
@@ -97,11 +100,13 @@ class PostgresSubscriptionTest {
           insert.formatted("t", "Streamed", 9),
           insert.formatted("heap", "Streamed", 2),
           "UPDATE t SET m = 'high'",
+          "INSERT INTO bare SELECT FROM generate_series(1, 2)",
+          "DELETE FROM bare WHERE ctid = '(0,1)'",
           "UPDATE t SET id = upper(id) WHERE id = 'copied1'",
           "UPDATE heap SET c = NULL WHERE ctid = '(0,1)'",
           "DELETE FROM heap WHERE ctid IN ('(0,2)', '(0,5)')",
           "UPDATE ranks SET id = id + 10, place = place + 1");
-      pair.assertSame("t", "heap", "ranks");
+      pair.assertSame("t", "heap", "ranks", "bare");
     }
   }
 

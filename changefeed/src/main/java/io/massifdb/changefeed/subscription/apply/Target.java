@@ -154,6 +154,11 @@ final class Target {
   // ---- many rows, found by their keys
 
   void insert(List<List<Value>> rows) {
+    if (columns.isEmpty()) {
+      String defaults = "INSERT INTO " + name + " DEFAULT VALUES";
+      rows.forEach(_ -> write(defaults, List.of(SqlType.BOOLEAN), List.of()));
+      return;
+    }
     List<String> names = Each.map(columns, it -> Names.quoted(it.name()));
     String sql =
         "INSERT INTO %s (%s) SELECT * FROM %s"

@@ -36,7 +36,7 @@ final class StreamFollower implements Applier.Listener {
   private static final long GROUP_NANOS = 100_000_000;
 
   private static final Backoff IDLE =
-      Backoff.exponential("subscription-poll", Duration.ofMillis(1), Duration.ofMillis(20));
+      Backoff.exponential("subscription-poll", Duration.ofMillis(1), Duration.ofMillis(40));
 
   private final Attempt attempt;
   private final Clock clock;
@@ -167,7 +167,7 @@ final class StreamFollower implements Applier.Listener {
         attempt.check();
         session.check();
         ReplicationStream.Event event = stream.poll();
-        idle = event == null ? idle + 1 : 0;
+        idle = event instanceof ReplicationStream.Data ? 0 : Math.min(idle + 1, 30);
         switch (event) {
           case ReplicationStream.Data(Message message, int bytes) -> receive(message, bytes);
           case ReplicationStream.Keepalive(long lsn, long micros) -> passIdleTime(lsn, micros);

@@ -121,7 +121,8 @@ public final class CopyRecords implements CopyReader {
   }
 
   private List<@Nullable Object> values(String line) {
-    List<@Nullable String> texts = split(line);
+    // A row of a table without columns is an empty line.
+    List<@Nullable String> texts = types.isEmpty() && line.isEmpty() ? List.of() : split(line);
     if (texts.size() > types.size()) {
       throw malformed("extra data after last expected column", line);
     }

@@ -116,7 +116,11 @@ public final class CopyRunner {
       types.add(column.type().withoutModifiers());
     }
     sql.append(") OVERRIDING SYSTEM VALUE VALUES (").append(values).append(')');
-    PlannedStatement plan = planner.apply(sql.toString(), types);
+    String text =
+        columns.isEmpty()
+            ? "INSERT INTO " + Names.qualified(table, transaction.catalog()) + " DEFAULT VALUES"
+            : sql.toString();
+    PlannedStatement plan = planner.apply(text, types);
     session.progress().beginCopy(table.id(), true);
     return new CopyIn(
         new TableLoad(executor, plan, commitsAtEnd),
