@@ -29,10 +29,11 @@ def database(name):
         "HOST": os.environ["PGHOST"],
         "PORT": os.environ["PGPORT"],
         "USER": os.environ["PGUSER"],
-        "NAME": name,
+        "NAME": "postgres",
+        "TEST": {"NAME": name},
     }
 
-DATABASES = {"default": database("django"), "other": database("django_other")}
+DATABASES = {"default": database("test_django"), "other": database("test_django_other")}
 SECRET_KEY = "only for tests"
 PASSWORD_HASHERS = ["django.contrib.auth.hashers.MD5PasswordHasher"]
 DEFAULT_AUTO_FIELD = "django.db.models.AutoField"
