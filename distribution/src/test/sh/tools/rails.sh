@@ -15,7 +15,7 @@ here=$(cd "$(dirname "$0")" && pwd)
 
 dump_on() { # NAME PORT
   mkdir -p "$work/$1"
-  PGHOST=$host PGPORT=$2 ruby "$here/rails/round_trip.rb" "$work/$1"
+  PGHOST=$host PGPORT=$2 ruby "$here/rails/round_trip.rb" "$work/$1" >/dev/null
 }
 
 install_packages ruby-activerecord ruby-pg postgresql-client-15

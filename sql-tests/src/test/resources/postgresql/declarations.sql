@@ -125,3 +125,23 @@ alter table keyless alter a set storage external;
 -- differs: earlier releases accepted any index, so it gives a warning
 alter table t cluster on t_gin;
 select reloptions, attstorage, (select count(*) from definitions where indisclustered and owner = 't') from options, attributes where relname in ('keyless', 'used') and owner = 'keyless' and attnum = 1 order by relname;
+-- A COLLATE behind DEFAULT belongs to the column, as pg_dump writes it.
+create domain word as text default 'a' collate "und-x-icu" not null;
+create table collated (a text default 'a'::text collate pg_catalog."und-x-icu", b varchar(5) default 'a' || 'b' collate "C" not null, c text default upper('a' collate "C"), d text[] default array['a' collate "C", 'b'], e word);
+select column_name, collation_name, column_default from information_schema.columns where table_name = 'collated' order by 1;
+insert into collated (a) values ('B'), ('a');
+select a from collated order by a;
+-- The extension bloom
+create table sieve (a int, b text, c bigint);
+insert into sieve select g % 10, 'b' || g % 7, g from generate_series(1, 200) g;
+create index on sieve using bloom (a);
+create extension bloom;
+create index on sieve using bloom (c);
+create unique index on sieve using bloom (a);
+create index on sieve using bloom (a, b) with (length = 80, col2 = 4);
+select * from definitions where owner = 'sieve';
+select count(*), sum(c) from sieve where a = 3 and b = 'b2';
+select count(*), sum(c) from sieve where b = 'b2';
+drop extension bloom;
+drop extension bloom cascade;
+select count(*) from pg_am where amname = 'bloom';

@@ -31,8 +31,8 @@ end
 def dump_structure(config, name)
   path = File.join(FOLDER, name)
   Tasks.structure_dump(config, path)
-  # pg_dump makes a random key for these two commands of psql.
-  File.write(path, File.read(path).gsub(/^\\(un)?restrict .*\n/, ""))
+  # These lines hold a random key, and the name of the server's build.
+  File.write(path, File.read(path).gsub(/^(\\(un)?restrict|-- Dumped from) .*\n/, ""))
 end
 
 def use_models

@@ -9,7 +9,7 @@ class ChangeShop < ActiveRecord::Migration[6.1]
     add_foreign_key :remarks, :orders, validate: false
     add_column :orders, :coupon_code, :string
     add_foreign_key :orders, :coupons, column: :coupon_code, primary_key: :code, name: "uses_coupon"
-    add_check_constraint :orders, "position > 0 AND origin_type IN ('a', 'b')", name: "plausible", validate: false
+    add_check_constraint :orders, "position > 0 AND origin_id IN (1, 2)", name: "plausible", validate: false
     change_column_default :accounts, :level, from: -1, to: 3
     change_column_null :products, :title, false, "untitled"
     change_column_comment :orders, :due, from: nil, to: "The last day"

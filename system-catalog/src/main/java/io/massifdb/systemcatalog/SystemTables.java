@@ -276,7 +276,6 @@ public final class SystemTables implements SystemRelations {
         PgOpclass.classes(),
         PgOpclass.families(),
         new PgAmop(),
-        new FixedTable("pg_am"),
         new PgCollation(),
         new PgRange(),
         new PgLanguage(),

@@ -22,7 +22,7 @@ public record IndexMethod(
   }
 
   public static boolean isInverted(String name) {
-    return List.of("gin", "gist", "spgist", "brin").contains(name);
+    return List.of("gin", "gist", "spgist", "brin", "bloom").contains(name);
   }
 
   public IndexMethod withOptions(OptionList changed) {

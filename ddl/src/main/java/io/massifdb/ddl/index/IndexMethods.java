@@ -48,6 +48,9 @@ public final class IndexMethods {
     }
     List<String> classes = new ArrayList<>();
     if (inverted) {
+      if (name.equals("bloom") && extensions.schema(Extension.BLOOM) == null) {
+        throw new SqlException(SqlState.UNDEFINED_OBJECT, "access method \"bloom\" does not exist");
+      }
       checkAbilities(statement, !operators.isEmpty());
       for (int i = 0; i < types.size(); i++) {
         classes.add(

@@ -1,6 +1,7 @@
 package io.massifdb.expression.call;
 
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -22,7 +23,8 @@ public enum Extension {
   PGCRYPTO("1.3", "cryptographic functions"),
   PLPGSQL("1.0", "PL/pgSQL procedural language"),
   UNACCENT("1.1", "text search dictionary that removes accents"),
-  UUID_OSSP("1.1", "generate universally unique identifiers (UUIDs)");
+  UUID_OSSP("1.1", "generate universally unique identifiers (UUIDs)"),
+  BLOOM("1.0", "bloom access method - signature file based index");
 
   /// Functions that need no CREATE EXTENSION, since format version 5 had them without.
   private static final Map<String, Extension> ALWAYS_KNOWN =
@@ -51,6 +53,11 @@ public enum Extension {
   /// Whether the extension's objects are in `pg_catalog` of every database, created or not.
   public boolean isPermanent() {
     return this == PLPGSQL || this == PG_STAT_STATEMENTS;
+  }
+
+  /// The feature without which a descriptor may not name the extension.
+  public FormatFeature feature() {
+    return this == BLOOM ? FormatFeature.DESCRIPTOR_FIELDS_FROM_4000 : FormatFeature.BASE;
   }
 
   /// Whether CREATE and DROP EXTENSION accept it regardless of privileges and format version.

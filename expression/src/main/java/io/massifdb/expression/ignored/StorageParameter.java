@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// An option in a WITH list that PostgreSQL 15 knows, with the values that it accepts there. None
 /// has an effect, but the catalog shows them, and a dump must load into PostgreSQL.
@@ -48,11 +49,13 @@ public record StorageParameter(
       autovacuum_vacuum_scale_factor REAL 0 100 heap toast
       autovacuum_vacuum_threshold INTEGER 0 2147483647 heap toast
       buffering SWITCH 0 0 gist
+      col INTEGER 1 4095 bloom
       deduplicate_items BOOLEAN 0 0 btree
       false_positive_rate REAL 0.0001 0.25 _bloom_ops
       fastupdate BOOLEAN 0 0 gin
       fillfactor INTEGER 10 100 heap btree hash gist spgist
       gin_pending_list_limit INTEGER 64 2147483647 gin
+      length INTEGER 1 4096 bloom
       log_autovacuum_min_duration INTEGER -1 2147483647 heap toast
       n_distinct REAL -1 1e308 column
       n_distinct_inherited REAL -1 1e308 column
@@ -92,7 +95,15 @@ public record StorageParameter(
 
   /// Whether any kind of object may have an option of this name.
   public static boolean isKnown(String name) {
-    return ALL.containsKey(withoutPrefix(name));
+    return find(withoutPrefix(name)) != null;
+  }
+
+  /// A bloom index has the options `col1` to `col32`.
+  private static @Nullable StorageParameter find(String name) {
+    if (name.matches("col([1-9]|[12][0-9]|3[0-2])")) {
+      return ALL.get("col");
+    }
+    return name.equals("col") ? null : ALL.get(name);
   }
 
   private static String withoutPrefix(String name) {
@@ -104,7 +115,7 @@ public record StorageParameter(
   /// @param holder one of the [#holders]; for an operator class, its method, a dot and its name
   public static void check(String holder, String name, String value) {
     String actual = holder.equals(TABLE) && name.startsWith(TOAST_PREFIX) ? "toast" : holder;
-    StorageParameter known = ALL.get(holder.equals(TABLE) ? withoutPrefix(name) : name);
+    StorageParameter known = find(holder.equals(TABLE) ? withoutPrefix(name) : name);
     if (known == null
         || !Each.any(
             known.holders, it -> it.endsWith("_ops") ? actual.endsWith(it) : actual.equals(it))) {

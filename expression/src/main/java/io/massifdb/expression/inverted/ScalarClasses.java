@@ -41,6 +41,14 @@ public final class ScalarClasses {
     return all.classes;
   }
 
+  /// Those of the extension `bloom`, whose indexes find rows by any of their columns, as these do.
+  public static List<OperatorClass> ofBloom() {
+    ScalarClasses all = new ScalarClasses();
+    all.add("int4_ops", "bloom", true, "bloom", "int4");
+    all.add("text_ops", "bloom", true, "bloom", "text");
+    return all.classes;
+  }
+
   private static List<String> each(String... types) {
     return List.of(String.join(" ", types).split(" "));
   }

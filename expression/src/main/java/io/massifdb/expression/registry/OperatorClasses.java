@@ -36,6 +36,7 @@ public final class OperatorClasses {
     classes.addAll(TrigramTerms.classes());
     classes.addAll(HstoreTerms.classes());
     classes.addAll(LtreeTerms.classes());
+    classes.addAll(ScalarClasses.ofBloom());
     return List.copyOf(classes);
   }
 

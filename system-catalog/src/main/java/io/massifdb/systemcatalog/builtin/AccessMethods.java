@@ -24,9 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// The oids of index access methods and operator classes.
 public final class AccessMethods {
   private static final long BTREE = 403;
+
+  /// The method of the extension of that name.
+  public static final long BLOOM = 8489;
+
   private static final Map<String, Long> OIDS =
       Map.of(
-          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L);
+          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L, "bloom", BLOOM);
 
   /// The classes of inverted indexes are numbered from here, each with a family of the same oid.
   private static final long FIRST_CLASS = 8500;

@@ -47,6 +47,7 @@ public final class ExtensionCatalog {
   private static final long TYPES = 1247;
   private static final long FUNCTIONS = 1255;
   private static final long OPERATORS = 2617;
+  private static final long ACCESS_METHODS = 2601;
   private static final long OPERATOR_CLASSES = 2616;
   private static final long OPERATOR_FAMILIES = 2753;
   private static final long DICTIONARIES = 3600;
@@ -85,7 +86,16 @@ public final class ExtensionCatalog {
 
   public static List<SystemTable> tables() {
     FixedTable permanent = new FixedTable("pg_extension");
+    FixedTable methods = new FixedTable("pg_am");
     return List.of(
+        table(
+            "pg_am",
+            (rows, database) -> {
+              rows.addAll(methods.content());
+              if (new ExtensionCatalog(database).installed(Extension.BLOOM) != null) {
+                rows.add().set("oid", AccessMethods.BLOOM).set("amname", "bloom").set("amtype", "i");
+              }
+            }),
         table(
             "pg_extension",
             (rows, database) -> {
@@ -247,6 +257,7 @@ public final class ExtensionCatalog {
       addMember(rows, OPERATOR_CLASSES, each.oid(), each.extension());
       addMember(rows, OPERATOR_FAMILIES, each.oid(), each.extension());
     }
+    addMember(rows, ACCESS_METHODS, AccessMethods.BLOOM, Extension.BLOOM);
     addMember(rows, DICTIONARIES, Configurations.UNACCENT.oid(), Extension.UNACCENT);
     addMember(rows, TEMPLATES, DictionaryTemplate.UNACCENT.oid(), Extension.UNACCENT);
   }

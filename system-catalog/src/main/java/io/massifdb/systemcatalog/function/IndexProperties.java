@@ -24,7 +24,7 @@ final class IndexProperties {
     return switch (property) {
       case "can_order", "can_unique" -> name.equals("btree");
       case "can_multi_col" -> !name.equals("spgist");
-      case "can_include", "can_exclude" -> !name.equals("gin") && !name.equals("brin");
+      case "can_include", "can_exclude" -> !List.of("gin", "brin", "bloom").contains(name);
       default -> null;
     };
   }
