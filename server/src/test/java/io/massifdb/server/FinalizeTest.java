@@ -66,6 +66,47 @@ class FinalizeTest {
   }
 
   @Test
+  void declarationsAreAcceptedButNotKeptInVersion12(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-12.zip"), directory);
+    List<String> declarations =
+        List.of(
+            "CREATE UNLOGGED TABLE d (a serial PRIMARY KEY WITH (fillfactor = 50), b text) WITH (fillfactor = 70)",
+            "CREATE INDEX d_b ON d (b text_pattern_ops)",
+            "ALTER TABLE d ALTER b SET STORAGE MAIN, CLUSTER ON d_pkey",
+            "CREATE STATISTICS d_both ON a, b FROM d",
+            "CREATE VIEW d_view WITH (security_invoker = on) AS TABLE d",
+            "COMMENT ON SEQUENCE d_a_seq IS 'numbers'",
+            "COMMENT ON SCHEMA public IS 'all'",
+            "CREATE EXTENSION pg_stat_statements");
+    String shown =
+        "SELECT concat_ws(' ', relpersistence, reloptions, obj_description('d_a_seq'::regclass),"
+            + " pg_get_indexdef('d_b'::regclass) LIKE '%pattern%',"
+            + " (SELECT reloptions FROM pg_class WHERE relname = 'd_view'))"
+            + " FROM pg_class WHERE relname = 'd'";
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      for (String expected :
+          List.of(
+              "p f {security_invoker=true}", "u {fillfactor=70} numbers t {security_invoker=on}")) {
+        for (String sql : declarations) {
+          statement.execute(sql);
+        }
+        try (ResultSet row = statement.executeQuery(shown)) {
+          assertThat(row.next()).isTrue();
+          assertThat(row.getString(1)).isEqualTo(expected);
+        }
+        statement.execute("DROP TABLE d CASCADE");
+        if (expected.startsWith("p")) {
+          assertWaits(statement, "CREATE EXTENSION bloom");
+          assertThat(formats(directory)).containsExactly("12", "12", "12");
+          statement.execute("SET CLUSTER SETTING version = '13'");
+        }
+      }
+    }
+  }
+
+  @Test
   void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);

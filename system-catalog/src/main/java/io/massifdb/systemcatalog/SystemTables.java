@@ -82,6 +82,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgSettings;
 import io.massifdb.systemcatalog.pgcatalog.PgShdepend;
 import io.massifdb.systemcatalog.pgcatalog.PgShdescription;
+import io.massifdb.systemcatalog.pgcatalog.PgStatisticExt;
 import io.massifdb.systemcatalog.pgcatalog.PgTables;
 import io.massifdb.systemcatalog.pgcatalog.PgTimezones;
 import io.massifdb.systemcatalog.pgcatalog.PgTrigger;
@@ -129,7 +130,6 @@ public final class SystemTables implements SystemRelations {
           "pg_stat_user_functions",
           "pg_stat_wal_receiver",
           "pg_stat_xact_user_functions",
-          "pg_statistic_ext",
           "pg_statistic_ext_data",
           "pg_stats_ext",
           "pg_stats_ext_exprs",
@@ -220,6 +220,7 @@ public final class SystemTables implements SystemRelations {
         new PgType(),
         new PgEnum(),
         new PgShdescription(),
+        new PgStatisticExt(),
         new PgIndex(),
         new PgConstraint(),
         new PgCast(),

@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.Declarations;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.OptionList;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.proto.CatalogProto.Column;
 import io.massifdb.catalog.proto.CatalogProto.Index;
@@ -86,6 +87,9 @@ public final class DeclarationCodec {
         message.addPartitionClasses(declared.partitionClasses().getOrDefault(place, ""));
       }
     }
+    for (StatisticsObject each : declared.statistics()) {
+      message.addStatisticsBuilder().setNumber(each.number()).setName(each.name()).addAllColumnIds(each.columnIds()).setKinds(each.kinds()).setStatisticsTarget(each.target());
+    }
     message.getColumnsBuilderList().forEach(it -> encode(declared.column(it.getId()), it));
     encode(declared.index(table.primary()), message.getPrimaryBuilder());
     for (int i = 0; i < table.indexes().size(); i++) {
@@ -135,7 +139,8 @@ public final class DeclarationCodec {
     indexes.put(table.getPrimary().getOid(), decode(table.getPrimary()));
     table.getIndexesList().forEach(it -> indexes.put(it.getOid(), decode(it)));
     return new Declarations(
-        table.getUnlogged(), new OptionList(table.getParametersList()), classes, columns, indexes);
+        table.getUnlogged(), new OptionList(table.getParametersList()), classes, columns, indexes,
+ Each.map(table.getStatisticsList(), it -> new StatisticsObject(it.getNumber(), it.getName(), it.getColumnIdsList(), it.getKinds(), it.getStatisticsTarget())));
   }
 
   private static Declarations.OfIndex decode(Index index) {

@@ -2,7 +2,9 @@ package io.massifdb.catalog.descriptor;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -20,10 +22,11 @@ public record Declarations(
     OptionList parameters,
     Map<Integer, String> partitionClasses,
     Map<Integer, OfColumn> columns,
-    Map<Long, OfIndex> indexes) {
+    Map<Long, OfIndex> indexes,
+    List<StatisticsObject> statistics) {
 
   public static final Declarations NONE =
-      new Declarations(false, OptionList.NONE, Map.of(), Map.of(), Map.of());
+      new Declarations(false, OptionList.NONE, Map.of(), Map.of(), Map.of(), List.of());
 
   /// The statistics target that stands for none.
   public static final int DEFAULT_TARGET = -1;
@@ -32,6 +35,7 @@ public record Declarations(
     partitionClasses = withoutDefaults(partitionClasses, "");
     columns = withoutDefaults(columns, OfColumn.NONE);
     indexes = withoutDefaults(indexes, OfIndex.NONE);
+    statistics = List.copyOf(statistics);
   }
 
   /// @param storage the letter of `attstorage`; empty for that of the type
@@ -115,16 +119,16 @@ public record Declarations(
   }
 
   public Declarations withUnlogged(boolean changed) {
-    return new Declarations(changed, parameters, partitionClasses, columns, indexes);
+    return new Declarations(changed, parameters, partitionClasses, columns, indexes, statistics);
   }
 
   public Declarations withParameters(OptionList changed) {
-    return new Declarations(unlogged, changed, partitionClasses, columns, indexes);
+    return new Declarations(unlogged, changed, partitionClasses, columns, indexes, statistics);
   }
 
   public Declarations withPartitionClass(int place, String name) {
     return new Declarations(
-        unlogged, parameters, with(partitionClasses, place, name), columns, indexes);
+        unlogged, parameters, with(partitionClasses, place, name), columns, indexes, statistics);
   }
 
   public Declarations withColumn(int id, UnaryOperator<OfColumn> change) {
@@ -132,8 +136,7 @@ public record Declarations(
         unlogged,
         parameters,
         partitionClasses,
-        with(columns, id, change.apply(column(id))),
-        indexes);
+        with(columns, id, change.apply(column(id))), indexes, statistics);
   }
 
   public Declarations withIndex(IndexDescriptor index, UnaryOperator<OfIndex> change) {
@@ -142,7 +145,15 @@ public record Declarations(
         parameters,
         partitionClasses,
         columns,
-        with(indexes, index.oid(), change.apply(index(index))));
+        with(indexes, index.oid(), change.apply(index(index))), statistics);
+  }
+
+  public Optional<StatisticsObject> statistics(String name) {
+    return statistics.stream().filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  public Declarations withStatistics(List<StatisticsObject> changed) {
+    return new Declarations(unlogged, parameters, partitionClasses, columns, indexes, changed);
   }
 
   private static <K, V> Map<K, V> with(Map<K, V> map, K key, V value) {

@@ -4,12 +4,15 @@ import static io.massifdb.ddl.DdlContext.last;
 
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Declarations;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.ignored.StorageParameter;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Declaration;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -64,8 +67,12 @@ public final class ColumnDeclarations {
   public static TableDescriptor retyped(TableDescriptor table, int oldId, int newId) {
     Declarations.OfColumn kept =
         table.declarations().column(oldId).withStorage("").withCompression("");
+    List<StatisticsObject> statistics =
+        Each.map(
+            table.declarations().statistics(),
+            it -> it.withColumns(Each.map(it.columnIds(), id -> id == oldId ? newId : id)));
     return table.declaring(
-        it -> it.withColumn(oldId, _ -> Declarations.OfColumn.NONE).withColumn(newId, _ -> kept));
+        it -> it.withColumn(oldId, _ -> Declarations.OfColumn.NONE).withColumn(newId, _ -> kept).withStatistics(statistics));
   }
 
   /// Copies what LIKE with INCLUDING STORAGE and INCLUDING COMPRESSION copies.

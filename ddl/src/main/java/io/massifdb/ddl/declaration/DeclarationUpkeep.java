@@ -3,11 +3,13 @@ package io.massifdb.ddl.declaration;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.codec.DeclarationCodec;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.Commented;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
@@ -17,6 +19,7 @@ import io.massifdb.expression.ignored.Ignored;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
 import io.massifdb.kvapi.FormatFeature;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Runs after DDL, so that no statement has to mind comments and declarations itself.
@@ -24,13 +27,18 @@ public final class DeclarationUpkeep {
 
   private DeclarationUpkeep() {}
 
-  /// Removes the comments on parts that are gone, which a new part of the same name must not get.
+  /// Removes the statistics objects of dropped columns, and the comments on parts that are gone,
+  /// which a new part of the same name must not get.
   ///
   /// @param before the catalog before the change
   public static SchemaChange withoutOrphans(SchemaChange change, CatalogSnapshot before) {
     CatalogSnapshot catalog = change.catalog();
     for (DescriptorChange each : change.catalog().changesSince(before)) {
       Descriptor changed = each.after();
+      if (changed instanceof TableDescriptor table && !table.declarations().statistics().isEmpty()) {
+        changed = withoutLostStatistics(table);
+        catalog = catalog.with(changed);
+      }
       // A collation is in its schema, and its comment in the database.
       if (each.before() instanceof SchemaDescriptor schema && !schema.collations().isEmpty()) {
         catalog = pruned(catalog.database(schema.databaseId()).orElse(null), catalog, true);
@@ -39,6 +47,12 @@ public final class DeclarationUpkeep {
       }
     }
     return change.then(SchemaChange.of(catalog));
+  }
+
+  private static TableDescriptor withoutLostStatistics(TableDescriptor table) {
+    List<Integer> columns = Each.map(table.visibleColumns(), ColumnDescriptor::id);
+    return table.declaring(all ->
+        all.withStatistics(Each.filter(all.statistics(), it -> columns.containsAll(it.columnIds()))));
   }
 
   /// @param next whether the descriptor needs a new version for it
@@ -61,6 +75,7 @@ public final class DeclarationUpkeep {
           switch (part.kind()) {
             case "column" -> table.column(name).isPresent();
             case "index" -> table.index(name).isPresent();
+ case StatisticsObject.COMMENT_KIND -> table.declarations().statistics(name).isPresent();
             case "constraint" ->
                 table.hasConstraint(name) || table.triggers().named(name).isPresent();
             default -> true;

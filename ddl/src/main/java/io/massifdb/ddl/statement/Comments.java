@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
@@ -17,6 +18,7 @@ import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
+import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.declaration.Warnings;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.extension.SearchObjects;
@@ -109,7 +111,9 @@ public final class Comments {
               .map(it -> ofDatabase(it.id()))
               .orElseGet(this::missing);
       case "cast" -> cast();
-      default -> notKept();
+      case StatisticsObject.COMMENT_KIND -> statistics();
+      case "access method", "language", "large object", "operator class", "operator family", "procedural language", "tablespace", "text search parser", "text search template" -> notKept();
+      default -> missing();
     };
   }
 
@@ -164,6 +168,15 @@ public final class Comments {
             && view.viewSql() != null
         ? storeNew(view, Target.named("rule", ""))
         : missing();
+  }
+
+  private SchemaChange statistics() {
+    StatisticsDeclarations.Found found = StatisticsDeclarations.find(name, context).orElse(null);
+    if (found == null) {
+      return missing();
+    }
+    context.requireOwner("statistics object", last(name), found.table().owner());
+    return store(found.table(), Target.named(StatisticsObject.COMMENT_KIND, last(name)));
   }
 
   private SchemaChange schema() {

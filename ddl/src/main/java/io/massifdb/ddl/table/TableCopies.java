@@ -16,6 +16,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.declaration.ColumnDeclarations;
+import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.ddl.index.IndexDefinition;
 import io.massifdb.expression.SqlException;
@@ -238,6 +239,9 @@ final class TableCopies {
               copy.source(),
               copy.has(Including.STORAGE),
               copy.has(Including.COMPRESSION));
+      if (copy.has(Including.STATISTICS)) {
+        table = StatisticsDeclarations.like(table, copy.source(), context.with(change.catalog()));
+      }
       if (copy.has(Including.COMMENTS)) {
         table = withComments(table, copy, context.with(change.catalog()));
       }

@@ -62,7 +62,9 @@ final class UnsupportedObjects {
 
   private @Nullable Statement read() {
     if (isAbout("statistics")) {
-      return withoutEffect("statistics", Ignored.STATISTICS_OPTION);
+      Statement kept = StatisticsParser.read(statements);
+      Statement rest = withoutEffect("statistics", Ignored.STATISTICS_OPTION);
+      return kept == null ? rest : kept;
     }
     if (isAbout("language plpgsql")
         && !verb.equals("drop")

@@ -29,6 +29,7 @@ public sealed interface Ddl extends Statement {
       case DefineRoutine define -> define.change().tag();
       case DefineType define -> define.change().tag();
       case DefinePolicy define -> define.change().tag();
+      case DefineStatistics define -> define.change().tag();
       case DefineExtension define -> define.change().tag();
       case DefinePublication define -> define.change().tag();
       case DefineTrigger define -> define.change().tag();
@@ -239,6 +240,8 @@ public sealed interface Ddl extends Statement {
   record DefineTrigger(TriggerChange change) implements Ddl {}
 
   record DefinePolicy(PolicyStatement change) implements Ddl {}
+
+  record DefineStatistics(StatisticsChange change) implements Ddl {}
 
   record DefineRoutine(RoutineChange change) implements Ddl {}
 

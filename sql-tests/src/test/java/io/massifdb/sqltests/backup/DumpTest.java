@@ -73,6 +73,26 @@ class DumpTest {
             "    row_of_u public.u");
   }
 
+  @Test
+  void declarationsWithoutEffectAreRestored() throws Exception {
+    Optional<Path> dump = ThrowawayPostgres.program("pg_dump");
+    Optional<Path> psql = ThrowawayPostgres.program("psql");
+    assumeTrue(dump.isPresent() && psql.isPresent());
+    Path script = DeclaredObjectsTest.OBJECTS;
+    List<List<String>> shown = new ArrayList<>();
+    for (String database : List.of("declared", "redeclared")) {
+      try (Connection admin = CLUSTER.connect(0)) {
+        run(admin, "CREATE DATABASE " + database);
+      }
+      call(psql.get(), database, "-v", "ON_ERROR_STOP=1", "-q1f", script.toString());
+      script = dump(dump.get(), database);
+      try (Connection session = CLUSTER.connect(0, "massif", database)) {
+        shown.add(TestCluster.rows(session, Files.readString(DeclaredObjectsTest.SHOWN)));
+      }
+    }
+    assertThat(shown.getLast()).isEqualTo(shown.getFirst()).contains("clustered on t_pkey");
+  }
+
   /// As in PostgreSQL, the first restore may flatten an AND or move a cast.
   @Test
   void definitionsOfEveryKindAreRestored() throws Exception {

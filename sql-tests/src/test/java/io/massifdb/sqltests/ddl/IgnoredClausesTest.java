@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Nothing is accepted and dropped without a word.
 class IgnoredClausesTest {
@@ -72,7 +73,10 @@ class IgnoredClausesTest {
           00000 | ALTER TABLE t ENABLE RULE unknown
           00000 | ALTER TABLE t RESET (fillfactor)
           00000 | ALTER TABLE t ALTER b SET STATISTICS -1
-          00000 | COMMENT ON SCHEMA public IS 'lost'
+          none  | COMMENT ON SCHEMA public IS 'kept'
+          00000 | COMMENT ON LANGUAGE plpgsql IS 'lost'
+          00000 | COMMENT ON LARGE OBJECT 7 IS 'lost'
+          01000 | COMMENT ON SEQUENCE nosuch IS 'lost'
           00000 | VACUUM FULL t
           00000 | VACUUM (ANALYZE) pg_catalog.pg_class
           00000 | CLUSTER t USING t_pkey
@@ -143,6 +147,28 @@ class IgnoredClausesTest {
       assertThatThrownBy(() -> run(connection, sql))
           .isInstanceOfSatisfying(
               SQLException.class, e -> assertThat(e.getSQLState()).isEqualTo(state));
+    }
+  }
+
+  /// Earlier releases accepted these unchecked, and a dump must not repeat them.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE low (a int) WITH (fillfactor = 5)",
+        "CREATE TABLE vague (a int) WITH (autovacuum_enabled = perhaps)",
+        "CREATE TABLE whole (a int) PARTITION BY LIST (a) WITH (fillfactor = 50)",
+        "CREATE INDEX ON t (a) WITH (fastupdate = on)",
+        "CREATE INDEX ON t (a text_pattern_ops)",
+        "CREATE INDEX ON t (b nosuch_ops)",
+        "ALTER TABLE t ALTER nosuch SET STATISTICS 5",
+        "ALTER TABLE t ALTER a SET COMPRESSION pglz",
+        "ALTER TABLE t ALTER a SET (n_distinct = -2)",
+        "ALTER TABLE t CLUSTER ON nosuch",
+        "CREATE STATISTICS lonely ON a FROM t"
+      })
+  void aDeclarationThatPostgresqlRefusesGivesAWarning(String sql) throws SQLException {
+    try (Connection connection = CLUSTER.connect(0)) {
+      assertThat(notices(connection, sql)).containsExactly(NOTICE, WARNING);
     }
   }
 

@@ -40,6 +40,7 @@ import io.massifdb.systemcatalog.pgcatalog.PgDatabase;
 import io.massifdb.systemcatalog.pgcatalog.PgDescription;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
 import io.massifdb.systemcatalog.pgcatalog.PgShdescription;
+import io.massifdb.systemcatalog.pgcatalog.PgStatisticExt;
 import io.massifdb.systemcatalog.replication.PublicationCatalog;
 import io.massifdb.systemcatalog.routine.RoutineRows;
 import io.massifdb.systemcatalog.routine.RoutineTexts;
@@ -197,8 +198,10 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_partition_constraintdef" ->
           PartitionTexts.constraint(oid(arguments, 0), database);
       case "pg_get_ruledef" -> rule(oid(arguments, 0));
+      case "pg_get_statisticsobjdef" -> PgStatisticExt.definition(oid(arguments, 0), database);
+      case "pg_get_statisticsobjdef_columns" -> PgStatisticExt.columns(oid(arguments, 0), database);
       // These objects do not exist here, so every oid is unknown.
-      case "pg_get_functiondef", "pg_get_function_sqlbody", "pg_get_statisticsobjdef_columns" ->
+      case "pg_get_functiondef", "pg_get_function_sqlbody" ->
           null;
       default -> throw unsupported(function);
     };

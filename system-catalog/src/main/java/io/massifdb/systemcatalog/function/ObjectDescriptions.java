@@ -44,7 +44,7 @@ final class ObjectDescriptions {
       case "pg_proc" -> "function " + named(TypeKind.REGPROCEDURE, oid, row.text("proname"));
       case "pg_operator" -> operator(row);
       case "pg_cast" -> "cast from " + type(row, "castsource") + " to " + type(row, "casttarget");
-      case "pg_collation" -> "collation " + collation(row);
+      case "pg_collation" -> "collation " + inSchema(row, "collnamespace", "collname");
       case "pg_opclass" -> "operator class " + ofMethod(row, "opc");
       case "pg_opfamily" -> "operator family " + ofMethod(row, "opf");
       case "pg_ts_config" -> "text search configuration " + names.display(TypeKind.REGCONFIG, oid);
@@ -76,8 +76,8 @@ final class ObjectDescriptions {
               + " in "
               + of(PUBLICATIONS, row.number("pnpubid"), 0);
       case "pg_subscription" -> "subscription " + row.text("subname");
-      case "pg_statistic_ext" -> "statistics object " + Quoting.identifier(row.text("stxname"));
       case "pg_largeobject" -> "large object " + oid;
+      case "pg_statistic_ext" -> "statistics object " + inSchema(row, "stxnamespace", "stxname");
       case "pg_default_acl" -> defaultPrivileges(row);
       default ->
           throw new SqlException(
@@ -106,11 +106,12 @@ final class ObjectDescriptions {
     return row.text(name) + (owner == null ? "" : " on " + owner);
   }
 
-  private String collation(Row row) {
-    String schema = database.schemaName(row.number("collnamespace"));
+  /// The object's name, with its schema unless the search path has that.
+  private String inSchema(Row row, String schemaColumn, String nameColumn) {
+    String schema = database.schemaName(row.number(schemaColumn));
     return database.searchPath().contains(schema)
-        ? Quoting.identifier(row.text("collname"))
-        : ObjectDefinitions.qualified(schema, row.text("collname"));
+        ? Quoting.identifier(row.text(nameColumn))
+        : ObjectDefinitions.qualified(schema, row.text(nameColumn));
   }
 
   private String defaultPrivileges(Row row) {

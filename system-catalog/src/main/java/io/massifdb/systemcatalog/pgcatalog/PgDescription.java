@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
@@ -161,6 +162,9 @@ public final class PgDescription extends CatalogTable {
               .map(ColumnDescriptor::id)
               .map(table::columnNumber)
               .map(number -> new Description(table.id(), PgClass.OID, number, comment.text()));
+      case StatisticsObject.COMMENT_KIND ->
+          table.declarations().statistics(name)
+              .map(it -> new Description(PgStatisticExt.oid(table, it), PgStatisticExt.OID, 0, comment.text()));
       case "policy" ->
           table
               .properties()

@@ -17,6 +17,7 @@ import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
+import io.massifdb.catalog.descriptor.StatisticsObject;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TableReplication;
 import io.massifdb.catalog.descriptor.Trigger;
@@ -148,6 +149,11 @@ record StructuralDependencies(RowSet rows, DatabaseView database) {
     DatabaseView.indexes(table).forEach(this::index);
     ConstraintView.of(table).forEach(this::constraint);
     table.triggers().list().forEach(it -> trigger(table, it));
+    for (StatisticsObject each : table.declarations().statistics()) {
+      Address statistics = new Address(PgStatisticExt.OID, PgStatisticExt.oid(table, each));
+      onColumns(statistics, table, each.columnIds());
+      inSchema(statistics, table.schemaId());
+    }
     for (Policy policy : table.properties().security().policies()) {
       add(new Address(PgPolicy.OID, policy.id()), whole, "a");
     }

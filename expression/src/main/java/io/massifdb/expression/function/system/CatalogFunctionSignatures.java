@@ -184,6 +184,7 @@ public final class CatalogFunctionSignatures {
 
   private static final List<String> FOR_TOOLS =
       List.of(
+          "pg_get_statisticsobjdef(oid) text",
           "pg_relation_is_updatable(regclass,bool) int4",
           "pg_column_is_updatable(regclass,int2,bool) bool",
           "_pg_index_position(oid,int2) int4");
@@ -259,6 +260,8 @@ public final class CatalogFunctionSignatures {
             })
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
+
+  
 
   private static void registerSet(FunctionRegistry registry, String signature) {
     String name = signature.substring(0, signature.indexOf('('));

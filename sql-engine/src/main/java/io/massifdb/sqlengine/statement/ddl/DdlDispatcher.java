@@ -13,6 +13,7 @@ import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.column.ColumnTypes;
 import io.massifdb.ddl.database.Databases;
 import io.massifdb.ddl.database.Schemas;
+import io.massifdb.ddl.declaration.StatisticsDeclarations;
 import io.massifdb.ddl.extension.Extensions;
 import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.grant.GrantAuthority;
@@ -144,6 +145,10 @@ public final class DdlDispatcher {
       case Ddl.DefinePolicy(var it) ->
           new DdlHandler(
               role -> role.ownRelation(it.table()), context -> Policies.define(it, context));
+      // Earlier releases accepted these from any role, so a role that may not gets a warning.
+      case Ddl.DefineStatistics(var it) ->
+          new DdlHandler(ITEM_BY_ITEM, context -> StatisticsDeclarations.define(it, context))
+              .locking(SHARE_UPDATE_EXCLUSIVE);
       // Routines checks each routine that the statement names.
       case Ddl.DefineRoutine(var it) ->
           new DdlHandler(

@@ -39,6 +39,7 @@ final class CrossMigrations {
     if (!table.addedColumns.isEmpty()) {
       options.add(() -> alter + " DROP " + take(table.addedColumns) + cascade());
     }
+    options.add(() -> declaration(table));
     if (draft.has(Feature.INDEXES)) {
       options.add(() -> tables.index(table));
       options.add(() -> tables.index(table));
@@ -67,6 +68,14 @@ final class CrossMigrations {
       }
     }
     return Tree.node("", choices.of(options).get());
+  }
+
+  /// DDL that only a dump shows.
+  private String declaration(CrossTable table) {
+    return choices.any(
+        "ALTER TABLE " + table.name + " ALTER s SET STATISTICS " + choices.between(1, 500),
+        "ALTER TABLE " + table.name + " ALTER s SET STORAGE MAIN",
+        "COMMENT ON COLUMN " + table.name + ".s IS 'a text'");
   }
 
   /// DDL that a subscriber need not repeat. A new partition is such if the root is published.

@@ -1,0 +1,201 @@
+package io.massifdb.ddl.declaration;
+
+import static io.massifdb.ddl.DdlContext.last;
+
+import io.massifdb.catalog.descriptor.Declarations;
+import io.massifdb.catalog.descriptor.Relation;
+import io.massifdb.catalog.descriptor.StatisticsObject;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.name.SearchOrder;
+import io.massifdb.ddl.DdlContext;
+import io.massifdb.ddl.GeneratedNames;
+import io.massifdb.ddl.SchemaChange;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collect.Each;
+import io.massifdb.sqlfrontend.tree.StatisticsChange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
+
+/// Implements CREATE, ALTER and DROP STATISTICS.
+public final class StatisticsDeclarations {
+
+  private static final int COLUMNS_MAX = 8;
+
+  /// A statistics object with its table.
+  public record Found(TableDescriptor table, StatisticsObject object) {}
+
+  private StatisticsDeclarations() {}
+
+  public static SchemaChange define(StatisticsChange statement, DdlContext context) {
+    try {
+      return switch (statement) {
+        case StatisticsChange.Create it -> create(it, context);
+        case StatisticsChange.Rename it -> rename(it, context);
+        case StatisticsChange.SetTarget it -> setTarget(it, context);
+        case StatisticsChange.Drop it -> drop(it, context);
+      };
+    } catch (SqlException e) {
+      // Only a fault of the statement becomes a warning, and not a cancellation or the like.
+      if (!e.state().code().matches("(42|0A|3F)...|54011")) {
+        throw e;
+      }
+      Warnings warnings = new Warnings();
+      warnings.add(String.valueOf(e.getMessage()));
+      return warnings.on(SchemaChange.of(context.catalog()));
+    }
+  }
+
+  private static SchemaChange create(StatisticsChange.Create create, DdlContext context) {
+    TableDescriptor table = context.table(create.table());
+    context.requireOwner(table);
+    String name = last(create.name());
+    if (create.ifNotExists() && find(table.schemaId(), name, context).isPresent()) {
+      return SchemaChange.nothing(context.catalog(), "42710", exists(name) + ", skipping");
+    }
+    requireFree(table, name, context);
+    List<Integer> columns =
+        create.columns().stream().map(it -> DdlContext.column(table, it).id()).distinct().toList();
+    if (columns.size() < Math.max(2, create.columns().size()) || columns.size() > COLUMNS_MAX) {
+      throw new SqlException(
+          SqlState.INVALID_OBJECT_DEFINITION,
+          "extended statistics require from 2 to " + COLUMNS_MAX + " different columns");
+    }
+    return context.store(with(table, name, columns, kinds(Each.map(create.kinds(), DdlContext::last))));
+  }
+
+  private static String kinds(List<String> names) {
+    for (String name : names) {
+      if (!StatisticsObject.KIND_NAMES.contains(name)) {
+        throw new SqlException(
+            SqlState.SYNTAX_ERROR, "unrecognized statistics kind \"" + name + "\"");
+      }
+    }
+    StringBuilder letters = new StringBuilder();
+    for (int i = 0; i < StatisticsObject.KIND_NAMES.size(); i++) {
+      if (names.isEmpty() || names.contains(StatisticsObject.KIND_NAMES.get(i))) {
+        letters.append(StatisticsObject.ALL_KINDS.charAt(i));
+      }
+    }
+    return letters.toString();
+  }
+
+  private static TableDescriptor with(
+      TableDescriptor table, String name, List<Integer> columns, String kinds) {
+    List<StatisticsObject> all = new ArrayList<>(table.declarations().statistics());
+    int number = all.stream().mapToInt(StatisticsObject::number).max().orElse(0) + 1;
+    all.add(new StatisticsObject(number, name, columns, kinds, Declarations.DEFAULT_TARGET));
+    return table.declaring(it -> it.withStatistics(all));
+  }
+
+  /// Copies what LIKE with INCLUDING STATISTICS copies.
+  public static TableDescriptor like(
+      TableDescriptor table, TableDescriptor source, DdlContext context) {
+    TableDescriptor result = table;
+    for (StatisticsObject each : source.declarations().statistics()) {
+      List<String> columns = Each.map(each.columnIds(), id -> source.column(id).name());
+      Declarations own = result.declarations();
+      String name =
+          GeneratedNames.choose(
+              table.name(),
+              columns,
+              "stat",
+              it -> own.statistics(it).isPresent() || find(table.schemaId(), it, context).isPresent());
+      result =
+          with(result, name, Each.map(columns, it -> table.column(it).orElseThrow().id()), each.kinds());
+    }
+    return result;
+  }
+
+  private static SchemaChange rename(StatisticsChange.Rename rename, DdlContext context) {
+    Found found = owned(rename.name(), context);
+    requireFree(found.table(), rename.newName(), context);
+    return context.store(
+        replaced(found, found.object().withName(rename.newName()))
+            .withCommentMoved(StatisticsObject.COMMENT_KIND, found.object().name(), rename.newName()));
+  }
+
+  private static SchemaChange setTarget(StatisticsChange.SetTarget set, DdlContext context) {
+    if (set.ifExists() && find(set.name(), context).isEmpty()) {
+      return skipped(set.name(), context);
+    }
+    Found found = owned(set.name(), context);
+    Warnings warnings = new Warnings();
+    int target = ColumnDeclarations.target(set.target(), found.object().target(), warnings);
+    return warnings.on(context.store(replaced(found, found.object().withTarget(target))));
+  }
+
+  private static SchemaChange drop(StatisticsChange.Drop drop, DdlContext context) {
+    SchemaChange change = SchemaChange.of(context.catalog());
+    for (SqlIdentifier name : drop.names()) {
+      DdlContext next = context.with(change.catalog());
+      change =
+          change.then(
+              drop.ifExists() && find(name, next).isEmpty()
+                  ? skipped(name, next)
+                  : next.store(replaced(owned(name, next), null)));
+    }
+    return change;
+  }
+
+  /// @param changed null removes the object
+  private static TableDescriptor replaced(Found found, @Nullable StatisticsObject changed) {
+    List<StatisticsObject> all = new ArrayList<>(found.table().declarations().statistics());
+    all.remove(found.object());
+    if (changed != null) {
+      all.add(changed);
+    }
+    return found.table().declaring(it -> it.withStatistics(all));
+  }
+
+  /// Looks along the search path.
+  public static Optional<Found> find(SqlIdentifier name, DdlContext context) {
+    context.order().requireUsage(name.names, context.rights());
+    return SearchOrder.first(
+        context.order().schemas(name.names),
+        schema ->
+            context
+                .catalog()
+                .schema(context.databaseId(), schema)
+                .flatMap(it -> find(it.id(), last(name), context)));
+  }
+
+  private static Optional<Found> find(long schemaId, String name, DdlContext context) {
+    for (Relation relation : context.catalog().relationsIn(schemaId)) {
+      if (relation instanceof TableDescriptor table
+          && table.declarations().statistics(name).isPresent()) {
+        return table.declarations().statistics(name).map(it -> new Found(table, it));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static Found owned(SqlIdentifier name, DdlContext context) {
+    Found found =
+        find(name, context)
+            .orElseThrow(() -> new SqlException(SqlState.UNDEFINED_OBJECT, missing(name)));
+    context.requireOwner(found.table());
+    return found;
+  }
+
+  private static void requireFree(TableDescriptor table, String name, DdlContext context) {
+    if (find(table.schemaId(), name, context).isPresent()) {
+      throw new SqlException(SqlState.DUPLICATE_OBJECT, exists(name));
+    }
+  }
+
+  private static SchemaChange skipped(SqlIdentifier name, DdlContext context) {
+    return SchemaChange.nothing(context.catalog(), "00000", missing(name) + ", skipping");
+  }
+
+  private static String exists(String name) {
+    return "statistics object \"" + name + "\" already exists";
+  }
+
+  private static String missing(SqlIdentifier name) {
+    return "statistics object \"" + String.join(".", name.names) + "\" does not exist";
+  }
+}
