@@ -8,5 +8,5 @@ SELECT shown FROM (
   UNION ALL SELECT seqrelid::regclass || ' ' || seqtypid::regtype FROM pg_sequence
   UNION ALL SELECT pg_get_statisticsobjdef(oid) FROM pg_statistic_ext
   UNION ALL SELECT pg_describe_object(classoid, objoid, objsubid) || ': ' || description FROM pg_description
-    WHERE objoid > 16383
+    WHERE objoid > 16383 AND objoid <> 'public'::regnamespace
 ) AS lines (shown) ORDER BY 1

@@ -70,7 +70,8 @@ class FinalizeTest {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-12.zip"), directory);
     List<String> declarations =
         List.of(
-            "CREATE UNLOGGED TABLE d (a serial PRIMARY KEY WITH (fillfactor = 50), b text) WITH (fillfactor = 70)",
+            "CREATE UNLOGGED TABLE d (a serial PRIMARY KEY WITH (fillfactor = 50), b text) WITH"
+                + " (fillfactor = 70)",
             "CREATE INDEX d_b ON d (b text_pattern_ops)",
             "ALTER TABLE d ALTER b SET STORAGE MAIN, CLUSTER ON d_pkey",
             "CREATE STATISTICS d_both ON a, b FROM d",

@@ -189,7 +189,7 @@ class ShellTest {
     assertThat(sql("\\d described;")).contains("id|integer", "name|text");
     assertThat(sql("\\sv shown")).contains("CREATE OR REPLACE VIEW shown");
     assertThat(sql("\\dx")).contains("plpgsql|1.0|pg_catalog");
-    assertThat(sql("\\dx+")).startsWith("massif|");
+    assertThat(sql("\\dx+")).contains("plpgsql|language plpgsql");
     sql("create extension pg_trgm");
     assertThat(sql("\\dx+ pg_trgm"))
         .contains("pg_trgm|function similarity(text,text)")

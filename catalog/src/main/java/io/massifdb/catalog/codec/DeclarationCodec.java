@@ -88,7 +88,13 @@ public final class DeclarationCodec {
       }
     }
     for (StatisticsObject each : declared.statistics()) {
-      message.addStatisticsBuilder().setNumber(each.number()).setName(each.name()).addAllColumnIds(each.columnIds()).setKinds(each.kinds()).setStatisticsTarget(each.target());
+      message
+          .addStatisticsBuilder()
+          .setNumber(each.number())
+          .setName(each.name())
+          .addAllColumnIds(each.columnIds())
+          .setKinds(each.kinds())
+          .setStatisticsTarget(each.target());
     }
     message.getColumnsBuilderList().forEach(it -> encode(declared.column(it.getId()), it));
     encode(declared.index(table.primary()), message.getPrimaryBuilder());
@@ -139,8 +145,20 @@ public final class DeclarationCodec {
     indexes.put(table.getPrimary().getOid(), decode(table.getPrimary()));
     table.getIndexesList().forEach(it -> indexes.put(it.getOid(), decode(it)));
     return new Declarations(
-        table.getUnlogged(), new OptionList(table.getParametersList()), classes, columns, indexes,
- Each.map(table.getStatisticsList(), it -> new StatisticsObject(it.getNumber(), it.getName(), it.getColumnIdsList(), it.getKinds(), it.getStatisticsTarget())));
+        table.getUnlogged(),
+        new OptionList(table.getParametersList()),
+        classes,
+        columns,
+        indexes,
+        Each.map(
+            table.getStatisticsList(),
+            it ->
+                new StatisticsObject(
+                    it.getNumber(),
+                    it.getName(),
+                    it.getColumnIdsList(),
+                    it.getKinds(),
+                    it.getStatisticsTarget())));
   }
 
   private static Declarations.OfIndex decode(Index index) {

@@ -27,7 +27,8 @@ public final class DescriptorFormatCodec {
       case CatalogProto.Type.BuiltIn type ->
           FormatFeature.later(TypeKind.valueOf(type.getKind()).feature(), ofFields(type));
       case CatalogProto.Database.Extension it ->
-          FormatFeature.later(requireNonNull(Extension.named(it.getName())).feature(), ofFields(it));
+          FormatFeature.later(
+              requireNonNull(Extension.named(it.getName())).feature(), ofFields(it));
       case Message message -> ofFields(message);
       case List<?> values ->
           values.stream()

@@ -136,7 +136,9 @@ public record Declarations(
         unlogged,
         parameters,
         partitionClasses,
-        with(columns, id, change.apply(column(id))), indexes, statistics);
+        with(columns, id, change.apply(column(id))),
+        indexes,
+        statistics);
   }
 
   public Declarations withIndex(IndexDescriptor index, UnaryOperator<OfIndex> change) {
@@ -145,7 +147,8 @@ public record Declarations(
         parameters,
         partitionClasses,
         columns,
-        with(indexes, index.oid(), change.apply(index(index))), statistics);
+        with(indexes, index.oid(), change.apply(index(index))),
+        statistics);
   }
 
   public Optional<StatisticsObject> statistics(String name) {

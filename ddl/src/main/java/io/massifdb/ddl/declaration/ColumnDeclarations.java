@@ -71,8 +71,10 @@ public final class ColumnDeclarations {
         Each.map(
             table.declarations().statistics(),
             it -> it.withColumns(Each.map(it.columnIds(), id -> id == oldId ? newId : id)));
-    return table.declaring(
-        it -> it.withColumn(oldId, _ -> Declarations.OfColumn.NONE).withColumn(newId, _ -> kept).withStatistics(statistics));
+    return table.declaring(it ->
+        it.withColumn(oldId, _ -> Declarations.OfColumn.NONE)
+            .withColumn(newId, _ -> kept)
+            .withStatistics(statistics));
   }
 
   /// Copies what LIKE with INCLUDING STORAGE and INCLUDING COMPRESSION copies.

@@ -35,7 +35,8 @@ public final class DeclarationUpkeep {
     CatalogSnapshot catalog = change.catalog();
     for (DescriptorChange each : change.catalog().changesSince(before)) {
       Descriptor changed = each.after();
-      if (changed instanceof TableDescriptor table && !table.declarations().statistics().isEmpty()) {
+      if (changed instanceof TableDescriptor table
+          && !table.declarations().statistics().isEmpty()) {
         changed = withoutLostStatistics(table);
         catalog = catalog.with(changed);
       }
@@ -52,7 +53,8 @@ public final class DeclarationUpkeep {
   private static TableDescriptor withoutLostStatistics(TableDescriptor table) {
     List<Integer> columns = Each.map(table.visibleColumns(), ColumnDescriptor::id);
     return table.declaring(all ->
-        all.withStatistics(Each.filter(all.statistics(), it -> columns.containsAll(it.columnIds()))));
+        all.withStatistics(
+            Each.filter(all.statistics(), it -> columns.containsAll(it.columnIds()))));
   }
 
   /// @param next whether the descriptor needs a new version for it
@@ -75,7 +77,7 @@ public final class DeclarationUpkeep {
           switch (part.kind()) {
             case "column" -> table.column(name).isPresent();
             case "index" -> table.index(name).isPresent();
- case StatisticsObject.COMMENT_KIND -> table.declarations().statistics(name).isPresent();
+            case StatisticsObject.COMMENT_KIND -> table.declarations().statistics(name).isPresent();
             case "constraint" ->
                 table.hasConstraint(name) || table.triggers().named(name).isPresent();
             default -> true;

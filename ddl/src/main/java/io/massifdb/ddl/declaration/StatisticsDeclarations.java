@@ -15,6 +15,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.StatisticsChange;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -58,13 +59,18 @@ public final class StatisticsDeclarations {
     }
     requireFree(table, name, context);
     List<Integer> columns =
-        create.columns().stream().map(it -> DdlContext.column(table, it).id()).distinct().toList();
+        create.columns().stream()
+            .map(it -> DdlContext.column(table, it).id())
+            .distinct()
+            .sorted(Comparator.comparingInt(table::ordinal))
+            .toList();
     if (columns.size() < Math.max(2, create.columns().size()) || columns.size() > COLUMNS_MAX) {
       throw new SqlException(
           SqlState.INVALID_OBJECT_DEFINITION,
           "extended statistics require from 2 to " + COLUMNS_MAX + " different columns");
     }
-    return context.store(with(table, name, columns, kinds(Each.map(create.kinds(), DdlContext::last))));
+    return context.store(
+        with(table, name, columns, kinds(Each.map(create.kinds(), DdlContext::last))));
   }
 
   private static String kinds(List<String> names) {
@@ -103,9 +109,15 @@ public final class StatisticsDeclarations {
               table.name(),
               columns,
               "stat",
-              it -> own.statistics(it).isPresent() || find(table.schemaId(), it, context).isPresent());
+              it ->
+                  own.statistics(it).isPresent()
+                      || find(table.schemaId(), it, context).isPresent());
       result =
-          with(result, name, Each.map(columns, it -> table.column(it).orElseThrow().id()), each.kinds());
+          with(
+              result,
+              name,
+              Each.map(columns, it -> table.column(it).orElseThrow().id()),
+              each.kinds());
     }
     return result;
   }
@@ -115,7 +127,8 @@ public final class StatisticsDeclarations {
     requireFree(found.table(), rename.newName(), context);
     return context.store(
         replaced(found, found.object().withName(rename.newName()))
-            .withCommentMoved(StatisticsObject.COMMENT_KIND, found.object().name(), rename.newName()));
+            .withCommentMoved(
+                StatisticsObject.COMMENT_KIND, found.object().name(), rename.newName()));
   }
 
   private static SchemaChange setTarget(StatisticsChange.SetTarget set, DdlContext context) {

@@ -112,7 +112,16 @@ public final class Comments {
               .orElseGet(this::missing);
       case "cast" -> cast();
       case StatisticsObject.COMMENT_KIND -> statistics();
-      case "access method", "language", "large object", "operator class", "operator family", "procedural language", "tablespace", "text search parser", "text search template" -> notKept();
+      case "access method",
+          "language",
+          "large object",
+          "operator class",
+          "operator family",
+          "procedural language",
+          "tablespace",
+          "text search parser",
+          "text search template" ->
+          notKept();
       default -> missing();
     };
   }

@@ -16,7 +16,8 @@ final class StatisticsParser {
 
   private StatisticsParser() {}
 
-  /// Returns null for any other form, such as statistics on expressions, and leaves its rest unread.
+  /// Returns null for any other form, such as statistics on expressions, and leaves its rest
+  /// unread.
   static @Nullable Statement read(StatementParser statements) {
     QueryParser in = statements.in;
     String verb = in.next().value;

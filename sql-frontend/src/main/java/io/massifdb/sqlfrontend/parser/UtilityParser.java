@@ -197,8 +197,10 @@ final class UtilityParser {
       return comment(
           "cast", new SqlIdentifier(types.getFirst().displayName(), SqlParserPos.ZERO), types);
     }
-    if ((in.word(1, "transform") && in.word(2, "for")) || (in.word(1, "foreign") && in.word(2, "table"))) {
-      throw in.unsupported("COMMENT ON " + (in.word(1, "foreign") ? "FOREIGN TABLE" : "TRANSFORM"), in.peek(1));
+    if ((in.word(1, "transform") && in.word(2, "for"))
+        || (in.word(1, "foreign") && in.word(2, "table"))) {
+      throw in.unsupported(
+          "COMMENT ON " + (in.word(1, "foreign") ? "FOREIGN TABLE" : "TRANSFORM"), in.peek(1));
     }
     if (in.accept("large", "object")) {
       SqlIdentifier oid = new SqlIdentifier(Long.toString(statements.integer()), SqlParserPos.ZERO);

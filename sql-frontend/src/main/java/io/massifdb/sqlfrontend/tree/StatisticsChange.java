@@ -25,7 +25,8 @@ public sealed interface StatisticsChange {
 
   record Rename(SqlIdentifier name, String newName) implements StatisticsChange {}
 
-  record SetTarget(SqlIdentifier name, boolean ifExists, String target) implements StatisticsChange {}
+  record SetTarget(SqlIdentifier name, boolean ifExists, String target)
+      implements StatisticsChange {}
 
   record Drop(List<SqlIdentifier> names, boolean ifExists) implements StatisticsChange {}
 }

@@ -30,7 +30,8 @@ public final class AccessMethods {
 
   private static final Map<String, Long> OIDS =
       Map.of(
-          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L, "bloom", BLOOM);
+          "btree", BTREE, "gin", 2742L, "gist", 783L, "spgist", 4000L, "brin", 3580L, "hash", 405L,
+          "bloom", BLOOM);
 
   /// The classes of inverted indexes are numbered from here, each with a family of the same oid.
   private static final long FIRST_CLASS = 8500;

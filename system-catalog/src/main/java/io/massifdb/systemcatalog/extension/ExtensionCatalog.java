@@ -93,7 +93,10 @@ public final class ExtensionCatalog {
             (rows, database) -> {
               rows.addAll(methods.content());
               if (new ExtensionCatalog(database).installed(Extension.BLOOM) != null) {
-                rows.add().set("oid", AccessMethods.BLOOM).set("amname", "bloom").set("amtype", "i");
+                rows.add()
+                    .set("oid", AccessMethods.BLOOM)
+                    .set("amname", "bloom")
+                    .set("amtype", "i");
               }
             }),
         table(

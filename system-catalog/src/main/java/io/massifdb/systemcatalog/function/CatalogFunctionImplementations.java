@@ -201,8 +201,7 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
       case "pg_get_statisticsobjdef" -> PgStatisticExt.definition(oid(arguments, 0), database);
       case "pg_get_statisticsobjdef_columns" -> PgStatisticExt.columns(oid(arguments, 0), database);
       // These objects do not exist here, so every oid is unknown.
-      case "pg_get_functiondef", "pg_get_function_sqlbody" ->
-          null;
+      case "pg_get_functiondef", "pg_get_function_sqlbody" -> null;
       default -> throw unsupported(function);
     };
   }

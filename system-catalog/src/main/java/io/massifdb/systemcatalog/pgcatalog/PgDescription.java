@@ -163,8 +163,12 @@ public final class PgDescription extends CatalogTable {
               .map(table::columnNumber)
               .map(number -> new Description(table.id(), PgClass.OID, number, comment.text()));
       case StatisticsObject.COMMENT_KIND ->
-          table.declarations().statistics(name)
-              .map(it -> new Description(PgStatisticExt.oid(table, it), PgStatisticExt.OID, 0, comment.text()));
+          table
+              .declarations()
+              .statistics(name)
+              .map(it ->
+                  new Description(
+                      PgStatisticExt.oid(table, it), PgStatisticExt.OID, 0, comment.text()));
       case "policy" ->
           table
               .properties()

@@ -67,7 +67,8 @@ public final class PgStatisticExt extends CatalogTable {
                   : object
                       .kinds()
                       .chars()
-                      .mapToObj(it -> StatisticsObject.KIND_NAMES.get(StatisticsObject.ALL_KINDS.indexOf(it)))
+                      .mapToObj(it ->
+                          StatisticsObject.KIND_NAMES.get(StatisticsObject.ALL_KINDS.indexOf(it)))
                       .collect(Collectors.joining(", ", " (", ")"));
           return "CREATE STATISTICS %s%s ON %s FROM %s"
               .formatted(
@@ -94,7 +95,9 @@ public final class PgStatisticExt extends CatalogTable {
   }
 
   private static @Nullable String text(
-      long oid, DatabaseView database, BiFunction<TableDescriptor, StatisticsObject, String> print) {
+      long oid,
+      DatabaseView database,
+      BiFunction<TableDescriptor, StatisticsObject, String> print) {
     return database
         .owningTables(oid)
         .flatMap(table ->

@@ -261,8 +261,6 @@ public final class CatalogFunctionSignatures {
         .with(Flag.STABLE, Flag.GATEWAY_ONLY);
   }
 
-  
-
   private static void registerSet(FunctionRegistry registry, String signature) {
     String name = signature.substring(0, signature.indexOf('('));
     registry

@@ -339,11 +339,13 @@ final class CrossTables {
           Tree.node(
               "",
               "CREATE " + head,
-              " (" + choices.any("lower(s)", "(n + k)", "s", "x", "ref", "k, n", "lower(s) text_pattern_ops"),
+              " ("
+                  + choices.any(
+                      "lower(s)", "(n + k)", "s", "x", "ref", "k, n", "lower(s) text_pattern_ops"),
               draft.maybe(30, choices.any(" DESC", " NULLS FIRST")),
               ")",
               draft.maybe(25, " INCLUDE (who)"),
- draft.maybe(15, " WITH (fillfactor = 60)"),
+              draft.maybe(15, " WITH (fillfactor = 60)"),
               predicate);
     };
   }
