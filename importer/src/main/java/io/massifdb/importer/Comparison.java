@@ -26,6 +26,7 @@ final class Comparison {
 
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
   private static final String LOCK_NOT_AVAILABLE = "55P03";
+  private static final String HELD_TOO_LONG = "25P03";
   private static final String SNAPSHOT = "BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; ";
 
   private final Servers servers;
@@ -101,7 +102,7 @@ final class Comparison {
       holder.run("COMMIT");
       return group;
     } catch (ImportException e) {
-      if (e.sqlState().equals(LOCK_NOT_AVAILABLE)) {
+      if (e.sqlState().equals(LOCK_NOT_AVAILABLE) || e.sqlState().equals(HELD_TOO_LONG)) {
         return List.of();
       }
       throw e;

@@ -9,7 +9,7 @@ import java.util.List;
 /// One commit at the target decides. A failure before it opens the source again; after it, only
 /// cleaning up remains.
 final class CutOver {
-  /// How long the source's sessions may take to end, and the target to apply their last changes.
+  /// How long the source's sessions may take to end, the target to apply their last changes, and its readers to release a table.
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /// A node that hangs must not keep the source closed.
@@ -29,7 +29,8 @@ final class CutOver {
     this.out = out;
   }
 
-  void run(Globals globals) throws ImportException {
+  /// @param comparedColumns [SchemaFingerprint#columnVersions] from before the checksums
+  void run(Globals globals, String comparedColumns) throws ImportException {
     Server target = servers.target();
     SchemaFingerprint schema = state.schema();
     List<String> lateStatements = state.atCutOver();
@@ -48,7 +49,7 @@ final class CutOver {
     Runtime.getRuntime().addShutdownHook(hook);
     try {
       target.limitWaits(ANSWER_WAIT_MAX);
-      pause(globals, schema, lateStatements);
+      pause(globals, schema, comparedColumns, lateStatements);
       target.limitWaits(Duration.ZERO);
     } finally {
       gate.reopen(out);
@@ -60,7 +61,7 @@ final class CutOver {
     }
   }
 
-  private void pause(Globals globals, SchemaFingerprint schema, List<String> lateStatements)
+  private void pause(Globals globals, SchemaFingerprint schema, String comparedColumns, List<String> lateStatements)
       throws ImportException {
     Server target = servers.target();
     Unreplicated unreplicated = new Unreplicated(servers);
@@ -70,13 +71,16 @@ final class CutOver {
     int ended = gate.close(own, PATIENCE);
     gate.requireNoPreparedTransaction();
     schema.verify(servers.source());
+    if (!SchemaFingerprint.columnVersions(servers.source()).equals(comparedColumns)) {
+      throw new ImportException("a column was altered after the checksums were compared", "", true);
+    }
     if (!replication.awaitApplied(PATIENCE)) {
       throw new ImportException(
           "the target has not applied the last changes in " + paused.seconds());
     }
     int sequences = unreplicated.setSequences();
 
-    target.run("BEGIN");
+    target.run("BEGIN; SET LOCAL lock_timeout = " + PATIENCE.toMillis());
     globals.synchronize(target, state, out::line);
     int unlogged = unreplicated.copyUnloggedTables();
     long largeObjects = unreplicated.copyLargeObjects();

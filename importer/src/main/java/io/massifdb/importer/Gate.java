@@ -10,10 +10,14 @@ import java.util.List;
 final class Gate {
   private static final Duration POLL = Duration.ofMillis(10);
 
+  /// Each closing ends the application's sessions, so one command does not try for ever.
+  private static final int CLOSINGS_MAX = 3;
+
   private final Server admin;
   private final String database;
   private boolean mayReopen;
   private boolean interrupted;
+  private int closings;
 
   /// @param admin a session with another database, as PostgreSQL demands
   Gate(Server admin, String database) {
@@ -41,6 +45,9 @@ final class Gate {
   int close(String own, Duration patience) throws ImportException {
     synchronized (this) {
       requireRunning();
+      if (++closings > CLOSINGS_MAX) {
+        throw new ImportException("the cut-over has failed " + CLOSINGS_MAX + " times");
+      }
       mayReopen = true;
       admin.run("ALTER DATABASE " + Sql.name(database) + " ALLOW_CONNECTIONS false");
     }

@@ -41,6 +41,9 @@ public final class Import {
   /// An attempt that lasts so long has done work, and its failure begins a new series.
   private static final Duration USEFUL_ATTEMPT = Duration.ofMinutes(1);
 
+  /// An error that returns in every long attempt must not keep the command running for ever.
+  private static final int SERIES_MAX = 10;
+
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
   @Option(names = "--check", description = "Only report what would not work.")
@@ -160,6 +163,7 @@ public final class Import {
 
   private void repeat(Steps steps, Servers servers, Output out) throws ImportException {
     Stopwatch failing = new Stopwatch();
+    int series = 1;
     while (true) {
       Stopwatch attempt = new Stopwatch();
       try {
@@ -172,7 +176,7 @@ public final class Import {
         }
         return;
       } catch (ImportException e) {
-        if (attempt.isPast(USEFUL_ATTEMPT)) {
+        if (attempt.isPast(USEFUL_ATTEMPT) && series++ < SERIES_MAX) {
           failing = new Stopwatch();
         }
         if (!e.isPassing() || failing.isPast(RETRY_PATIENCE)) {

@@ -94,6 +94,15 @@ record SchemaFingerprint(Map<String, String> digests) {
     return new SchemaFingerprint(digests);
   }
 
+  /// A value that changes with each ALTER of a column. One that rewrites the values under the same
+  /// type leaves every digest as it is, and is not replicated either.
+  static String columnVersions(Server source) throws ImportException {
+    return source.value(
+        "SELECT sum(xmin::text::bigint) FROM pg_attribute WHERE attrelid IN (SELECT c.oid"
+            + Sql.USER_RELATIONS
+            + " AND relkind = 'r')");
+  }
+
   /// Fails if the source's schema is no longer this one.
   void verify(Server source) throws ImportException {
     Map<String, String> now = of(source).digests();

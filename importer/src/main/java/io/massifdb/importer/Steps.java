@@ -232,13 +232,14 @@ final class Steps {
     Replication replication = new Replication(source, slot, subscription, schema, out);
     replication.awaitCopy();
     out.line("Following the changes with a lag of " + replication.catchUp());
+    String comparedColumns = SchemaFingerprint.columnVersions(source);
     new Comparison(servers, replication, out).run();
     replication.verifyHealth();
     if (!plan.decision().cutOver(replication)) {
       return false;
     }
     new CutOver(servers, state, replication, gate, out)
-        .run(new Globals(source, ServerDefaults.of(source, _ -> {})));
+        .run(new Globals(source, ServerDefaults.of(source, _ -> {})), comparedColumns);
     return true;
   }
 
@@ -265,6 +266,9 @@ final class Steps {
     try {
       phase = state.phase();
     } catch (ImportException e) {
+      if (e.sqlState().isEmpty()) {
+        throw e; // The target has answered, and holds the import of another source.
+      }
       freeSource();
       throw new ImportException(
           "the target was not cleaned up, so drop its database when it is back: " + e.text());
@@ -298,7 +302,7 @@ final class Steps {
       slot.dropPublication();
       out.line("The source has no slot and no publication " + slot.name() + " any more");
     } else {
-      out.line("The source has no slot " + slot.name() + " any more");
+      out.line("The source has no slot %s any more, and is closed. To open it: %s".formatted(slot.name(), gate.opening()));
     }
   }
 

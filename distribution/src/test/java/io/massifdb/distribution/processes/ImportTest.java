@@ -216,9 +216,9 @@ class ImportTest {
         .contains("prepared transactions first: 'open'", "accepts connections again");
     source.sql("drift", "COMMIT PREPARED 'open'");
 
-    target("drift", "UPDATE ledger SET amount = 0 WHERE id = 7");
-    assertThat(run("drift", "--cut-over").failed(1))
-        .contains("public.ledger has 11 rows on both sides, but other values");
+    String rewrite = "ALTER TABLE ledger ALTER amount TYPE int USING amount * 100";
+    assertThat(runWith("Cutting over", () -> source.sql("drift", rewrite), "drift", "--cut-over").failed(1))
+        .contains("a column was altered", "public.ledger has 11 rows on both sides, but other values");
     assertThat(source.isOpen("drift")).isTrue();
 
     target("drift", "INSERT INTO ledger VALUES (99, 1)");
