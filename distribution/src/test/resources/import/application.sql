@@ -97,7 +97,7 @@ two lines" ("größe", took, raw, price, during, "select")
 VALUES (0.1::float8 + 0.2, '-1 day +2 hours', '\x00ff', 1234.56, '[2025-01-01 10:00+02,)', E'tab\t\\.\r\n'),
   ('NaN', NULL, '', -0.01, 'empty', '');
 INSERT INTO sessions VALUES ('first', 1), ('second', 2);
-SELECT lo_from_bytea(4242, convert_to(repeat('large ', 400000), 'UTF8'));
+SELECT lo_from_bytea(4242, convert_to(repeat('large ', 200000), 'UTF8'));
 ALTER TABLE orders_2025 ADD CONSTRAINT at_least_ten CHECK (total >= 10) NOT VALID;
 
 CREATE VIEW open_orders WITH (security_barrier) AS SELECT * FROM orders WHERE status = 'new';

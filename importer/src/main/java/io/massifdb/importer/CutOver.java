@@ -9,7 +9,8 @@ import java.util.List;
 /// One commit at the target decides. A failure before it opens the source again; after it, only
 /// cleaning up remains.
 final class CutOver {
-  /// How long the source's sessions may take to end, the target to apply their last changes, and its readers to release a table.
+  /// How long the source's sessions may take to end, the target to apply their last changes, and
+  /// its readers to release a table.
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
   /// A node that hangs must not keep the source closed.
@@ -61,7 +62,11 @@ final class CutOver {
     }
   }
 
-  private void pause(Globals globals, SchemaFingerprint schema, String comparedColumns, List<String> lateStatements)
+  private void pause(
+      Globals globals,
+      SchemaFingerprint schema,
+      String comparedColumns,
+      List<String> lateStatements)
       throws ImportException {
     Server target = servers.target();
     Unreplicated unreplicated = new Unreplicated(servers);

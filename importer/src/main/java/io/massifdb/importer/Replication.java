@@ -23,16 +23,22 @@ final class Replication {
   private final Output out;
   private final Stopwatch lastSchemaCheck = new Stopwatch();
   private final Stopwatch lastProgress = new Stopwatch();
+
+  /// The user may have removed the cause of this error, so only its return counts.
+  private final String earlierErrorTime;
+
   private Stopwatch errorAge = new Stopwatch();
   private String error = "";
 
   Replication(
-      Server source, Slot slot, Subscription subscription, SchemaFingerprint schema, Output out) {
+      Server source, Slot slot, Subscription subscription, SchemaFingerprint schema, Output out)
+      throws ImportException {
     this.source = source;
     this.slot = slot;
     this.subscription = subscription;
     this.schema = schema;
     this.out = out;
+    earlierErrorTime = subscription.status().errorTime();
   }
 
   void awaitCopy() throws ImportException {
@@ -120,11 +126,13 @@ final class Replication {
       error = status.error();
       errorAge = new Stopwatch();
     }
+    boolean stopped =
+        !status.enabled() || (status.lasting() && !status.errorTime().equals(earlierErrorTime));
     // DDL at the source is the likeliest cause of an error, and the one that helps to know.
-    if (isNew || !status.running() || lastSchemaCheck.isDue(SCHEMA_CHECK_INTERVAL)) {
+    if (isNew || stopped || lastSchemaCheck.isDue(SCHEMA_CHECK_INTERVAL)) {
       schema.verify(source);
     }
-    if (!status.running() || (!error.isEmpty() && errorAge.isPast(ERROR_PATIENCE))) {
+    if (stopped || (!error.isEmpty() && errorAge.isPast(ERROR_PATIENCE))) {
       throw new ImportException(
           "the subscription has stopped"
               + (error.isEmpty() ? "" : ": " + error)

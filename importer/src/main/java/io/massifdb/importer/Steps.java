@@ -228,7 +228,7 @@ final class Steps {
     requireOwnPublication();
     SchemaFingerprint schema = state.schema();
     schema.verify(source);
-    subscription.resume();
+    subscription.enable();
     Replication replication = new Replication(source, slot, subscription, schema, out);
     replication.awaitCopy();
     out.line("Following the changes with a lag of " + replication.catchUp());
@@ -302,7 +302,9 @@ final class Steps {
       slot.dropPublication();
       out.line("The source has no slot and no publication " + slot.name() + " any more");
     } else {
-      out.line("The source has no slot %s any more, and is closed. To open it: %s".formatted(slot.name(), gate.opening()));
+      out.line(
+          "The source has no slot %s any more, and is closed. To open it: %s"
+              .formatted(slot.name(), gate.opening()));
     }
   }
 

@@ -10,9 +10,9 @@ final class Subscription {
   private final Server target;
   private final String name;
 
-  /// @param running false once an error has stopped it
-  /// @param error the last one, or the empty text
-  record Status(boolean running, String error) {}
+  /// @param error the one that it has not got past, or the empty text
+  /// @param lasting whether that error needs a person
+  record Status(boolean enabled, String error, boolean lasting, String errorTime) {}
 
   /// How many tables have been copied.
   record Tables(long ready, long all) {}
@@ -46,9 +46,8 @@ final class Subscription {
     }
   }
 
-  /// Lets it try again after an error.
-  void resume() throws ImportException {
-    if (!status().running()) {
+  void enable() throws ImportException {
+    if (!status().enabled()) {
       target.run("ALTER SUBSCRIPTION " + name + " ENABLE");
     }
   }
@@ -57,7 +56,7 @@ final class Subscription {
     List<List<String>> rows =
         target.rows(
             """
-            SELECT subenabled, last_error, last_error_code
+            SELECT subenabled, last_error, last_error_code, last_error_time
             FROM pg_subscription s LEFT JOIN pg_stat_subscription w ON w.subid = s.oid
             WHERE s.oid = (%s) ORDER BY last_error IS NULL\
             """
@@ -68,7 +67,7 @@ final class Subscription {
     }
     List<String> row = rows.getFirst();
     boolean passing = row.get(1).isEmpty() || row.get(2).matches(PASSING_STATES);
-    return new Status(row.get(0).equals("t") && passing, row.get(1));
+    return new Status(row.get(0).equals("t"), row.get(1), !passing, row.get(3));
   }
 
   Tables tables() throws ImportException {

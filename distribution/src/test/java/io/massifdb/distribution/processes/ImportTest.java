@@ -217,13 +217,18 @@ class ImportTest {
     source.sql("drift", "COMMIT PREPARED 'open'");
 
     String rewrite = "ALTER TABLE ledger ALTER amount TYPE int USING amount * 100";
-    assertThat(runWith("Cutting over", () -> source.sql("drift", rewrite), "drift", "--cut-over").failed(1))
-        .contains("a column was altered", "public.ledger has 11 rows on both sides, but other values");
+    assertThat(
+            runWith("Cutting over", () -> source.sql("drift", rewrite), "drift", "--cut-over")
+                .failed(1))
+        .contains(
+            "a column was altered", "public.ledger has 11 rows on both sides, but other values");
     assertThat(source.isOpen("drift")).isTrue();
 
     target("drift", "INSERT INTO ledger VALUES (99, 1)");
     source.sql("drift", "INSERT INTO ledger VALUES (99, 2)");
     assertThat(run("drift").failed(1)).contains("the subscription has stopped", "ledger", "99");
+    target("drift", "DELETE FROM ledger WHERE id = 99; UPDATE ledger SET amount = amount * 100");
+    assertThat(run("drift").succeeded()).contains("The checksums are equal: 1 table, 12 rows");
 
     assertThat(run("drift", "-d", "second").failed(1)).contains("an import into another target");
     paste(CodeBlock.of(PAGE).getLast(), "drift");
