@@ -38,7 +38,17 @@ public record AttendedJob(
             selection.request().user(),
             RestoreCodec.encode(Leftovers.of(selection, ids, /* attended= */ true)));
     transaction.releaseCatalog();
-    services().jobs().run(definition, new StatementRunner(steps), session.interruption()::check);
+    try {
+      services().jobs().run(definition, new StatementRunner(steps), session.interruption()::check);
+    } catch (RuntimeException failure) {
+      // If this node stood still, another may have cleaned up before this one took its hold.
+      try (var _ = Work.stoppedOnlyBy(StopSignal.NEVER)) {
+        HistorySource.release(services(), definition.id());
+      } catch (RuntimeException e) {
+        failure.addSuppressed(e);
+      }
+      throw failure;
+    }
     return definition.id();
   }
 

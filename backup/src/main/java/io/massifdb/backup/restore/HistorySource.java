@@ -189,7 +189,7 @@ final class HistorySource {
     List<KeySpan> held = new ArrayList<>(Each.map(indexes, EntryRewriter::span));
     held.addAll(alsoRead);
     HoldBound bound = HoldBound.until(Timestamp.ofMillis(now.millis() + HOLD.toMillis()));
-    history.holds().create(new Hold(holdName(run), holdName(run), held, moment, bound));
+    history.holds().create(new Hold(holdName(run.id()), holdName(run.id()), held, moment, bound));
     Sweep sweep = new Sweep(run, indexes, cancelled);
     Loaded loaded =
         indexes.isEmpty()
@@ -205,7 +205,7 @@ final class HistorySource {
     // analysis.
     sweep.rowsByTable.forEach(
         (old, rows) -> runner.restoreServices().statistics().count(ids.id(old), rows, rows, 0));
-    release(services, run);
+    release(services, run.id());
   }
 
   RestoredSequences sequences(CatalogSnapshot restored, Runnable cancelled) {
@@ -226,12 +226,12 @@ final class HistorySource {
     } while (resume != null);
   }
 
-  private static String holdName(JobRun run) {
-    return "restore " + run.id();
+  private static String holdName(long jobId) {
+    return "restore " + jobId;
   }
 
-  static void release(BackupServices services, JobRun run) {
-    services.history().holds().release(holdName(run), holdName(run));
+  static void release(BackupServices services, long jobId) {
+    services.history().holds().release(holdName(jobId), holdName(jobId));
   }
 
   /// Reads the indexes, counts the rows and reports the progress.

@@ -89,7 +89,7 @@ public final class RestoreRunner implements JobRunner {
       throw new SqlException(SqlState.QUERY_CANCELED, "the job's statement has ended");
     }
     services.catalog().settle(Set.of(), run::check);
-    HistorySource.release(services, run);
+    HistorySource.release(services, run.id());
     return new byte[0];
   }
 
@@ -198,7 +198,7 @@ public final class RestoreRunner implements JobRunner {
   public void cleanUp(JobRun run) {
     Leftovers leftovers = RestoreCodec.leftovers(run.details());
     if (leftovers.attended()) {
-      HistorySource.release(services, run);
+      HistorySource.release(services, run.id());
     }
     if (run.isCommitted()) {
       return; // the statement failed after its objects had become visible
