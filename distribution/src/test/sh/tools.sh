@@ -1,0 +1,31 @@
+#!/usr/bin/env bash
+# Starts one node of MassifDB and a PostgreSQL 15, and runs the scripts in tools/ on both.
+#
+#   tools.sh [rails] [postgraphile] [pgtap] [django]   without names, all four
+#
+# The scripts install their tools from Debian and npm, so this needs root. PostGraphile 5 needs
+# Node 22, which comes from conda-forge if the PATH has an older one.
+set -euo pipefail
+here=$(cd "$(dirname "$0")" && pwd)
+source "$here/two-servers.sh"
+[ $# -gt 0 ] || set -- rails postgraphile pgtap django
+
+if [[ " $* " == *' postgraphile '* ]] && [ "$(node -p 'parseInt(process.versions.node)')" -lt 22 ]; then
+  node22=${XDG_CACHE_HOME:-$HOME/.cache}/massif-ci/node-22
+  [ -x "$node22/bin/node" ] || micromamba create -y -q -p "$node22" --override-channels -c conda-forge nodejs=22
+  PATH=$node22/bin:$PATH
+fi
+
+start postgresql
+start massifdb
+status=0
+for tool; do
+  started=$SECONDS
+  if WORK=$work/$tool bash "$here/tools/$tool.sh" 127.0.0.1 "${ports[massifdb]}" "${ports[postgresql]}"; then
+    echo "ok: $tool ($((SECONDS - started)) s)"
+  else
+    echo "FAILED: $tool; its results are in $work/$tool"
+    status=1
+  fi
+done
+exit "$status"
