@@ -39,6 +39,10 @@ SELECT *, ARRAY[id] ||| ARRAY[1.5] FROM chosen ORDER BY id;
 SELECT id FROM numbers WHERE int4mul(n, 2) = 10;
 SELECT pg_get_viewdef('chosen');
 SELECT oprname, oprcode::regprocedure FROM pg_operator WHERE oprname IN ('===', '@@@') ORDER BY 1;
+SELECT '==='::regoper, 'public.@@@(NONE,text)'::regoperator, '+(int4,int8)'::regoperator::regoper, to_regoperator('===(text,text)'), pg_describe_object('pg_operator'::regclass, '<<<'::regoper, 0);
+SET search_path = pg_catalog;
+SELECT 'public.==='::regoper, 'public.===(int4,int4)'::regoperator, to_regoper('===');
+RESET search_path;
 DROP OPERATOR === (int4, int4);
 -- section: routines with the names of built-in functions
 CREATE FUNCTION pg_read_file(int) RETURNS int LANGUAGE sql RETURN 1;
@@ -65,6 +69,17 @@ SELECT pg_lsn(-1::numeric);
 CREATE TYPE pair AS (a int, b text);
 SELECT json_populate_record(NULL::pair, '{"a": 1}', true), json_populate_recordset(base => NULL::pair, from_json => '[{"b": "x"}]');
 CREATE TABLE shifts (a timestamp, b timestamp, early bool GENERATED ALWAYS AS ((a, b) OVERLAPS ('2021-01-01'::timestamp, '2021-02-01'::timestamp)) STORED);
+SELECT '[(0,0),(2,2)]'::lseg ## '[(0,3),(5,3)]'::lseg, '[(0,0),(2,2)]'::lseg ## '[(0,2),(2,0)]'::lseg, '[(0,0),(2,0)]'::lseg ## '[(0,1),(2,1)]'::lseg, '{0,1,-3}'::line ## '[(0,0),(2,2)]'::lseg, '{0,1,-1}'::line ## '[(0,0),(2,2)]'::lseg, '[(3,1),(5,4)]'::lseg ## '(0,0),(2,2)'::box, '[(1,0),(1,5)]'::lseg ## '(0,0),(4,2)'::box;
+BEGIN;
+SELECT txid_current_if_assigned() IS NULL, pg_current_xact_id_if_assigned() IS NULL FROM numbers WHERE id = 1;
+DELETE FROM numbers WHERE id = 2;
+SELECT txid_current_if_assigned() IS NULL;
+COMMIT;
+BEGIN;
+SELECT txid_current() > 0;
+SELECT txid_current_if_assigned() = txid_current();
+COMMIT;
+SELECT txid_current_if_assigned();
 -- section: built-in functions in pg_proc
 SELECT oid, proname, prokind, pg_get_function_arguments(oid), pg_get_function_identity_arguments(oid), pg_get_function_result(oid), proargnames, proargmodes, proallargtypes, pg_get_function_arg_default(oid, 4) FROM pg_proc WHERE proname IN ('ntile', 'rank', 'mode', 'percentile_disc', 'jsonb_set', 'json_each', 'json_extract_path', 'current_setting', 'int4pl') ORDER BY oid;
 SELECT count(*) FROM pg_operator WHERE oid < 8000 AND oprcode::oid NOT IN (SELECT oid FROM pg_proc);

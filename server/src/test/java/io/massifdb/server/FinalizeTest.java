@@ -108,6 +108,41 @@ class FinalizeTest {
   }
 
   @Test
+  void definitionsOverNewFunctionsWaitAndQueriesDoNot(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-12.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      statement.execute("CREATE TABLE notes (n int, origin inet, body jsonb, raw bytea)");
+      statement.execute("INSERT INTO notes VALUES (1, '10.0.0.1', '\"2021-07-04\"', 'a')");
+      List<String> conditions =
+          List.of(
+              "int4pl(n, 1) = 2",
+              "origin & '255.0.0.0' = '10.0.0.0'",
+              "raw LIKE 'a' ESCAPE '#'",
+              "body @? '$.datetime()'");
+      List<String> definitions = new ArrayList<>();
+      for (String condition : conditions) {
+        try (ResultSet found = statement.executeQuery("SELECT FROM notes WHERE " + condition)) {
+          assertThat(found.next()).as(condition).isTrue();
+        }
+        definitions.add("ALTER TABLE notes ADD CHECK (" + condition + ")");
+      }
+      definitions.add("CREATE AGGREGATE tally(*) (sfunc = int8inc, stype = int8, initcond = 0)");
+      definitions.add("CREATE OPERATOR === (function = texteq, leftarg = text, rightarg = text)");
+      definitions.forEach(sql -> assertWaits(statement, sql));
+      // The last release took these.
+      statement.execute("CREATE AGGREGATE plain_sum(int) (sfunc = int4pl, stype = int)");
+      statement.execute("CREATE VIEW sized AS SELECT int4send(n), pg_size_pretty(1.5) FROM notes");
+
+      statement.execute("SET CLUSTER SETTING version = '13'");
+      for (String sql : definitions) {
+        statement.execute(sql);
+      }
+    }
+  }
+
+  @Test
   void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);

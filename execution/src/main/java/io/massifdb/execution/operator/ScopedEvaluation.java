@@ -239,6 +239,11 @@ public class ScopedEvaluation implements EvaluationContext {
   }
 
   @Override
+  public boolean hasTransactionId() {
+    return session.hasTransactionId();
+  }
+
+  @Override
   public long transactionId() {
     return session.transactionId();
   }

@@ -125,6 +125,11 @@ public interface EvaluationContext {
     throw gatewayOnly("txid_current");
   }
 
+  /// Whether the transaction has written or shown its id, after which PostgreSQL has assigned one.
+  default boolean hasTransactionId() {
+    throw gatewayOnly("txid_current_if_assigned");
+  }
+
   /// An identifier by which other sessions can read what the running statement reads.
   default String exportSnapshot() {
     throw gatewayOnly("pg_export_snapshot");

@@ -12,9 +12,10 @@ import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.value.DateTimes;
 import io.massifdb.expression.value.ZonedTimes;
 import io.massifdb.expression.zone.Zone;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /// The item that a path's `.datetime()` makes of a string. A result shows it as a string again.
@@ -28,24 +29,28 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
       Set.of(
           "AM PM A.M. P.M. HH HH12 HH24 MI SS SSSS SSSSS MS US FF1 FF2 FF3 FF4 FF5 FF6".split(" "));
   private static final Set<String> OF_ZONE = Set.of("TZH", "TZM", "TZ", "OF");
-  private static final List<List<DatePattern>> ISO_TEMPLATES = isoTemplates();
+  private static final Map<String, List<DatePattern>> ISO_TEMPLATES = new ConcurrentHashMap<>();
 
-  private static List<List<DatePattern>> isoTemplates() {
-    List<List<DatePattern>> templates = new ArrayList<>();
-    templates.add(DatePattern.parseStandard("yyyy-mm-dd"));
-    for (String date : List.of("", "yyyy-mm-dd ", "yyyy-mm-dd\"T\"")) {
-      for (String rest : List.of(".USTZH:TZM", ".USTZH", "TZH:TZM", "TZH", ".US", "")) {
-        templates.add(DatePattern.parseStandard(date + "HH24:MI:SS" + rest));
-      }
+  /// The templates of ISO 8601 that have the separators of the text. Trying all of them would cost
+  /// an exception for each.
+  private static List<String> isoTemplates(String text) {
+    int colon = text.indexOf(':');
+    if (colon < 0) {
+      return List.of("yyyy-mm-dd");
     }
-    return List.copyOf(templates);
+    String date =
+        text.contains("T") ? "yyyy-mm-dd\"T\"" : text.lastIndexOf('-', colon) > 0 ? "yyyy-mm-dd " : "";
+    String local = date + "HH24:MI:SS" + (text.contains(".") ? ".US" : "");
+    return text.indexOf(':', colon + 1) == text.lastIndexOf(':')
+        ? List.of(local, local + "TZH")
+        : List.of(local + "TZH:TZM");
   }
 
   /// Reads a text in one of the forms of ISO 8601.
   static JsonDateTime parse(String text) {
-    for (List<DatePattern> template : ISO_TEMPLATES) {
+    for (String template : isoTemplates(text)) {
       try {
-        return parse(text, template);
+        return parse(text, ISO_TEMPLATES.computeIfAbsent(template, DatePattern::parseStandard));
       } catch (SqlException e) {
         if (!e.state().code().startsWith("22")) {
           throw e;

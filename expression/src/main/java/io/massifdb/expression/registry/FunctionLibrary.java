@@ -134,6 +134,7 @@ public final class FunctionLibrary {
     NetworkFunctions.registerBits(registry);
     PatternFunctions.registerEscapes(registry);
     PartitionHash.registerHashes(registry);
+    ShapeFunctions.registerClosest(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

@@ -61,6 +61,7 @@ public final class SessionTransaction {
 
   private boolean clientHasSeen;
   private boolean exported;
+  private boolean idShown;
   private final Nesting nesting = new Nesting();
   private long beganMicros;
   private final DeferredReferences deferredReferences = new DeferredReferences();
@@ -155,6 +156,16 @@ public final class SessionTransaction {
     // allocates the id, which a transaction of blind writes lacks before its commit
     var _ = open.id();
     return open.token().map(TransactionToken::encode).orElse("");
+  }
+
+  /// The id as `txid_current()` gives it.
+  public long showId() {
+    idShown = true;
+    return open().id().begin().value();
+  }
+
+  public boolean hasShownId() {
+    return idShown;
   }
 
   public boolean hasWritten() {
@@ -555,6 +566,7 @@ public final class SessionTransaction {
     notifications.clear();
     clientHasSeen = false;
     exported = false;
+    idShown = false;
   }
 
   /// Handles a failed statement: rolls back an implicit transaction, or marks a block as failed.

@@ -42,7 +42,7 @@ final class ObjectDescriptions {
     return switch (catalog) {
       case "pg_type" -> "type " + named(TypeKind.REGTYPE, oid, row.text("typname"));
       case "pg_proc" -> "function " + named(TypeKind.REGPROCEDURE, oid, row.text("proname"));
-      case "pg_operator" -> operator(row);
+      case "pg_operator" -> "operator " + names.display(TypeKind.REGOPERATOR, oid);
       case "pg_cast" -> "cast from " + type(row, "castsource") + " to " + type(row, "casttarget");
       case "pg_collation" -> "collation " + inSchema(row, "collnamespace", "collname");
       case "pg_opclass" -> "operator class " + ofMethod(row, "opc");
@@ -129,11 +129,6 @@ final class ObjectDescriptions {
             objects,
             named(TypeKind.REGROLE, row.number("defaclrole"), row.text("defaclrole")),
             schema == 0 ? "" : " in schema " + database.schemaName(schema));
-  }
-
-  private String operator(Row row) {
-    String left = row.number("oprleft") == 0 ? "NONE" : type(row, "oprleft");
-    return "operator " + row.text("oprname") + "(" + left + "," + type(row, "oprright") + ")";
   }
 
   private String ofMethod(Row row, String prefix) {

@@ -109,12 +109,7 @@ final class RegisteredNames {
           Optional.ofNullable(routine(oid))
               .map(RoutineTexts::signature)
               .orElseGet(() -> procedureName(oid));
-      case REGOPER, REGOPERATOR ->
-          FunctionCatalog.operators().stream()
-              .filter(operator -> operator.oid() == oid)
-              .map(operator -> operatorName(operator, kind == TypeKind.REGOPERATOR))
-              .findFirst()
-              .orElse(null);
+      case REGOPER, REGOPERATOR -> operatorName(oid, kind == TypeKind.REGOPERATOR);
       case REGCOLLATION ->
           PgCollation.names(database).stream()
               .filter(it -> it.oid() == oid)
@@ -292,30 +287,63 @@ final class RegisteredNames {
   }
 
   /// @param operands null for any
-  private static @Nullable Long operator(String name, @Nullable List<@Nullable Long> operands) {
-    String symbol = name.strip().replace(SystemSchemas.PG_CATALOG + ".", "");
+  private @Nullable Long operator(String name, @Nullable List<@Nullable Long> operands) {
+    int dot = name.lastIndexOf('.');
+    List<String> parts = new ArrayList<>(dot < 0 ? List.of() : parts(name.substring(0, dot)));
+    parts.add(name.substring(dot + 1).strip());
     List<Long> oids =
-        FunctionCatalog.operators().stream()
-            .filter(it -> it.name().equals(symbol))
+        operators(parts)
             .filter(it -> operands == null || operands.equals(List.of(it.left(), it.right())))
-            .map(FunctionCatalog.OperatorEntry::oid)
+            .map(NamedOperator::oid)
             .toList();
-    if (oids.size() > 1) {
+    if (oids.size() > 1 && operands == null) {
       throw new SqlException(SqlState.AMBIGUOUS_FUNCTION, "more than one operator named " + name);
     }
     return oids.isEmpty() ? null : oids.getFirst();
   }
 
-  private String operatorName(FunctionCatalog.OperatorEntry operator, boolean withOperands) {
-    if (withOperands) {
-      String left = operator.left() == 0 ? "NONE" : typeName(operator.left());
-      return operator.name() + "(" + left + "," + typeName(operator.right()) + ")";
+  /// The left type is 0 for a prefix operator.
+  private record NamedOperator(long oid, long left, long right) {
+    static NamedOperator of(RoutineDescriptor operator) {
+      List<Long> types = inputOids(operator);
+      return new NamedOperator(
+          operator.id(), types.size() == 1 ? 0 : types.getFirst(), types.getLast());
     }
-    long namesakes =
+  }
+
+  /// The operators that a name can mean, those of users first.
+  private Stream<NamedOperator> operators(List<String> name) {
+    return Stream.concat(
+        routines(name).filter(RoutineDescriptor::isOperator).map(NamedOperator::of),
         FunctionCatalog.operators().stream()
-            .filter(it -> it.name().equals(operator.name()))
-            .count();
-    return (namesakes > 1 ? SystemSchemas.PG_CATALOG + "." : "") + operator.name();
+            .filter(it -> isSystem(name) && it.name().equals(name.getLast()))
+            .map(it -> new NamedOperator(it.oid(), it.left(), it.right())));
+  }
+
+  private @Nullable String operatorName(long oid, boolean withOperands) {
+    FunctionCatalog.OperatorEntry builtIn = FunctionCatalog.operator(oid);
+    if (builtIn != null) {
+      NamedOperator operator = new NamedOperator(oid, builtIn.left(), builtIn.right());
+      return operatorName(operator, SystemSchemas.PG_CATALOG, builtIn.name(), withOperands);
+    }
+    return database
+        .catalog()
+        .routine(oid)
+        .filter(it -> it.isOperator() && it.databaseId() == database.id())
+        .map(it ->
+            operatorName(
+                NamedOperator.of(it), database.schemaName(it.schemaId()), it.name(), withOperands))
+        .orElse(null);
+  }
+
+  /// The text has the schema unless it finds just this operator without.
+  private String operatorName(
+      NamedOperator operator, String schema, String symbol, boolean withOperands) {
+    List<NamedOperator> found = operators(List.of(symbol)).toList();
+    boolean plain = withOperands ? found.contains(operator) : found.equals(List.of(operator));
+    String name = (plain ? "" : Quoting.identifier(schema) + ".") + symbol;
+    String left = operator.left() == 0 ? "NONE" : typeName(operator.left());
+    return withOperands ? name + "(" + left + "," + typeName(operator.right()) + ")" : name;
   }
 
   @Nullable Long collation(List<String> name) {

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /// Spatial relations between two shapes. Boxes, circles and polygons have an interior.
 final class Positions {
@@ -140,6 +141,35 @@ final class Positions {
         : Collections.min(
             Each.map(shape.edges(), edge -> edge.closest(point)),
             Comparator.comparingDouble(point::distance));
+  }
+
+  /// The point of a segment that is nearest to another segment.
+  static Point closest(Segment on, Segment to) {
+    Point crossing = on.crossing(to);
+    return crossing != null
+        ? crossing
+        : nearest(List.of(on.closest(to.start()), on.closest(to.end()), on.start(), on.end()), to);
+  }
+
+  /// The point of a segment that is nearest to a line; null for parallels.
+  static @Nullable Point closest(Segment on, Line to) {
+    if (on.start().slope(on.end()) == to.slope()) {
+      return null;
+    }
+    Point crossing = on.crossing(to);
+    return crossing != null ? crossing : nearest(List.of(on.end(), on.start()), to);
+  }
+
+  /// The point of a box that is nearest to a segment. Of a segment that meets the box, PostgreSQL
+  /// takes the point that is nearest to the center.
+  static Point closest(Box on, Segment to) {
+    return meet(on, to)
+        ? to.closest(on.center())
+        : nearest(Each.map(on.edges(), edge -> closest(edge, to)), to);
+  }
+
+  private static Point nearest(List<Point> points, Shape to) {
+    return Collections.min(points, Comparator.comparingDouble(point -> distance(point, to)));
   }
 
   static boolean areSame(Shape one, Shape other) {

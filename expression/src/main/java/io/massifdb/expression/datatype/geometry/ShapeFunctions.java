@@ -7,6 +7,7 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.datatype.geometry.Shape.Box;
 import io.massifdb.expression.datatype.geometry.Shape.Circle;
+import io.massifdb.expression.datatype.geometry.Shape.Line;
 import io.massifdb.expression.datatype.geometry.Shape.Path;
 import io.massifdb.expression.datatype.geometry.Shape.Point;
 import io.massifdb.expression.datatype.geometry.Shape.Segment;
@@ -22,6 +23,21 @@ public final class ShapeFunctions {
   public static final String COORDINATE = "point_coordinate";
 
   private ShapeFunctions() {}
+
+  /// The forms of `##` that have a segment on one side.
+  public static void registerClosest(FunctionRegistry registry) {
+    ShapeRegistry shapes = new ShapeRegistry(registry);
+    shapes.binary(
+        "##",
+        "lseg",
+        "point",
+        (a, b) ->
+            ((Segment) a).line().slope() == ((Segment) b).line().slope()
+                ? null
+                : Positions.closest((Segment) b, (Segment) a));
+    shapes.binary("##", "line,lseg", "point", (a, b) -> Positions.closest((Segment) b, (Line) a));
+    shapes.binary("##", "lseg,box", "point", (a, b) -> Positions.closest((Box) b, (Segment) a));
+  }
 
   public static void register(FunctionRegistry registry) {
     ShapeRegistry shapes = new ShapeRegistry(registry);

@@ -15,6 +15,7 @@ import io.massifdb.expression.function.FunctionRegistry;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Interval;
+import io.massifdb.kvapi.FormatFeature;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -163,6 +164,7 @@ public final class SessionFunctions {
       registry
           .strict(name + "() int8", (_, site) -> site.context().transactionId())
           .with(Flag.STABLE, Flag.GATEWAY_ONLY);
+      registry.strict(name + "_if_assigned() int8", (_, site) -> site.context().hasTransactionId() ? (Long) site.context().transactionId() : null).with(Flag.STABLE, Flag.GATEWAY_ONLY).since(FormatFeature.TOOL_FUNCTIONS);
     }
   }
 

@@ -246,7 +246,12 @@ public final class SessionEvaluation implements EvaluationContext {
 
   @Override
   public long transactionId() {
-    return transaction.open().id().begin().value();
+    return transaction.showId();
+  }
+
+  @Override
+  public boolean hasTransactionId() {
+    return transaction.hasWritten() || transaction.hasShownId();
   }
 
   @Override
