@@ -119,7 +119,7 @@ class FinalizeTest {
           List.of(
               "int4pl(n, 1) = 2",
               "origin & '255.0.0.0' = '10.0.0.0'",
-              "raw LIKE 'a' ESCAPE '#'",
+              "raw LIKE 'a'::bytea ESCAPE '#'",
               "body @? '$.datetime()'");
       List<String> definitions = new ArrayList<>();
       for (String condition : conditions) {
