@@ -68,6 +68,7 @@ SELECT 16 + '0/10'::pg_lsn, pg_lsn(255::numeric), pg_catalog.pg_size_pretty(1e20
 SELECT pg_lsn(-1::numeric);
 CREATE TYPE pair AS (a int, b text);
 SELECT json_populate_record(NULL::pair, '{"a": 1}', true), json_populate_recordset(base => NULL::pair, from_json => '[{"b": "x"}]');
+SELECT *, '[]'::jsonb #- '{a}' FROM json_populate_record(NULL::record, '{"a": 1}') AS t (a int, b text), jsonb_populate_recordset(NULL::record, '[{"c": 2}]') AS u (c int);
 CREATE TABLE shifts (a timestamp, b timestamp, early bool GENERATED ALWAYS AS ((a, b) OVERLAPS ('2021-01-01'::timestamp, '2021-02-01'::timestamp)) STORED);
 SELECT '[(0,0),(2,2)]'::lseg ## '[(0,3),(5,3)]'::lseg, '[(0,0),(2,2)]'::lseg ## '[(0,2),(2,0)]'::lseg, '[(0,0),(2,0)]'::lseg ## '[(0,1),(2,1)]'::lseg, '{0,1,-3}'::line ## '[(0,0),(2,2)]'::lseg, '{0,1,-1}'::line ## '[(0,0),(2,2)]'::lseg, '[(3,1),(5,4)]'::lseg ## '(0,0),(2,2)'::box, '[(1,0),(1,5)]'::lseg ## '(0,0),(4,2)'::box;
 BEGIN;

@@ -39,7 +39,9 @@ record JsonDateTime(TypeKind kind, long value, int offset) {
       return List.of("yyyy-mm-dd");
     }
     String date =
-        text.contains("T") ? "yyyy-mm-dd\"T\"" : text.lastIndexOf('-', colon) > 0 ? "yyyy-mm-dd " : "";
+        text.contains("T")
+            ? "yyyy-mm-dd\"T\""
+            : text.lastIndexOf('-', colon) > 0 ? "yyyy-mm-dd " : "";
     String local = date + "HH24:MI:SS" + (text.contains(".") ? ".US" : "");
     return text.indexOf(':', colon + 1) == text.lastIndexOf(':')
         ? List.of(local, local + "TZH")

@@ -66,7 +66,10 @@ record JsonEdit(Action action, List<@Nullable Object> path, Object value) {
     }
     Object value = a.length > 2 && a[2] != null ? JsonText.parse(text(a, 2)) : JsonText.NULL;
     JsonEdit edit = new JsonEdit(action, array(a, 1).values(), value);
-    return edit.path.isEmpty() ? text(a, 0) : JsonText.write(edit.within(root, 0));
+    // With nothing to find, PostgreSQL does not look at the path.
+    boolean empty =
+        text(a, 0).length() == 2 && (action == Action.DELETE || action == Action.REPLACE);
+    return (empty || edit.path.isEmpty()) ? text(a, 0) : JsonText.write(edit.within(root, 0));
   }
 
   private Object within(Object node, int depth) {

@@ -164,7 +164,13 @@ public final class SessionFunctions {
       registry
           .strict(name + "() int8", (_, site) -> site.context().transactionId())
           .with(Flag.STABLE, Flag.GATEWAY_ONLY);
-      registry.strict(name + "_if_assigned() int8", (_, site) -> site.context().hasTransactionId() ? (Long) site.context().transactionId() : null).with(Flag.STABLE, Flag.GATEWAY_ONLY).since(FormatFeature.TOOL_FUNCTIONS);
+      registry
+          .strict(
+              name + "_if_assigned() int8",
+              (_, site) ->
+                  site.context().hasTransactionId() ? (Long) site.context().transactionId() : null)
+          .with(Flag.STABLE, Flag.GATEWAY_ONLY)
+          .since(FormatFeature.TOOL_FUNCTIONS);
     }
   }
 

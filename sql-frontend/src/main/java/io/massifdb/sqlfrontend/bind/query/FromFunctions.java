@@ -146,18 +146,36 @@ final class FromFunctions {
       binding.routines().noteDefinition(call, RowType.of(fields));
       return call;
     }
+    // The printer of stored definitions would find no type for the NULL, which nobody binds.
+    if (populatesRecord(call) && binding.resolutions().areKept()) {
+      throw Errors.at(
+          call.position(),
+          SqlState.FEATURE_NOT_SUPPORTED,
+          call.simpleName() + " of NULL::record is not supported in a stored definition");
+    }
     Expr none = new Expr.Literal(Expr.Literal.Kind.NULL, "null", 0);
     return Expr.Call.of(
         call.simpleName().replace("_to_record", "_populate_record"),
         List.of(
             new Expr.Cast(none, SqlType.row(RowType.of(fields)), item.position()),
-            call.arguments().getFirst()),
+            call.arguments().getLast()),
         call.position());
   }
 
   private boolean takesDefinition(Expr.Call call) {
     return isRoutine(call)
+        || populatesRecord(call)
         || (call.simpleName().contains("_to_record") && call.arguments().size() == 1);
+  }
+
+  /// `json_populate_record(NULL::record, j)` is `json_to_record(j)`.
+  private static boolean populatesRecord(Expr.Call call) {
+    return call.simpleName().matches("jsonb?_populate_record(set)?")
+        && call.arguments().size() == 2
+        && call.arguments().getFirst() instanceof Expr.Cast cast
+        && cast.type().equals(SqlType.RECORD)
+        && cast.operand() instanceof Expr.Literal literal
+        && literal.kind() == Expr.Literal.Kind.NULL;
   }
 
   private boolean isRoutine(Expr.Call call) {
