@@ -45,8 +45,7 @@ public final class OmittedNames {
               "table_am_handler",
               "tid",
               "tsm_handler",
-              "txid_snapshot",
-              "xid8"),
+              "txid_snapshot"),
           "information_schema",
           Set.of("cardinal_number", "character_data", "sql_identifier", "time_stamp", "yes_or_no"));
 

@@ -234,7 +234,8 @@ class SystemKeysTest {
     String last = "SELECT last_value FROM pg_sequences WHERE sequencename = 'ticket'";
     try (Connection owner = CLUSTER.connect(0);
         Connection guest = CLUSTER.connect(0, "guest", "massif")) {
-      run(owner, "SET search_path = shop");
+      assertThat(rows(guest, defaults)).isEmpty();
+      run(owner, "GRANT SELECT (ticket) ON customer TO guest", "SET search_path = shop");
       assertThat(rows(owner, defaults)).containsExactly("nextval('ticket'::regclass)");
       assertThat(rows(guest, defaults)).containsExactly("nextval('shop.ticket'::regclass)");
       assertThat(rows(owner, last)).containsExactly("null");
