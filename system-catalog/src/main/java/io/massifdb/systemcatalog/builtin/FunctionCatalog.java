@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 /// from 8000 on, which PostgreSQL leaves free.
 public final class FunctionCatalog {
   private static final long FIRST_OWN_OID = 8000;
+
+  /// The functions of users' types, of ranges, of languages and of the text search parser.
+  private static final Pattern SUPPORT =
+      Pattern.compile(
+          "(enum|domain|range|multirange)_(in|out|recv|send)|\\w+range_(canonical|subdiff)|fmgr_\\w+_validator|prsd_\\w+");
 
   /// The binder turns these into other calls once it knows their column definition lists.
   private static final Set<String> OF_BINDER =
@@ -152,6 +158,7 @@ public final class FunctionCatalog {
       }
     }
     ioFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
+    supportFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
     castFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
     return entries;
   }
@@ -247,6 +254,19 @@ public final class FunctionCatalog {
       }
     }
     return found;
+  }
+
+  /// The other functions that columns of the catalog refer to, and that no call can use.
+  private static Stream<Entry> supportFunctions() {
+    Set<String> operators = new HashSet<>();
+    for (Function function : Each.filter(FunctionLibrary.functions(), Function::isOperator)) {
+      operators.add(function.name() + Each.map(function.arguments(), type -> (long) type.oid()));
+    }
+    return Stream.concat(
+        POSTGRES.values().stream().filter(it -> SUPPORT.matcher(it.name()).matches()),
+        PostgresListing.operators().stream()
+            .filter(it -> operators.contains(it.name() + it.operands()))
+            .flatMap(it -> Stream.ofNullable(POSTGRES.get(it.function()))));
   }
 
   private static Stream<Entry> castFunctions() {

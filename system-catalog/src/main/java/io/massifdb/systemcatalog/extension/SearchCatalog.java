@@ -12,6 +12,7 @@ import io.massifdb.expression.search.Dictionary;
 import io.massifdb.expression.search.DictionaryTemplate;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemTable;
@@ -40,6 +41,11 @@ public final class SearchCatalog {
                 rows.add()
                     .set("oid", PARSER)
                     .set("prsname", "default")
+                    .set("prsstart", FunctionCatalog.oid("prsd_start", List.of()))
+                    .set("prstoken", FunctionCatalog.oid("prsd_nexttoken", List.of()))
+                    .set("prsend", FunctionCatalog.oid("prsd_end", List.of()))
+                    .set("prsheadline", FunctionCatalog.oid("prsd_headline", List.of()))
+                    .set("prslextype", FunctionCatalog.oid("prsd_lextype", List.of()))
                     .set("prsnamespace", SystemSchemas.PG_CATALOG_OID)),
         ExtensionCatalog.table("pg_ts_template", SearchCatalog::templates));
   }

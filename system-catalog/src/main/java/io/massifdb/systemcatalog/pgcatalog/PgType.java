@@ -30,8 +30,8 @@ public final class PgType extends CatalogTable {
   private static final long ARRAY_RECV = 2400;
   private static final long ARRAY_SEND = 2401;
   private static final long ARRAY_SUBSCRIPT = 6179;
-  private static final long ENUM_IN = 3504;
-  private static final long ENUM_OUT = 3505;
+  private static final long ENUM_IN = 3506;
+  private static final long ENUM_OUT = 3507;
   private static final long ENUM_RECV = 3532;
   private static final long ENUM_SEND = 3533;
   private static final long RECORD_IN = 2290;
