@@ -49,6 +49,13 @@ SELECT table_name, table_type FROM information_schema.tables WHERE table_name IN
 SELECT pg_is_other_temp_schema(pg_my_temp_schema()), pg_is_other_temp_schema('public'::regnamespace);
 DROP TABLE scratch;
 SELECT * FROM pg_get_catalog_foreign_keys() WHERE fktable = 'pg_index'::regclass;
+SELECT relname, relisshared FROM pg_class WHERE relname IN ('pg_class', 'pg_database') ORDER BY 1;
+BEGIN;
+PREPARE lately AS SELECT 1;
+DECLARE shown SCROLL CURSOR FOR SELECT 1;
+SELECT statement, creation_time > now() - interval '1 hour', (SELECT prepare_time > now() - interval '1 hour' FROM pg_prepared_statements WHERE name = 'lately') FROM pg_cursors WHERE name = 'shown';
+COMMIT;
+DEALLOCATE lately;
 -- section: row types of system relations
 SELECT count(*) FROM pg_class c WHERE relkind IN ('r', 'v') AND NOT EXISTS (SELECT FROM pg_type t JOIN pg_type a ON a.oid = t.typarray WHERE t.oid = c.reltype AND t.typrelid = c.oid AND a.typelem = t.oid);
 SELECT 'pg_class'::regtype, 'pg_catalog.pg_am[]'::regtype, '_pg_am'::regtype, 'information_schema.tables'::regtype, to_regtype('tables');
@@ -63,6 +70,10 @@ SELECT amname, pg_get_viewdef('method_name') FROM method_name;
 CREATE TABLE roles_seen(member pg_auth_members);
 INSERT INTO roles_seen VALUES ((1, 2, 3, true));
 SELECT (member).grantor, pg_typeof(member) FROM roles_seen;
+CREATE DOMAIN method AS pg_am;
+CREATE TYPE holder AS (one pg_am, many information_schema.schemata[]);
+SELECT data_type, attribute_udt_schema, attribute_udt_name FROM information_schema.attributes WHERE udt_name = 'holder' ORDER BY ordinal_position;
+SELECT typbasetype::regtype, typoutput FROM pg_type WHERE typname = 'method';
 CREATE OR REPLACE FUNCTION tables_of(owner name) RETURNS SETOF pg_catalog.pg_tables LANGUAGE plpgsql AS 'BEGIN RETURN QUERY SELECT * FROM pg_tables WHERE tablename = ''base''; END';
 SELECT tablename FROM tables_of('');
 DROP FUNCTION kind(pg_class), tables_of;

@@ -42,6 +42,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FixtureTest {
   private static final Path FIXTURES = Path.of("src/test/resources/fixtures");
   private static final String QUERY = "> ";
+  private static final String ACTIVITY =
+      "CREATE OR REPLACE FUNCTION activity() RETURNS SETOF pg_stat_activity LANGUAGE sql"
+          + " AS 'TABLE pg_stat_activity'";
 
   /// The archives, oldest format first.
   private static List<Path> fixtures() throws IOException {
@@ -99,6 +102,9 @@ class FixtureTest {
         write(session);
         checkConstraints(session);
       }
+      if (version(archive) == 12) {
+        refusesSystemRowTypes(cluster);
+      }
       // Clusters of older versions have no way back, and finalize by themselves.
       if (version(archive) > 3) {
         assertThat(Main.run("node", "finalize", "--rpc", cluster.node(0).rpcAddress())).isZero();
@@ -109,6 +115,12 @@ class FixtureTest {
         Connection session = cluster.connect(1, "massif")) {
       checkWritten(session);
       checkDefinitions(session);
+      if (version(archive) == 12) {
+        try (Statement statement = session.createStatement()) {
+          statement.execute(ACTIVITY);
+          statement.execute("CREATE TABLE methods (m pg_am)");
+        }
+      }
       checkOwner(session);
     }
     Path data = directory.resolve("node1");
@@ -117,6 +129,23 @@ class FixtureTest {
     byte[] identity = Files.readAllBytes(data.resolve("identity"));
     assertThatThrownBy(() -> ClusterMessageCodec.decodeReply(identity))
         .isInstanceOf(IllegalArgumentException.class);
+  }
+
+  /// Nodes of format 12 know no row types of system relations, but can run a function that returns
+  /// such rows.
+  private static void refusesSystemRowTypes(FixtureCluster cluster) throws SQLException {
+    try (Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      for (String sql :
+          List.of(
+              "CREATE TABLE methods (m pg_am)",
+              "CREATE DOMAIN methods AS pg_am",
+              "CREATE VIEW methods AS SELECT (NULL::pg_am).amname",
+              "CREATE FUNCTION methods(pg_am) RETURNS int RETURN 1")) {
+        assertThatThrownBy(() -> statement.execute(sql), sql).hasMessageContaining("version 13");
+      }
+      statement.execute(ACTIVITY);
+    }
   }
 
   private static void awaitActiveVersion(NodeProcess process) throws InterruptedException {

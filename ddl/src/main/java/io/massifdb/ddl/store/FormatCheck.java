@@ -9,6 +9,7 @@ import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.routine.AggregateParts;
 import io.massifdb.catalog.routine.RoutineParameter;
 import io.massifdb.cluster.version.ClusterVersion;
@@ -20,7 +21,6 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.function.OperatorFunctions;
 import io.massifdb.expression.json.JsonPath;
 import io.massifdb.expression.registry.FunctionLibrary;
-import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.expression.type.UserType;
@@ -65,7 +65,8 @@ final class FormatCheck {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_TYPES);
     }
     for (SqlType type : typesOf(descriptor)) {
-      if (hasSystemRow(type)) {
+      // The stored form of a system relation's row type does not tell it from that of a user's table.
+      if (type.feature() == FormatFeature.TOOL_FUNCTIONS) {
         feature = FormatFeature.later(feature, FormatFeature.TOOL_FUNCTIONS);
       }
     }
@@ -118,8 +119,9 @@ final class FormatCheck {
   private static List<SqlType> typesOf(Descriptor descriptor) {
     return switch (descriptor) {
       case TableDescriptor table -> Each.map(table.columns(), ColumnDescriptor::type);
+      case TypeDescriptor type -> List.of(type.type());
       case RoutineDescriptor routine ->
-          Stream.concat(
+ Stream.concat(
                   routine.parameters().stream().map(RoutineParameter::type),
                   Stream.of(routine.result()))
               .toList();
@@ -127,10 +129,7 @@ final class FormatCheck {
     };
   }
 
-  private static boolean hasSystemRow(SqlType type) {
-    RowType row = (type.isArray() ? type.elementType() : type).row();
-    return row != null && row.isOfSystem();
-  }
+  
 
   private static boolean hasCompositeKey(Descriptor descriptor) {
     return descriptor instanceof TableDescriptor table

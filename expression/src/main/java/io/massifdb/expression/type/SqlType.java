@@ -223,7 +223,7 @@ public record SqlType(
       SqlType plain = element.withoutTableNames();
       return plain.equals(element) ? this : array(plain);
     }
-    if (!(user instanceof RowType row) || (row.isNamed() && !row.isOfTable())) {
+    if (!(user instanceof RowType row) || (row.isNamed() && !row.isOfTable()) || row.isOfSystem()) {
       return this;
     }
     return row(
@@ -414,10 +414,10 @@ public record SqlType(
       return FormatFeature.APPLICATION_TYPES;
     }
     FormatFeature feature = element == null ? kind.feature() : element.feature();
-    if (user instanceof RowType ofTable && ofTable.isOfSystem()) {
-      feature = FormatFeature.TOOL_FUNCTIONS;
-    }
     RowType row = row();
+    if (row != null && row.isOfSystem()) {
+      return FormatFeature.TOOL_FUNCTIONS;
+    }
     for (SqlType field : row == null ? List.<SqlType>of() : row.types()) {
       feature = FormatFeature.later(feature, field.feature());
     }

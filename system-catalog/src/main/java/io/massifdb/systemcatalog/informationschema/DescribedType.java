@@ -8,9 +8,12 @@ import io.massifdb.expression.call.Extension;
 import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.function.system.TypeMeasures;
 import io.massifdb.expression.type.DomainType;
+import io.massifdb.expression.type.RowType;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.database.RelationView;
+import io.massifdb.systemcatalog.database.SystemRelationViews;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.Objects;
@@ -58,6 +61,10 @@ record DescribedType(SqlType type, DatabaseView database) {
   }
 
   String schema() {
+    RelationView system = SystemRelationViews.of(RowType.tableOf(type.catalogOid()));
+    if (system != null) {
+      return system.schema();
+    }
     Extension owner = Extension.of(type);
     return defined()
         .map(it -> database.schemaName(it.schemaId()))
@@ -84,7 +91,10 @@ record DescribedType(SqlType type, DatabaseView database) {
     if (!schema().equals(SystemSchemas.PG_CATALOG)) {
       return "USER-DEFINED";
     }
-    return isArray() ? element().spelled() + "[]" : type.kind().sqlName();
+    if (isArray()) {
+      return element().spelled() + "[]";
+    }
+    return type.user() instanceof RowType row ? row.name() : type.kind().sqlName();
   }
 
   RowSet.Row setName(RowSet.Row row, String prefix) {

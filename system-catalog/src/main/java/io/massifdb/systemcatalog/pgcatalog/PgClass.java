@@ -22,6 +22,7 @@ import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import io.massifdb.systemcatalog.table.SystemKey;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_class`: every relation.
@@ -33,6 +34,10 @@ public final class PgClass extends CatalogTable {
 
   /// The width that PostgreSQL's planner assumes for a value of variable length.
   private static final int VARIABLE_BYTES = 32;
+
+  /// The system tables that have the same rows in every database.
+  private static final Set<String> SHARED =
+      Set.of("pg_auth_members", "pg_authid", "pg_database", "pg_db_role_setting", "pg_parameter_acl", "pg_replication_origin", "pg_shdepend", "pg_shdescription", "pg_shseclabel", "pg_subscription", "pg_tablespace");
 
   public PgClass() {
     super(
@@ -56,6 +61,7 @@ public final class PgClass extends CatalogTable {
               .set("relname", relation.name())
               .set("reltype", hasRowType(relation) ? relation.oid() : 0)
               .set("relnamespace", relation.schemaId())
+              .set("relisshared", relation.isSystem() && SHARED.contains(relation.name()))
               .set("relowner", database.roleOid(relation.owner()))
               .set("relam", accessMethod(relation))
               .set("relfilenode", relation.kind() == Kind.VIEW ? 0 : relation.oid())

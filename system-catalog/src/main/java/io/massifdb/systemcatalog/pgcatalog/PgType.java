@@ -167,7 +167,19 @@ public final class PgType extends CatalogTable {
         return row.get(ordinal);
       }
     }
-    return column.equals("typoutput") ? ENUM_OUT : ENUM_SEND;
+    boolean output = column.equals("typoutput");
+    SqlType base = domain.base();
+    if (base.isArray()) {
+      return output ? ARRAY_OUT : ARRAY_SEND;
+    }
+    if (base.row() != null) {
+      return output ? RECORD_OUT : RECORD_SEND;
+    }
+    RangeDefinition range = base.range();
+    if (range != null) {
+      return (range.isMultirange() ? MULTIRANGE_IN : RANGE_IN) + (output ? 1 : 3);
+    }
+    return output ? ENUM_OUT : ENUM_SEND;
   }
 
   private static RowSet.Row composite(RowSet.Row row, long relation) {

@@ -29,6 +29,7 @@ public final class Portal {
   private boolean scrolls = true;
   private boolean holds;
   private long createdMicros;
+  private @Nullable String declaration;
 
   public Portal(
       PreparedStatement statement, List<@Nullable Object> parameters, short[] resultFormats) {
@@ -41,6 +42,17 @@ public final class Portal {
     scrolls = toScroll;
     holds = toHold;
     return this;
+  }
+
+  /// @param sql the DECLARE statement that made the portal
+  public Portal declaredBy(String sql) {
+    declaration = sql;
+    return this;
+  }
+
+  /// The statement that `pg_cursors` shows.
+  public String shownSql() {
+    return declaration == null ? statement().sql() : declaration;
   }
 
   public Portal createdAt(long micros) {

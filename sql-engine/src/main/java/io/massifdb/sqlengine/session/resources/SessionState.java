@@ -135,7 +135,7 @@ public final class SessionState implements SystemState {
         found.add(
             new OpenCursor(
                 name,
-                portal.statement().sql(),
+                portal.shownSql(),
                 portal.holds(),
                 portal.resultFormats().length == 1 && portal.resultFormats()[0] == 1,
                 portal.scrolls(),

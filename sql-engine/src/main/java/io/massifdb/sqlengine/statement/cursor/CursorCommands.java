@@ -77,6 +77,7 @@ public final class CursorCommands {
     Portal portal =
         new Portal(prepared, arguments.values(), cursor.binary() ? new short[] {1} : new short[0])
             .declared(cursor.scroll(), cursor.hold())
+            .declaredBy(parsed.sql())
             .createdAt(clock.wallMillis() * 1000);
     portal.keep(cursorRows(portal, cursor.scroll()));
     portals.put(cursor.name(), portal);
