@@ -65,7 +65,8 @@ final class FormatCheck {
       feature = FormatFeature.later(feature, FormatFeature.APPLICATION_TYPES);
     }
     for (SqlType type : typesOf(descriptor)) {
-      // The stored form of a system relation's row type does not tell it from that of a user's table.
+      // The stored form of a system relation's row type does not tell it from that of a user's
+      // table.
       if (type.feature() == FormatFeature.TOOL_FUNCTIONS) {
         feature = FormatFeature.later(feature, FormatFeature.TOOL_FUNCTIONS);
       }
@@ -121,15 +122,13 @@ final class FormatCheck {
       case TableDescriptor table -> Each.map(table.columns(), ColumnDescriptor::type);
       case TypeDescriptor type -> List.of(type.type());
       case RoutineDescriptor routine ->
- Stream.concat(
+          Stream.concat(
                   routine.parameters().stream().map(RoutineParameter::type),
                   Stream.of(routine.result()))
               .toList();
       default -> List.of();
     };
   }
-
-  
 
   private static boolean hasCompositeKey(Descriptor descriptor) {
     return descriptor instanceof TableDescriptor table

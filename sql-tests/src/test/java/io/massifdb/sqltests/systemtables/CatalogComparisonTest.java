@@ -37,8 +37,7 @@ class CatalogComparisonTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
 
   private static final Path FOLDER = Path.of("src/test/resources/catalog");
-  private static final List<String> ROLES =
-      List.of("massif", "deputy", "clerk", "stranger");
+  private static final List<String> ROLES = List.of("massif", "deputy", "clerk", "stranger");
   private static final Pattern USERS_SCHEMA = Pattern.compile("[(,](shop|vault|public)[,)]");
   private static final Pattern ROUTINE_ID = Pattern.compile("_(\\d{5,})\\b");
 

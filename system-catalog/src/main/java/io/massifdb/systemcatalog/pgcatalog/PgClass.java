@@ -37,7 +37,18 @@ public final class PgClass extends CatalogTable {
 
   /// The system tables that have the same rows in every database.
   private static final Set<String> SHARED =
-      Set.of("pg_auth_members", "pg_authid", "pg_database", "pg_db_role_setting", "pg_parameter_acl", "pg_replication_origin", "pg_shdepend", "pg_shdescription", "pg_shseclabel", "pg_subscription", "pg_tablespace");
+      Set.of(
+          "pg_auth_members",
+          "pg_authid",
+          "pg_database",
+          "pg_db_role_setting",
+          "pg_parameter_acl",
+          "pg_replication_origin",
+          "pg_shdepend",
+          "pg_shdescription",
+          "pg_shseclabel",
+          "pg_subscription",
+          "pg_tablespace");
 
   public PgClass() {
     super(
