@@ -52,6 +52,8 @@ class CatalogComparisonTest {
     postgres =
         DriverManager.getConnection(
             "jdbc:postgresql://127.0.0.1:" + server.port() + "/massif", "massif", "");
+    // PostgreSQL otherwise takes seconds for each read of element_types.
+    run(postgres, "SET enable_nestloop = off", "SET jit = off");
     massif = CLUSTER.connect(0);
     for (Connection connection : List.of(postgres, massif)) {
       run(connection, statements("schema.sql").toArray(String[]::new));
