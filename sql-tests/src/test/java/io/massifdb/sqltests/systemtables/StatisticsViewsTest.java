@@ -310,7 +310,10 @@ class StatisticsViewsTest {
   }
 
   @Test
-  void droppingABuiltInExtensionHasNoEffect() throws SQLException {
+  void droppingABuiltInExtensionOnlyTakesItOffTheList() throws SQLException {
+    run(one, "DROP EXTENSION pg_stat_statements");
+    assertThat(rows(one, "SELECT extname FROM pg_extension")).doesNotContain("pg_stat_statements");
+    assertThat(rows(one, "SELECT count(*) >= 0 FROM pg_stat_statements")).containsExactly("t");
     try (Statement statement = one.createStatement()) {
       statement.execute("DROP EXTENSION pg_stat_statements");
       assertThat(statement.getWarnings().getMessage())
