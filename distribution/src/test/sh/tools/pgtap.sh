@@ -1,15 +1,17 @@
 #!/usr/bin/env bash
-# Loads pgTAP's install script into MassifDB and PostgreSQL 15, and runs pgTAP's own test scripts on
-# both. Fails unless a script prints the same on both. For a script in pgtap-differences.txt, it
-# fails unless the listed number of assertions pass only on PostgreSQL.
+# Loads the install script of Debian's pgTAP into MassifDB and PostgreSQL 15, and fails unless
+# pgtap-assertions.sql prints the same on both.
 #
-#   pgtap.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [SCRIPT...]
+#   pgtap.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [CHECKOUT [SCRIPT...]]
 #
-# A script is a name such as fktap. Both servers must trust the superuser PGUSER (default massif),
-# and get a database pgtap for the run. WORK is a folder that keeps the scripts and their output
-# between runs. pgTAP and its tests, which are in its source package, come from Debian.
+# CHECKOUT is pgTAP's source at the tag v1.2.0. With it, pgTAP's own test scripts run too, or those
+# that are named, such as fktap. Each must print the same on both, or have the number of assertions
+# that pass only on PostgreSQL in pgtap-differences.txt.
+#
+# Both servers must trust the superuser PGUSER (default massif), and get a database pgtap for the
+# run. WORK is a folder that keeps the output.
 set -euo pipefail
-usage='usage: pgtap.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [SCRIPT...]'
+usage='usage: pgtap.sh HOST MASSIFDB_PORT POSTGRESQL_PORT [CHECKOUT [SCRIPT...]]'
 host=${1:?$usage} massifdb=${2:?$usage} postgresql=${3:?$usage}
 shift 3
 here=$(cd "$(dirname "$0")" && pwd)
@@ -31,18 +33,32 @@ passed() { # OUTPUT
   sed -nE 's/^ok [0-9]+//p' "$1" | sort
 }
 
+compare() { # NAME FILE
+  local known total missing
+  sql "$massifdb" pgtap -f "$2" >"$1.massifdb" 2>&1 || true
+  sql "$postgresql" pgtap -f "$2" >"$1.postgresql" 2>&1
+  known=$(awk -v script="$1" '$1 == script { print $2 }' "$here/pgtap-differences.txt")
+  total=$(passed "$1.postgresql" | wc -l)
+  missing=$(comm -13 <(passed "$1.massifdb") <(passed "$1.postgresql") | wc -l)
+  echo "$1: $((total - missing)) of $total"
+  if [ -z "$known" ] && ! diff "$1.postgresql" "$1.massifdb" >"$1.diff"; then
+    head -20 "$1.diff"
+    failed=1
+  elif [ "$missing" != "${known:-0}" ]; then
+    echo "$1: $missing assertions pass only on PostgreSQL, and $known are listed"
+    failed=1
+  fi
+}
+
 install_packages postgresql-15-pgtap
-if [ ! -d "$work/test" ]; then
-  unpack_tests pgtap test
+scripts=("${@:2}")
+if [ $# -gt 0 ]; then
+  cp -r "$1/test" "$work"
   # A script goes on after a statement that uses a feature which MassifDB leaves out.
   sed -i '/ON_ERROR_STOP/d' "$work/test/psql.sql"
+  [ $# -gt 1 ] || mapfile -t scripts < <(basename -s .sql "$work"/test/sql/*.sql)
 fi
 cd "$work"
-if [ $# = 0 ]; then
-  scripts=(test/sql/*.sql)
-  scripts=("${scripts[@]##*/}")
-  set -- "${scripts[@]%.sql}"
-fi
 
 drop_databases
 trap drop_databases EXIT
@@ -52,19 +68,8 @@ for port in "$massifdb" "$postgresql"; do
 done
 
 failed=0
-for script; do
-  sql "$massifdb" pgtap -f "test/sql/$script.sql" >"$script.massifdb" 2>&1 || true
-  sql "$postgresql" pgtap -f "test/sql/$script.sql" >"$script.postgresql" 2>&1
-  known=$(awk -v script="$script" '$1 == script { print $2 }' "$here/pgtap-differences.txt")
-  total=$(passed "$script.postgresql" | wc -l)
-  missing=$(comm -13 <(passed "$script.massifdb") <(passed "$script.postgresql") | wc -l)
-  echo "$script: $((total - missing)) of $total"
-  if [ -z "$known" ] && ! diff "$script.postgresql" "$script.massifdb" >"$script.diff"; then
-    head -20 "$script.diff"
-    failed=1
-  elif [ "$missing" != "${known:-0}" ]; then
-    echo "$script: $missing assertions pass only on PostgreSQL, and $known are listed"
-    failed=1
-  fi
+compare assertions "$here/pgtap-assertions.sql"
+for script in "${scripts[@]}"; do
+  compare "$script" "test/sql/$script.sql"
 done
 exit "$failed"
