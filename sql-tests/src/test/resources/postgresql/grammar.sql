@@ -78,6 +78,8 @@ SELECT id FROM ONLY (l) ORDER BY id USING OPERATOR(pg_catalog.>) FOR READ ONLY;
 TABLE ONLY (l) ORDER BY 1;
 SELECT * FROM CAST(1 + 2 AS text) c, trim(LEADING 'x' FROM 'xa') t, extract(year FROM DATE '2020-01-01') e, substring('abc' FROM 2) s;
 SELECT * FROM ROWS FROM (position('b' IN 'ab'), overlay('abc' PLACING 'x' FROM 2), generate_series(1, 2)) f (a, b, c);
+-- differs: a stored definition cannot have a cast as an item of FROM
+CREATE VIEW converted AS SELECT * FROM CAST(1 + 2 AS text) c;
 SELECT 1 AS one INTO LOCAL TEMP scratch;
 SELECT 2 AS two INTO temp;
 SELECT * FROM scratch, temp;
@@ -155,3 +157,7 @@ ALTER GROUP gr_team DROP USER gr_member;
 SELECT pg_has_role('gr_member', 'gr_team', 'member');
 DROP ROLE gr_team, gr_member;
 SET CATALOG 'other';
+-- section: names as arguments of the privilege functions
+CREATE SCHEMA "Upper";
+SELECT has_schema_privilege('Upper', 'usage'), has_function_privilege('lower(text)', 'execute'), has_function_privilege('now()', 'execute');
+SELECT has_function_privilege('nosuch(integer)', 'execute');

@@ -104,6 +104,14 @@ final class FromPrinter {
   }
 
   private String functions(FromItem.Functions item) {
+    // The stored text must be readable for nodes of earlier releases.
+    if (printer.stores() && !item.calls().stream().allMatch(FromPrinter::isPlainCall)) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a cast or a call with key words in FROM is not supported in a stored definition",
+          null,
+          "Put it into a sub-query: FROM (SELECT ...) AS name.");
+    }
     String calls = Printer.list(item.calls(), printer.expressions::text);
     if (item.calls().size() > 1) {
       calls = "ROWS FROM(" + calls + ")";
@@ -129,6 +137,11 @@ final class FromPrinter {
         + "("
         + String.join(", ", columns)
         + ")";
+  }
+
+  private static boolean isPlainCall(Expr function) {
+    return function instanceof Expr.Call call
+        && (!call.has(Expr.Call.Flag.SQL_SYNTAX) || CallPrinter.isSessionValue(call));
   }
 
   /// PostgreSQL says LATERAL of a function that reads an item of the same FROM.

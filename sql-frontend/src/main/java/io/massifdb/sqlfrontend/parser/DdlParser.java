@@ -167,6 +167,9 @@ final class DdlParser {
     SqlIdentifier named = in.at(IDENT) && !in.word(1, "nulls") ? statements.name() : null;
     Map<String, String> options = Map.of();
     if (named != null && !heedsClass) {
+      if (in.at(LPAREN)) {
+        throw in.unsupported("an option of the operator class " + named, in.peek(1));
+      }
       statements.ignored.add(Ignored.OPERATOR_CLASS.of("operator class", named.toString()));
     } else if (named != null && in.at(LPAREN)) {
       options = statements.ignored.storageParameters();

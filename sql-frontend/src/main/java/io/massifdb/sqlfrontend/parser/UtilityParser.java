@@ -206,6 +206,10 @@ final class UtilityParser {
       SqlIdentifier oid = new SqlIdentifier(Long.toString(statements.integer()), SqlParserPos.ZERO);
       return comment("large object", oid, List.of());
     }
+    if (in.accept("foreign", "table") || in.accept("transform", "for")) {
+      throw in.unsupported(
+          in.word(0, "for") ? "COMMENT ON TRANSFORM" : "COMMENT ON FOREIGN TABLE", in.peek(0));
+    }
     StringBuilder kind = new StringBuilder(in.next().value);
     while (in.peek(2).kind == IDENT && in.peek(1).kind == IDENT && !in.peek(1).quoted) {
       kind.append(' ').append(in.next().value);

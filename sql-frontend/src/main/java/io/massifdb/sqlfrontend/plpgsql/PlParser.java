@@ -68,6 +68,9 @@ public final class PlParser {
     heading.specials().forEach(name -> in.declare(name, new Variable.Type.Given()));
     int found = in.declare("found", new Variable.Type.Named(SqlType.BOOLEAN)).slot();
     while (in.accept("#")) {
+      if (in.at("option") && in.isAt(1, "dump")) {
+        throw new SqlException(SqlState.FEATURE_NOT_SUPPORTED, "#option dump is not supported");
+      }
       if (in.expect("variable_conflict", "print_strict_params").equals("variable_conflict")) {
         precedence = precedence(in.expect("error", "use_variable", "use_column"));
       } else {

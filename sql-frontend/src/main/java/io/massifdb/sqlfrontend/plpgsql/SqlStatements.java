@@ -40,10 +40,11 @@ final class SqlStatements {
     StringBuilder text = new StringBuilder();
     int start = in.peek(0).start;
     boolean creates = in.at("create");
+    boolean imports = in.at("import");
     List<Place> into = List.of();
     boolean strict = false;
     for (int depth = 0; !in.at(";") || (creates && depth > 0); ) {
-      if (in.at("into") && !in.isAt(-1, "insert", "merge", ".")) {
+      if (in.at("into") && !imports && !in.isAt(-1, "insert", "merge", ".")) {
         if (!into.isEmpty()) {
           throw in.near("INTO specified more than once");
         }

@@ -13,6 +13,7 @@ import io.massifdb.catalog.grant.Privilege;
 import io.massifdb.catalog.privilege.Rights;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
+import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.systemcatalog.builtin.FunctionCatalog;
 import io.massifdb.systemcatalog.builtin.TypeCatalog;
@@ -297,7 +298,9 @@ final class PrivilegeFunctions {
           "has_sequence_privilege" ->
           names.existingRelation(name);
       case "has_schema_privilege" -> {
-        Long oid = names.lookUp(TypeKind.REGNAMESPACE, name);
+        // The argument is the name itself. Earlier releases read it as an identifier.
+        Long exact = names.lookUp(TypeKind.REGNAMESPACE, Quoting.identifier(name));
+        Long oid = exact != null ? exact : names.lookUp(TypeKind.REGNAMESPACE, name);
         if (oid == null) {
           throw new SqlException(
               SqlState.INVALID_SCHEMA_NAME, "schema \"" + name + "\" does not exist");
@@ -312,8 +315,15 @@ final class PrivilegeFunctions {
                   new SqlException(
                       SqlState.INVALID_CATALOG_NAME, "database \"" + name + "\" does not exist"))
               .id();
-      case "has_function_privilege" ->
-          Objects.requireNonNullElse(names.lookUp(TypeKind.REGPROCEDURE, name), 0L);
+      case "has_function_privilege" -> {
+        Long oid = names.lookUp(TypeKind.REGPROCEDURE, name);
+        // Monitoring tools ask about administrative functions of PostgreSQL that are missing here.
+        if (oid == null && !name.startsWith("pg_")) {
+          throw new SqlException(
+              SqlState.UNDEFINED_FUNCTION, "function \"" + name + "\" does not exist");
+        }
+        yield Objects.requireNonNullElse(oid, 0L);
+      }
       case "has_type_privilege" ->
           Optional.ofNullable(names.lookUp(TypeKind.REGTYPE, name))
               .orElseThrow(() ->
