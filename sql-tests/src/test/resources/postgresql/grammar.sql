@@ -161,3 +161,15 @@ SET CATALOG 'other';
 CREATE SCHEMA "Upper";
 SELECT has_schema_privilege('Upper', 'usage'), has_function_privilege('lower(text)', 'execute'), has_function_privilege('now()', 'execute');
 SELECT has_function_privilege('nosuch(integer)', 'execute');
+CREATE ROLE gr_writer;
+SELECT has_language_privilege('gr_writer', 'plpgsql', 'usage');
+REVOKE USAGE ON LANGUAGE plpgsql FROM PUBLIC;
+SELECT has_language_privilege('gr_writer', 'plpgsql', 'usage'), has_language_privilege('gr_writer', 'sql', 'usage');
+DROP ROLE gr_writer;
+-- section: users' operators as regoperator
+CREATE FUNCTION same(pair, pair) RETURNS bool RETURN true;
+CREATE FUNCTION flip(pair) RETURNS bool RETURN true;
+CREATE OPERATOR = (FUNCTION = same, LEFTARG = pair, RIGHTARG = pair);
+CREATE OPERATOR "Upper".=== (FUNCTION = same, LEFTARG = pair, RIGHTARG = pair);
+CREATE OPERATOR !!! (FUNCTION = flip, RIGHTARG = pair);
+SELECT oid::regoperator::text, oid::regoper::text, oid::regoperator::text::regoperator = oid FROM pg_operator WHERE oprright = 'pair'::regtype ORDER BY oprname;

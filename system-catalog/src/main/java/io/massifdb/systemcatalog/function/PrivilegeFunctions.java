@@ -5,6 +5,7 @@ import static io.massifdb.systemcatalog.function.CatalogFunctionImplementations.
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.LanguagePrivileges;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
@@ -54,13 +55,13 @@ final class PrivilegeFunctions {
   /// A kind of object on which no privileges are stored.
   ///
   /// @param catalog empty for settings, of which any name counts
-  /// @param ofEverybody whether every role has the privileges; else only superusers do
+  /// @param isGranted whether GRANT decides, as for languages; else only superusers have the privileges
   private record Fixed(
       String noun,
       String catalog,
       String nameColumn,
       Set<String> privileges,
-      boolean ofEverybody) {}
+      boolean isGranted) {}
 
   private static final Map<String, Fixed> FIXED =
       Map.of(
@@ -135,8 +136,16 @@ final class PrivilegeFunctions {
       throw new SqlException(
           SqlState.UNDEFINED_OBJECT, kind.noun() + " \"" + name + "\" does not exist");
     }
-    return rights.isUnrestricted()
-        || (kind.ofEverybody() && asked.stream().anyMatch(each -> !each.option()));
+    if (rights.isUnrestricted() || !kind.isGranted()) {
+      return rights.isUnrestricted();
+    }
+    String language =
+        nameOrOid instanceof Long oid
+            ? Objects.requireNonNull(rows.row(kind.catalog(), oid)).text(kind.nameColumn())
+            : String.valueOf(nameOrOid);
+    List<Privilege> held =
+        currentCatalog().database(database.id()).orElseThrow().languages().of(language);
+    return asked.stream().anyMatch(each -> may(rights, each, LanguagePrivileges.owner(), held));
   }
 
   private Rights rightsOf(@Nullable Object nameOrOid) {
