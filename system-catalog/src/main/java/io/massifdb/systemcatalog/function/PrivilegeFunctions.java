@@ -55,13 +55,10 @@ final class PrivilegeFunctions {
   /// A kind of object on which no privileges are stored.
   ///
   /// @param catalog empty for settings, of which any name counts
-  /// @param isGranted whether GRANT decides, as for languages; else only superusers have the privileges
+  /// @param isGranted whether GRANT decides, as for languages; else only superusers have the
+  ///   privileges
   private record Fixed(
-      String noun,
-      String catalog,
-      String nameColumn,
-      Set<String> privileges,
-      boolean isGranted) {}
+      String noun, String catalog, String nameColumn, Set<String> privileges, boolean isGranted) {}
 
   private static final Map<String, Fixed> FIXED =
       Map.of(
