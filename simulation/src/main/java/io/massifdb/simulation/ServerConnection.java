@@ -4,13 +4,16 @@ import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.pgwire.ConnectionHost;
 import io.massifdb.pgwire.FrontendDecoder;
+import io.massifdb.pgwire.FrontendMessage;
 import io.massifdb.pgwire.MessageWriter;
 import io.massifdb.pgwire.PgConnection;
 import io.massifdb.pgwire.SessionPort;
+import io.massifdb.pgwire.StreamingClient;
 import io.massifdb.pgwire.auth.Authentication;
 import io.massifdb.pgwire.auth.Authenticator;
 import io.massifdb.server.node.Node;
 import io.massifdb.sqlengine.session.Session;
+import io.massifdb.sqlengine.session.services.ChangeStreams;
 import io.massifdb.sqlengine.state.activity.LocalBackends;
 import io.massifdb.testkit.SeededRandom;
 import java.nio.ByteBuffer;
@@ -51,6 +54,32 @@ final class ServerConnection implements ConnectionHost {
       protocol.close();
       unregister.run();
       socket.endFromServer();
+    }
+  }
+
+  /// The client as a change stream sees it.
+  private final class Streaming implements StreamingClient {
+    @Override
+    public @Nullable FrontendMessage poll() {
+      byte[] bytes = socket.poll();
+      for (; bytes != null && bytes.length > 0; bytes = socket.poll()) {
+        decoder.feed(ByteBuffer.wrap(bytes));
+      }
+      FrontendMessage message = decoder.next();
+      if (message == null && bytes != null) {
+        throw new SqlException(SqlState.CONNECTION_FAILURE, "the client is gone");
+      }
+      return message;
+    }
+
+    @Override
+    public boolean isWritable() {
+      return true;
+    }
+
+    @Override
+    public void disconnect() {
+      socket.reset();
     }
   }
 
@@ -100,6 +129,9 @@ final class ServerConnection implements ConnectionHost {
             random.nextInt(1 << 30),
             parameters,
             authentication);
+    if (ChangeStreams.areAskedFor(parameters)) {
+      session.replicateTo(new Streaming());
+    }
     backends.add(new SimulatedBackend(session, socket));
     unregister = () -> backends.remove(processId);
     return session;

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// has to connect again. Confined to one virtual thread.
 final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration LOOK = Duration.ofMillis(100);
   private static final int HEADER_BYTES = 5;
 
   /// No types, no formats: everything is text.
@@ -31,13 +32,16 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private final Clock clock;
   private final String name;
   private final SimulatedSocket socket;
+  private final @Nullable Runnable cancelled;
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private CompletableFuture<Boolean> news = new CompletableFuture<>();
   private byte[] unread = {};
   private final List<String> warnings = new ArrayList<>();
   private boolean broken;
 
-  private SimulatedClient(Timeline timeline, Clock clock, String name, SimulatedSqlPort port) {
+  /// @param cancelled is called during each wait, and throws to end it
+  SimulatedClient(Timeline timeline, Clock clock, String name, SimulatedSqlPort port, @Nullable Runnable cancelled) {
+    this.cancelled = cancelled;
     this.timeline = timeline;
     this.clock = clock;
     this.name = name;
@@ -52,14 +56,19 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
 
   static SimulatedClient connect(
       Timeline timeline, Clock clock, String name, SimulatedSqlPort port, String database) {
-    SimulatedClient client = new SimulatedClient(timeline, clock, name, port);
-    client.socket.send(startup(database));
-    var _ = client.untilReady("login");
+    SimulatedClient client = new SimulatedClient(timeline, clock, name, port, null);
+    client.logIn(database, false);
     return client;
   }
 
-  private static byte[] startup(String database) {
-    byte[] parameters = ("user\0massif\0database\0" + database + "\0\0").getBytes(UTF_8);
+  void logIn(String database, boolean replication) {
+    socket.send(startup(database, replication));
+    var _ = untilReady("login");
+  }
+
+  private static byte[] startup(String database, boolean replication) {
+    String mode = replication ? "replication\0database\0" : "";
+    byte[] parameters = ("user\0massif\0database\0" + database + "\0" + mode + "\0").getBytes(UTF_8);
     return ByteBuffer.allocate(8 + parameters.length)
         .putInt(8 + parameters.length)
         .putInt(3 << 16)
@@ -81,6 +90,37 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   public List<Answer> pipeline(List<Call> calls) {
     sendWithSync(calls);
     return allUntilReady(calls.toString());
+  }
+
+  /// Starts a COPY TO STDOUT or a replication stream.
+  void beginCopy(String sql) {
+    var _ = query(sql);
+  }
+
+  /// Waits for the next CopyData message. Returns null at the end of the COPY.
+  byte @Nullable [] nextCopyData() {
+    while (true) {
+      ByteBuffer message = next("COPY");
+      switch (message.get(0)) {
+        case 'd' -> {
+          return Arrays.copyOfRange(message.array(), HEADER_BYTES, message.limit());
+        }
+        case 'E' -> throw traced("COPY", error(message.position(HEADER_BYTES)));
+        case 'Z' -> {
+          return null;
+        }
+        default -> {}
+      }
+    }
+  }
+
+  /// Whether some of a message has arrived, or the connection has ended.
+  boolean hasNews() {
+    return unread.length > 0 || received.size() > 0 || broken;
+  }
+
+  void sendCopyData(byte[] data) {
+    socket.send(message('d', data));
   }
 
   private void sendWithSync(List<Call> calls) {
@@ -146,6 +186,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   public void close() {
     broken = true;
     socket.close();
+    news.complete(true);
   }
 
   private Answer untilReady(String sql) {
@@ -174,7 +215,8 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
         case 'D' -> rows.add(row(message.position(HEADER_BYTES)));
         case 'E' -> error = error(message.position(HEADER_BYTES));
         case 'N' -> noteWarning(error(message.position(HEADER_BYTES)));
-        case 'Z' -> {
+        // A COPY's data follow H or W.
+        case 'Z', 'H', 'W' -> {
           if (error != null) {
             throw traced(sql, error);
           }
@@ -231,7 +273,7 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
     }
     news = new CompletableFuture<>();
     try {
-      if (!clock.await(news, PATIENCE)) {
+      if (!arrives()) {
         close();
         throw traced(sql, new SqlException(SqlState.CONNECTION_FAILURE, "no answer in time"));
       }
@@ -239,6 +281,19 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
       Thread.currentThread().interrupt();
       throw new SqlException(SqlState.CONNECTION_FAILURE, "interrupted");
     }
+  }
+
+  private boolean arrives() throws InterruptedException {
+    if (cancelled == null) {
+      return clock.await(news, PATIENCE);
+    }
+    for (long left = PATIENCE.dividedBy(LOOK); left > 0; left--) {
+      if (clock.await(news, LOOK)) {
+        return true;
+      }
+      cancelled.run();
+    }
+    return false;
   }
 
   private static List<@Nullable String> row(ByteBuffer body) {

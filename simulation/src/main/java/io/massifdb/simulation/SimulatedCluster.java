@@ -107,6 +107,7 @@ final class SimulatedCluster {
 
   void boot() {
     for (int i = 0; i < machines.size(); i++) {
+      machines.get(i).setPublishers(machines);
       machines.get(i).start(i == 0);
     }
   }

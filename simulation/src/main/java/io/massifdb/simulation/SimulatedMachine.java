@@ -52,6 +52,7 @@ final class SimulatedMachine {
   private final SimulatedDisk disk = new SimulatedDisk();
   private final MemoryEngine engine = new MemoryEngine();
   private SimulatedDestinations destinations = new SimulatedDestinations();
+  private List<SimulatedMachine> peers = List.of();
   private Duration syncMax = Duration.ofNanos(100_000);
   private double stall;
   private Duration wallOffset = Duration.ZERO;
@@ -65,7 +66,7 @@ final class SimulatedMachine {
   private final List<Life> settingStandings = new ArrayList<>();
 
   /// From one start to the crash that ends it.
-  private record Life(SimulatedScheduler scheduler, VirtualClock clock, SimulatedSqlPort sql) {}
+  private record Life(SimulatedScheduler scheduler, VirtualClock clock, SimulatedSqlPort sql, SimulatedPublishers publishers) {}
 
   SimulatedMachine(
       NodeDescriptor descriptor,
@@ -111,6 +112,11 @@ final class SimulatedMachine {
   /// Where the machine finds backups, from its next start on.
   void setDestinations(SimulatedDestinations storage) {
     destinations = storage;
+  }
+
+  /// The machines that this one's subscriptions connect to, from its next start on.
+  void setPublishers(List<SimulatedMachine> machines) {
+    peers = machines;
   }
 
   /// The SQL port of the present life, if the machine runs.
@@ -273,7 +279,8 @@ final class SimulatedMachine {
     VirtualClock clock = new VirtualClock(timeline, scheduler, clockRate);
     SimulatedSqlPort sql = new SimulatedSqlPort(timeline, scheduler, lifeRandom.split("sql"));
     clock.setWallOffset(wallOffset);
-    Life started = new Life(scheduler, clock, sql);
+    SimulatedPublishers publishers = new SimulatedPublishers(timeline, clock, lifeRandom.split("publishers"), peers);
+    Life started = new Life(scheduler, clock, sql, publishers);
     life = started;
     disk.beforeSync(new SyncTime(clock, lifeRandom.split("disk")));
     NodeSeams seams =
@@ -290,7 +297,7 @@ final class SimulatedMachine {
                     bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
                     lifeRandom.split("engine")),
                 tracer)
-            .with(destinations.through(clock, lifeRandom.split("destinations")));
+            .with(destinations.through(clock, lifeRandom.split("destinations"))).with(publishers);
     scheduler.spawn("start", () -> run(started, seams, initialise));
   }
 
@@ -343,6 +350,7 @@ final class SimulatedMachine {
     }
     ended.scheduler.kill();
     ended.sql.crash();
+    ended.publishers.crash();
     SeededRandom lost = random.split("crash " + lives);
     disk.crash(lost);
     engine.crash(lost);

@@ -5,6 +5,7 @@ import io.massifdb.testkit.SimulatedScheduler;
 import io.massifdb.testkit.Timeline;
 import java.util.Arrays;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 
 /// A connection between a client and a node: two streams of bytes with delays, and an end that each
 /// side learns by itself. Confined to the simulation's thread.
@@ -64,6 +65,12 @@ final class SimulatedSocket {
   /// Blocks for bytes; empty when the connection has ended.
   byte[] take() throws InterruptedException {
     return serverInbox.take();
+  }
+
+  /// As [#take], but null if nothing has arrived. The end stays for [#take] to find.
+  byte @Nullable [] poll() {
+    byte[] next = serverInbox.peek();
+    return next == null || next.length == 0 ? next : serverInbox.remove();
   }
 
   void reply(byte[] bytes, int length) {

@@ -250,7 +250,16 @@ public enum PlantedBug {
       "garbage collection takes every hold for lost", yes("cluster.holds.Holds", "isLost")),
   HOLD_NOT_FENCED(
       "a collector acts on the holds that it read before a new one was granted",
-      yes("rangestore.changes.HoldFence", "admits"));
+      yes("rangestore.changes.HoldFence", "admits")),
+
+  // ---- subscriptions
+  RESUMES_AT_SLOT(
+      "a subscription resumes at its slot, not at the position that it stored with the rows",
+      without("changefeed.subscription.worker.StreamFollower", "<init>", "lsn", false),
+      without("changefeed.subscription.worker.StreamFollower", "isWanted", "lsn", false)),
+  COPY_WITHOUT_POSITION(
+      "a subscription applies the changes that its first copy already has",
+      no("changefeed.subscription.source.Publisher$Snapshot", "lsn"));
 
   /// The workloads that find the most bugs at the least cost.
   private static final List<WorkloadKind> USUAL =
@@ -295,6 +304,7 @@ public enum PlantedBug {
               HOLDS_IGNORED,
               HOLD_NOT_FENCED ->
               List.of(WorkloadKind.CHANGES);
+          case RESUMES_AT_SLOT, COPY_WITHOUT_POSITION -> List.of(WorkloadKind.SUBSCRIPTIONS);
           case VOTERS_NEVER_EXCHANGED -> List.of(WorkloadKind.PLACEMENT);
           case PARENT_NOT_LOOKED_FOR -> List.of(WorkloadKind.REFERENCES);
           case PLAN_OF_OLD_TABLE -> List.of(DDL, DDL_COLUMNS, TRUNCATE);

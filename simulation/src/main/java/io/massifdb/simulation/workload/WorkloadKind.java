@@ -50,6 +50,8 @@ public enum WorkloadKind {
   BACKUP,
   /// The bank, with clones in which tables are dropped, truncated and restored.
   CLONES,
+  /// The bank and a log, with another database that subscribes to them.
+  SUBSCRIPTIONS,
   /// The bank in three zones, with changing zone configurations and a skewed load.
   PLACEMENT,
   /// DDL of all clients at once, on their own objects and on common ones.
@@ -90,6 +92,7 @@ public enum WorkloadKind {
       case SEQUENCES -> new SequenceWorkload(isolation, random);
       case BACKUP -> new BackupWorkload(isolation, random);
       case CLONES -> new CloneWorkload(isolation, random);
+      case SUBSCRIPTIONS -> new SubscriptionWorkload(isolation, random);
       case PLACEMENT -> new PlacementWorkload(isolation, random);
       case CATALOG -> new CatalogWorkload(isolation);
       case MUTEX -> new MutexWorkload();
