@@ -292,3 +292,31 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: massif}
             exp_annotations: {summary: "Writes are refused because disks are full"}
+  - name: subscriptions
+    interval: 1m
+    input_series:
+      # The job moves from n1 to n2 while it fails.
+      - {series: 'massif_subscriptions_failing{job="massif", instance="n1"}', values: '0 0 1 1 1 0x10'}
+      - {series: 'massif_subscriptions_failing{job="massif", instance="n2"}', values: '0 0 0 0 0 1x10'}
+      - {series: 'massif_subscription_lag_seconds{job="massif", instance="n1"}', values: '1 1 90x13'}
+      - {series: 'massif_jobs_failed_total{job="massif", instance="n1", kind="subscription"}', values: '0x5 1x10'}
+      - {series: 'massif_jobs_failed_total{job="massif", instance="n1", kind="restore"}', values: '0 1x14'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: MassifSubscriptionFailing, exp_alerts: []}
+      - {eval_time: 4m, alertname: MassifSubscriptionLagging, exp_alerts: []}
+      - {eval_time: 4m, alertname: MassifSubscriptionDisabled, exp_alerts: []}
+      - eval_time: 8m
+        alertname: MassifSubscriptionFailing
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif}
+            exp_annotations: {summary: "A subscription does not get past an error"}
+      - eval_time: 8m
+        alertname: MassifSubscriptionLagging
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "A subscription is 1m 30s behind its publisher"}
+      - eval_time: 8m
+        alertname: MassifSubscriptionDisabled
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif}
+            exp_annotations: {summary: "An error has disabled a subscription"}

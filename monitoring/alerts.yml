@@ -182,3 +182,20 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "A replication slot is lost, and its consumer needs a new snapshot"
+      - alert: MassifSubscriptionFailing
+        expr: sum by (job) (massif_subscriptions_failing) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "A subscription does not get past an error"
+      - alert: MassifSubscriptionLagging
+        expr: max by (job) (massif_subscription_lag_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A subscription is {{ $value | humanizeDuration }} behind its publisher"
+      - alert: MassifSubscriptionDisabled
+        expr: sum by (job) (increase(massif_jobs_failed_total{kind="subscription"}[1h])) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "An error has disabled a subscription"

@@ -12,11 +12,15 @@ import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.server.console.DemoControls.NodeAction;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.embedded.FreePorts;
 import java.io.RandomAccessFile;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -216,6 +220,37 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(5)
+  void aSubscriptionShowsItsStateItsLagAndItsErrorAsText() throws Exception {
+    String key = "<img src=x onerror=alert(1)>";
+    String address = demo.cluster().nodes().getFirst().sqlAddress();
+    String table = "CREATE TABLE tags (name text PRIMARY KEY)";
+    String insert = "INSERT INTO tags VALUES ('" + key + "')";
+    operator.run("CREATE DATABASE shop", table, insert);
+    try (Connection shop =
+            DriverManager.getConnection("jdbc:postgresql://" + address + "/shop", "massif", "");
+        Statement publisher = shop.createStatement()) {
+      publisher.execute(table + "; CREATE PUBLICATION tags FOR TABLE tags");
+      operator.run(
+          "CREATE SUBSCRIPTION \"<i>tags\" CONNECTION 'postgresql://massif@%s/shop' PUBLICATION tags WITH (slot_name = tags)"
+              .formatted(address));
+      open("jobs");
+      browser.shows("#subscriptions tbody tr", "<i>tags", "in massif", "Running", "node");
+      browser.soon(() ->
+          assertThat(browser.find("#subscriptions td.number").getText()).matches("[\\d.]+ .?s"));
+
+      publisher.execute(insert);
+      browser.shows("#subscriptions tbody tr", "Failing", "23505", key, "SKIP");
+      assertThat(browser.findAll("main img, main i")).isEmpty();
+      browser.screenshot("subscriptions");
+
+      operator.run("ALTER SUBSCRIPTION \"<i>tags\" DISABLE");
+      browser.shows("#subscriptions tbody tr", "Disabled");
+      operator.run("DROP SUBSCRIPTION \"<i>tags\"");
+    }
+  }
+
+  @Test
   @Order(6)
   void everyPageFitsItsWindowAndTheThemeIsKept() throws Exception {
     open("overview");
@@ -398,6 +433,14 @@ class ConsoleTest {
       browser.shows("#toasts", "superuser");
       assertThat(admin.value("SELECT pg_backend_pid()")).isEqualTo(pid);
       browser.screenshot("unprivileged");
+
+      admin.run(
+          "CREATE SUBSCRIPTION payroll CONNECTION 'postgresql://%s/db' PUBLICATION p WITH (connect = false)"
+              .formatted(FreePorts.addresses(1).getFirst()),
+          "ALTER SUBSCRIPTION payroll ENABLE");
+      browser.open("https://" + node.httpAddress() + "/#/jobs");
+      browser.shows("#subscriptions", "payroll", "Failing", "08006", "<insufficient privilege>");
+      admin.run("ALTER SUBSCRIPTION payroll DISABLE");
     }
 
     browser.press("Log out");

@@ -48,6 +48,16 @@ public final class SqlAnswers {
       ORDER BY finished IS NOT NULL, started DESC LIMIT 200\
       """;
 
+  private static final String SUBSCRIPTIONS =
+      """
+      SELECT subid AS id, s.subname AS name, datname AS database, subenabled AS enabled,
+             pid >> 20 AS node, extract(epoch FROM apply_lag) * 1000 AS lag_ms,
+             last_error, last_error_code, last_error_time
+      FROM pg_stat_subscription AS massif_console
+        JOIN pg_subscription AS s ON s.oid = subid JOIN pg_database AS d ON d.oid = subdbid
+      ORDER BY last_error_code IS NULL, datname, s.subname\
+      """;
+
   private static final String DATABASES =
       """
       SELECT d.datname AS name, pg_get_userbyid(d.datdba) AS owner,
@@ -106,7 +116,9 @@ public final class SqlAnswers {
   }
 
   public Object jobs() {
-    return answer("jobs", session.query(JOBS));
+    var jobs = session.query(JOBS);
+    var subscriptions = session.query(SUBSCRIPTIONS);
+    return Map.of("jobs", jobs, "subscriptions", subscriptions, "notices", session.notices());
   }
 
   public Object databases() {

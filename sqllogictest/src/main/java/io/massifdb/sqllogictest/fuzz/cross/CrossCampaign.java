@@ -36,8 +36,8 @@ public final class CrossCampaign {
         names = "--sample",
         paramLabel = "N",
         description =
-            "Of every N schemas, compare one by pg_dump, one with its restored backup and one with"
-                + " a subscriber (default 20, at least 3; 0 for none). The servers must run on this"
+            "Of every N schemas, compare one by pg_dump, one with its restored backup, one with"
+                + " a subscriber in PostgreSQL, one with a standby and one with a clone (default 20, at least 5; 0 for none). The servers must run on this"
                 + " machine.")
     public int sample = 20;
 
@@ -81,8 +81,8 @@ public final class CrossCampaign {
     try (CrossServers.Site postgres = new CrossServers.Site(postgresUrl);
         CrossServers.Site massif = new CrossServers.Site(url)) {
       CrossServers servers = new CrossServers(postgres, massif, options.pgDump, backups);
-      CrossSubscriber.dropAbandoned(servers);
-      massif.drop(CrossServers.COPY);
+      CrossSubscriber.dropAbandoned(postgres);
+      CrossSubscriber.dropAbandoned(massif);
       for (int i = 0; i < options.schemas; i++) {
         passed &= batch(servers, firstBatch + i);
         servers.clear();
@@ -134,6 +134,7 @@ public final class CrossCampaign {
       case 0 -> Copy.DUMP;
       case 1 -> Copy.BACKUP;
       case 2 -> Copy.SUBSCRIBER;
+      case 3 -> Copy.STANDBY;
       case 4 -> Copy.CLONE;
       default -> Copy.NONE;
     };

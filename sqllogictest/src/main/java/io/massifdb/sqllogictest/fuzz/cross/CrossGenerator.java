@@ -33,6 +33,7 @@ final class CrossGenerator {
     DUMP,
     BACKUP,
     SUBSCRIBER,
+    STANDBY,
     CLONE
   }
 
@@ -59,13 +60,15 @@ final class CrossGenerator {
     if (copy == Copy.BACKUP && choices.percent(50)) {
       draft.add(backup + "LATEST IN " + CrossBackup.PLACE);
     }
-    if (copy == Copy.SUBSCRIBER) {
+    if (copy == Copy.SUBSCRIBER || copy == Copy.STANDBY) {
       // The subscriber would lack a table that is created later.
       routines.config();
       rules.audit();
       boolean viaRoot = choices.percent(50);
-      draft.add(CrossSubscriber.publication(viaRoot));
-      work(table -> migrations.whilePublished(table, viaRoot));
+      boolean standby = copy == Copy.STANDBY;
+      draft.add(CrossSubscriber.publication(viaRoot, standby));
+      // A standby has the source's partitions, and would lack a new one.
+      work(table -> migrations.whilePublished(table, viaRoot && !standby));
     } else {
       work(migrations::any);
     }

@@ -116,8 +116,13 @@ final class CrossRun {
       }
       requireOfBoth(CrossSubscriber.END_MARK);
       requireOfBoth(text);
-      script.append("-- PostgreSQL subscribes here.\n");
-      subscriber.start(expected);
+      if (text.contains(CrossSubscriber.FOR_STANDBY)) {
+        script.append("-- An emptied clone in MassifDB subscribes here.\n");
+        subscriber.startStandby();
+      } else {
+        script.append("-- PostgreSQL subscribes here.\n");
+        subscriber.start(expected);
+      }
     } else if (text.equals(CrossHistory.STEP)) {
       List<String> tables = compareRows();
       script.append(text).append('\n');

@@ -17,7 +17,7 @@ import java.util.Objects;
 record CrossServers(Site postgres, Site massif, String pgDump, Path backups) {
   static final String DATABASE = "fuzz_case";
 
-  /// Holds the restored backup in MassifDB, and the subscriber in PostgreSQL.
+  /// Holds the restored backup, the clone or the subscriber.
   static final String COPY = "fuzz_copy";
 
   /// A server, with a connection to the database that its URL names.

@@ -3,6 +3,7 @@ package io.massifdb.sqllogictest.fuzz.cross;
 import static io.massifdb.sqllogictest.fuzz.compare.CrossDifference.require;
 import static io.massifdb.sqllogictest.fuzz.cross.CrossServers.COPY;
 
+import io.massifdb.sqllogictest.fuzz.compare.CrossContents;
 import io.massifdb.sqllogictest.fuzz.compare.CrossDifference;
 import io.massifdb.sqllogictest.fuzz.compare.Outcome;
 import io.massifdb.sqllogictest.fuzz.compare.Server;
@@ -11,10 +12,11 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/// A database of PostgreSQL that subscribes to all tables of a case in MassifDB.
+/// A database that subscribes to all tables of a case in MassifDB.
 ///
-/// Its tables have the published columns and the unique and exclusion keys of the source, so a
-/// change that arrives out of order stops it.
+/// In PostgreSQL its tables have the published columns and the unique and exclusion keys of the
+/// source, so a change that arrives out of order stops it. In MassifDB it is a standby, which has
+/// the source's whole schema.
 final class CrossSubscriber implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(25);
@@ -30,6 +32,18 @@ final class CrossSubscriber implements AutoCloseable {
 
   /// A row in this table tells the subscriber that it has everything.
   static final String END_MARK = "CREATE TABLE finished (id int PRIMARY KEY)";
+
+  /// Marks the publication to which MassifDB subscribes.
+  static final String FOR_STANDBY = "/* for a standby */";
+
+  private static final String STORED =
+      "SELECT 'public.' || relname FROM pg_class WHERE relnamespace = 'public'::regnamespace"
+          + " AND relkind IN ('r', 'p') AND NOT relispartition ORDER BY 1";
+
+  /// The source has sent what its triggers wrote, so they must not fire again. Ordinary ones stay.
+  private static final String SILENCED =
+      "SELECT format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname)"
+          + " FROM pg_trigger WHERE tgenabled IN ('A', 'R')";
 
   private static final String PUBLISHED =
       """
@@ -63,20 +77,23 @@ final class CrossSubscriber implements AutoCloseable {
 
   private final CrossServers servers;
   private final Server source;
-  private final Server subscriber;
+  private CrossServers.Site site;
+  private Server subscriber;
+  private List<String> standbyTables = List.of();
   private String query = "";
   private boolean created;
 
   CrossSubscriber(CrossServers servers, Server source) {
     this.servers = servers;
     this.source = source;
-    this.subscriber = servers.postgres().connect(COPY);
+    this.site = servers.postgres();
+    this.subscriber = site.connect(COPY);
   }
 
-  static String publication(boolean viaRoot) {
+  static String publication(boolean viaRoot, boolean standby) {
     return "CREATE PUBLICATION fuzz FOR ALL TABLES WITH (publish_via_partition_root = "
         + viaRoot
-        + ")";
+        + (standby ? ") " + FOR_STANDBY : ")");
   }
 
   /// Creates the tables as PostgreSQL's side of the case has them, and waits for their first copy.
@@ -87,6 +104,26 @@ final class CrossSubscriber implements AutoCloseable {
       require(subscriber, String.join("; ", require(model, definitions)));
     }
     query = String.join(" UNION ALL ", require(model, QUERIES));
+    subscribe();
+  }
+
+  /// Subscribes in an emptied clone of the source, and waits for the first copy.
+  void startStandby() throws CrossDifference {
+    site = servers.massif();
+    subscriber = site.connect(COPY);
+    require(site.admin(), "CREATE DATABASE " + COPY + " TEMPLATE " + CrossServers.DATABASE);
+    created = true;
+    for (String sql : require(subscriber, SILENCED)) {
+      require(subscriber, sql);
+    }
+    standbyTables = require(subscriber, STORED);
+    require(subscriber, "DROP PUBLICATION fuzz; SET session_replication_role = replica");
+    require(subscriber, "TRUNCATE " + String.join(", ", standbyTables));
+    query = CrossContents.query(standbyTables);
+    subscribe();
+  }
+
+  private void subscribe() throws CrossDifference {
     String login =
         servers.massif().login().entrySet().stream()
             .map(it -> it.getKey() + "='" + it.getValue().replaceAll("['\\\\]", "\\\\$0") + "'")
@@ -111,6 +148,7 @@ final class CrossSubscriber implements AutoCloseable {
           require(source, query),
           "the subscriber",
           require(subscriber, query));
+      CrossContents.check(subscriber, standbyTables, "CHECK TABLE of the standby");
     }
   }
 
@@ -119,32 +157,38 @@ final class CrossSubscriber implements AutoCloseable {
     while (require(subscriber, "SELECT 1 WHERE " + condition).isEmpty()) {
       if (require(subscriber, "SELECT 1 FROM pg_subscription WHERE subname = 'fuzz' AND subenabled")
           .isEmpty()) {
-        throw new CrossDifference("subscriber stops", "PostgreSQL's log has the error.");
+        throw new CrossDifference("subscriber stops", lastError());
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new CrossDifference("subscriber lags", "It did not reach: " + condition);
+        throw new CrossDifference("subscriber lags", "It did not reach: " + condition + "\n" + lastError());
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
   }
 
+  private String lastError() throws CrossDifference {
+    return standbyTables.isEmpty()
+        ? "PostgreSQL's log has any error."
+        : String.join("\n", require(subscriber, "SELECT concat(last_error) FROM pg_stat_subscription"));
+  }
+
   /// Drops the subscriber that an interrupted run has left. Its publisher may be gone.
-  static void dropAbandoned(CrossServers servers) throws CrossDifference {
-    try (Server abandoned = servers.postgres().connect(COPY)) {
+  static void dropAbandoned(CrossServers.Site site) throws CrossDifference {
+    try (Server abandoned = site.connect(COPY)) {
       abandoned.run("ALTER SUBSCRIPTION fuzz DISABLE");
       abandoned.run("ALTER SUBSCRIPTION fuzz SET (slot_name = NONE)");
       abandoned.run("DROP SUBSCRIPTION fuzz");
     }
-    servers.postgres().drop(COPY);
+    site.drop(COPY);
   }
 
   @Override
   public void close() throws CrossDifference {
     if (created) {
-      try (subscriber) {
-        require(subscriber, "DROP SUBSCRIPTION IF EXISTS fuzz");
+      try (Server open = subscriber) {
+        require(open, "DROP SUBSCRIPTION IF EXISTS fuzz");
       }
-      servers.postgres().drop(COPY);
+      site.drop(COPY);
     }
   }
 }

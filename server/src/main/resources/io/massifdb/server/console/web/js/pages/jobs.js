@@ -6,11 +6,13 @@ import { sqlExcerpt } from '../parts/sql.js';
 import { empty, loaded } from '../parts/states.js';
 import { table } from '../parts/table.js';
 import { h } from '../view.js';
+import { subscriptionsCard } from './subscriptions.js';
 
 const TONES = { running: 'info', reverting: 'info', succeeded: 'ok', failed: 'critical' };
 
 export function Jobs({ overview }) {
-  return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs }) =>
+  return poll('jobs', 2000, (answer) => loaded(answer, ({ jobs, subscriptions }) => [
+    subscriptions.length > 0 && subscriptionsCard(subscriptions),
     card({ name: 'jobs', title: 'Running and recent jobs' }, table({
       rows: jobs,
       sortBy: 'Started',
@@ -22,7 +24,8 @@ export function Jobs({ overview }) {
         { title: 'Progress', value: (job) => job.fraction, cell: progress },
         { title: 'Started', value: (job) => job.started, cell: (job) => twoLines(dateAndClock(job.started), time(job, overview.data?.time)) },
       ],
-    }))));
+    })),
+  ]));
 }
 
 function target({ table_name: name, database_name: database }) {
