@@ -63,7 +63,13 @@ class GeneratedSchemasTest {
     System.out.print(report.text());
     assertThat(report.exit()).as(report.text()).isZero();
     assertThat(report.text())
-        .contains("equal dump", "equal backup", "equal clone", "equal subscriber", "equal standby", "read the past");
+        .contains(
+            "equal dump",
+            "equal backup",
+            "equal clone",
+            "equal subscriber",
+            "equal standby",
+            "read the past");
   }
 
   /// Only PostgreSQL's new databases have a type with the name of the first generated table.

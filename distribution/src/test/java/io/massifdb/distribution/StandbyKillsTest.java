@@ -88,7 +88,8 @@ class StandbyKillsTest {
   private static int killTheNodeOfTheJob(Cluster standby, StreamedBank bank) throws Exception {
     String nodeOfJob = "SELECT coalesce(pid >> 20, 0) FROM pg_stat_subscription";
     int[] node = new int[1];
-    standby.await("a worker runs", PATIENCE, () -> (node[0] = (int) number(standby, nodeOfJob)) > 0);
+    standby.await(
+        "a worker runs", PATIENCE, () -> (node[0] = (int) number(standby, nodeOfJob)) > 0);
     standby.kill(node[0]);
     bank.awaitCommits(20);
     long newest = Long.parseLong(bank.rows(NEWEST).getFirst());

@@ -40,7 +40,12 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
   private boolean broken;
 
   /// @param cancelled is called during each wait, and throws to end it
-  SimulatedClient(Timeline timeline, Clock clock, String name, SimulatedSqlPort port, @Nullable Runnable cancelled) {
+  SimulatedClient(
+      Timeline timeline,
+      Clock clock,
+      String name,
+      SimulatedSqlPort port,
+      @Nullable Runnable cancelled) {
     this.cancelled = cancelled;
     this.timeline = timeline;
     this.clock = clock;
@@ -68,7 +73,8 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
 
   private static byte[] startup(String database, boolean replication) {
     String mode = replication ? "replication\0database\0" : "";
-    byte[] parameters = ("user\0massif\0database\0" + database + "\0" + mode + "\0").getBytes(UTF_8);
+    byte[] parameters =
+        ("user\0massif\0database\0" + database + "\0" + mode + "\0").getBytes(UTF_8);
     return ByteBuffer.allocate(8 + parameters.length)
         .putInt(8 + parameters.length)
         .putInt(3 << 16)

@@ -66,7 +66,11 @@ final class SimulatedMachine {
   private final List<Life> settingStandings = new ArrayList<>();
 
   /// From one start to the crash that ends it.
-  private record Life(SimulatedScheduler scheduler, VirtualClock clock, SimulatedSqlPort sql, SimulatedPublishers publishers) {}
+  private record Life(
+      SimulatedScheduler scheduler,
+      VirtualClock clock,
+      SimulatedSqlPort sql,
+      SimulatedPublishers publishers) {}
 
   SimulatedMachine(
       NodeDescriptor descriptor,
@@ -279,7 +283,8 @@ final class SimulatedMachine {
     VirtualClock clock = new VirtualClock(timeline, scheduler, clockRate);
     SimulatedSqlPort sql = new SimulatedSqlPort(timeline, scheduler, lifeRandom.split("sql"));
     clock.setWallOffset(wallOffset);
-    SimulatedPublishers publishers = new SimulatedPublishers(timeline, clock, lifeRandom.split("publishers"), peers);
+    SimulatedPublishers publishers =
+        new SimulatedPublishers(timeline, clock, lifeRandom.split("publishers"), peers);
     Life started = new Life(scheduler, clock, sql, publishers);
     life = started;
     disk.beforeSync(new SyncTime(clock, lifeRandom.split("disk")));
@@ -297,7 +302,8 @@ final class SimulatedMachine {
                     bug == InjectedBug.LOST_BATCH && descriptor.id().value() == 1,
                     lifeRandom.split("engine")),
                 tracer)
-            .with(destinations.through(clock, lifeRandom.split("destinations"))).with(publishers);
+            .with(destinations.through(clock, lifeRandom.split("destinations")))
+            .with(publishers);
     scheduler.spawn("start", () -> run(started, seams, initialise));
   }
 

@@ -75,12 +75,18 @@ class StandbyTest {
             new Program(
                 directory,
                 Map.of(
-                    "PATH", psql.get().getParent() + ":" + System.getenv("PATH"),
-                    "PGUSER", "massif",
-                    "PRIMARY", "postgresql://127.0.0.1:" + first.sqlPort(0),
-                    "STANDBY", "postgresql://127.0.0.1:" + second.sqlPort(0),
-                    "STREAMER_PASSWORD", "secret",
-                    "CLOSED_PORT", Integer.toString(Ports.reserve(1))),
+                    "PATH",
+                    psql.get().getParent() + ":" + System.getenv("PATH"),
+                    "PGUSER",
+                    "massif",
+                    "PRIMARY",
+                    "postgresql://127.0.0.1:" + first.sqlPort(0),
+                    "STANDBY",
+                    "postgresql://127.0.0.1:" + second.sqlPort(0),
+                    "STREAMER_PASSWORD",
+                    "secret",
+                    "CLOSED_PORT",
+                    Integer.toString(Ports.reserve(1))),
                 List.of("bash", "-eu", "-o", "pipefail", "-c", script))) {
       String printed = shell.await(Duration.ofMinutes(2)).succeeded();
       assertThat(printed.lines().filter(line -> line.startsWith("> ")))

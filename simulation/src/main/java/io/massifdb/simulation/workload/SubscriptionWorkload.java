@@ -14,8 +14,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The bank and a log without a key, while another database subscribes to them. The subscription
-/// is first enabled under the faults, and now and then disabled.
+/// The bank and a log without a key, while another database subscribes to them. The subscription is
+/// first enabled under the faults, and now and then disabled.
 ///
 /// After the first copy each read of the subscriber must add up, have each entry of the log once,
 /// and have all that an earlier read had or that the subscriber has confirmed to the slot.
@@ -101,9 +101,11 @@ final class SubscriptionWorkload implements Workload {
         actor.transact(
             Isolation.READ_COMMITTED.begin(),
             () -> {
-              entry[0] = actor.column("UPDATE bounds SET high = high + 1 RETURNING high").getFirst();
+              entry[0] =
+                  actor.column("UPDATE bounds SET high = high + 1 RETURNING high").getFirst();
               if (actor.random().chance(0.1)) {
-                var _ = actor.query(actor.random().chance(0.3) ? "TRUNCATE log" : "DELETE FROM log");
+                var _ =
+                    actor.query(actor.random().chance(0.3) ? "TRUNCATE log" : "DELETE FROM log");
                 actor.expectTag("UPDATE 1", "UPDATE bounds SET low = high");
               }
               actor.expectTag("INSERT 0 1", "INSERT INTO log VALUES ($1)", entry[0]);

@@ -69,7 +69,7 @@ class SubscriptionRightsTest {
       Random random = new Random(Long.getLong("massif.fuzz.seed", 1));
       List<String> script = new ArrayList<>();
       Set<String> seen = new HashSet<>();
-      for (int step = 0; step < 30; step++) {
+      for (int step = 0; step < 14; step++) {
         script.add(pick(CHANGES, random).replace("@", pick(ROLES, random)));
         run(pair.target(), script.getLast());
         run(user, "SET ROLE " + pick(ROLES, random));

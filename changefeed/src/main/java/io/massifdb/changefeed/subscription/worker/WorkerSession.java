@@ -45,18 +45,14 @@ final class WorkerSession implements Backend, AutoCloseable {
 
   private final LocalBackends backends;
   private final Session session;
+  private final Subscription subscription;
 
   WorkerSession(SubscriptionServices services, Subscription subscription) {
     CatalogSnapshot catalog = services.catalog().latest();
-    Owner owner = subscription.owner();
-    // Only a trusted user has no role, and may then do everything.
-    if (!owner.role(catalog).map(RoleDescriptor::superuser).orElse(owner.roleId() == 0)) {
-      throw new SqlException(
-          SqlState.INSUFFICIENT_PRIVILEGE,
-          "the owner of subscription \"" + subscription.name() + "\" is not a superuser");
-    }
+    this.subscription = subscription;
+    requireSuperuser(subscription, catalog);
     Map<String, String> parameters = new TreeMap<>(SETTINGS);
-    parameters.put("user", owner.name(catalog));
+    parameters.put("user", subscription.owner().name(catalog));
     parameters.put(
         "database",
         catalog
@@ -71,6 +67,16 @@ final class WorkerSession implements Backend, AutoCloseable {
             .sessions()
             .open(new MessageWriter((_, _) -> {}), backends.newProcessId(), parameters);
     backends.add(this);
+  }
+
+  private static void requireSuperuser(Subscription subscription, CatalogSnapshot catalog) {
+    Owner owner = subscription.owner();
+    // Only a trusted user has no role, and may then do everything.
+    if (!owner.role(catalog).map(RoleDescriptor::superuser).orElse(owner.roleId() == 0)) {
+      throw new SqlException(
+          SqlState.INSUFFICIENT_PRIVILEGE,
+          "the owner of subscription \"" + subscription.name() + "\" is not a superuser");
+    }
   }
 
   ReplicaWrites writes() {
@@ -95,6 +101,8 @@ final class WorkerSession implements Backend, AutoCloseable {
             "STORE POSITION",
             () -> {
               writes().transaction().beginStatement();
+              // The owner may have been demoted since this session began.
+              requireSuperuser(subscription, writes().catalog());
               state.accept(new SubscriptionStore(writes().transaction()));
             });
     run("COMMIT");

@@ -36,9 +36,9 @@ public final class CrossCampaign {
         names = "--sample",
         paramLabel = "N",
         description =
-            "Of every N schemas, compare one by pg_dump, one with its restored backup, one with"
-                + " a subscriber in PostgreSQL, one with a standby and one with a clone (default 20, at least 5; 0 for none). The servers must run on this"
-                + " machine.")
+            "Of every N schemas, compare one by pg_dump, one with its restored backup, one with a"
+                + " subscriber in PostgreSQL, one with a standby and one with a clone (default 20,"
+                + " at least 5; 0 for none). The servers must run on this machine.")
     public int sample = 20;
 
     @Option(

@@ -160,7 +160,8 @@ final class CrossSubscriber implements AutoCloseable {
         throw new CrossDifference("subscriber stops", lastError());
       }
       if (System.nanoTime() - deadline > 0) {
-        throw new CrossDifference("subscriber lags", "It did not reach: " + condition + "\n" + lastError());
+        throw new CrossDifference(
+            "subscriber lags", "It did not reach: " + condition + "\n" + lastError());
       }
       LockSupport.parkNanos(POLL.toNanos());
     }
@@ -169,7 +170,8 @@ final class CrossSubscriber implements AutoCloseable {
   private String lastError() throws CrossDifference {
     return standbyTables.isEmpty()
         ? "PostgreSQL's log has any error."
-        : String.join("\n", require(subscriber, "SELECT concat(last_error) FROM pg_stat_subscription"));
+        : String.join(
+            "\n", require(subscriber, "SELECT concat(last_error) FROM pg_stat_subscription"));
   }
 
   /// Drops the subscriber that an interrupted run has left. Its publisher may be gone.
