@@ -109,7 +109,9 @@ final class SimulatedClient implements SimulatedSocket.Receiver, Connection {
       ByteBuffer message = next("COPY");
       switch (message.get(0)) {
         case 'd' -> {
-          return Arrays.copyOfRange(message.array(), HEADER_BYTES, message.limit());
+          byte[] data = new byte[message.limit() - HEADER_BYTES];
+          message.get(HEADER_BYTES, data);
+          return data;
         }
         case 'E' -> throw traced("COPY", error(message.position(HEADER_BYTES)));
         case 'Z' -> {

@@ -13,8 +13,8 @@ export function subscriptionsCard(subscriptions) {
     columns: [
       { title: 'Subscription', value: (it) => it.name, cell: (it) => twoLines(h('strong', it.name), `in ${it.database}`) },
       { title: 'State', value: state, cell: (it) => twoLines(badge(state(it), TONES[state(it)]), it.node && `node ${it.node}`) },
-      { title: 'Lag', value: (it) => it.lag_ms, format: duration },
       { title: 'Last error', wide: true, cell: lastError },
+      { title: 'Lag', value: (it) => it.lag_ms, format: duration },
     ],
   }));
 }
