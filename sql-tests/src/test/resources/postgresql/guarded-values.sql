@@ -7,8 +7,12 @@ CREATE VIEW above AS TABLE bare;
 UPDATE bare SET j = 9 RETURNING *;
 DELETE FROM above RETURNING *;
 INSERT INTO above VALUES (2, 2);
--- differs: an upsert cannot change a row that a barrier view hides
 INSERT INTO bare VALUES (1, 1) ON CONFLICT (i) DO UPDATE SET j = 1;
+CREATE VIEW large AS SELECT * FROM parted WHERE j > 5;
+CREATE VIEW above_large AS TABLE large;
+INSERT INTO large VALUES (1, 7) ON CONFLICT (i) DO UPDATE SET j = 7 RETURNING *;
+INSERT INTO above_large VALUES (1, 7) ON CONFLICT (i) DO UPDATE SET j = 7 WHERE false;
+INSERT INTO large VALUES (1, 7) ON CONFLICT (i) DO NOTHING;
 CREATE VIEW unnested AS SELECT i FROM parted ORDER BY generate_series(1, i - 5);
 DELETE FROM unnested;
 CREATE VIEW sorted AS SELECT 1 AS one FROM parted ORDER BY count(*);

@@ -240,18 +240,18 @@ final class ConflictBinder {
         new Assignments(written, target, both, Assignments.into(queried, scope));
     List<RexNode> values = new ArrayList<>(assignments.values());
     Expr where = conflict.where();
-    boolean conditional = where != null || target.policies().apply() || target.hasBarrier();
+    boolean conditional = where != null || target.policies().apply() || target.writesThroughViews();
     if (conditional) {
       RexNode condition =
           where == null
               ? scope.binding().rex().makeLiteral(true)
               : new ExpressionBinder(both.in(Clause.WHERE)).condition(where, "WHERE");
-      // Policies and barriers come first, so that WHERE cannot probe a hidden row.
+      // Policies and views come first, so that WHERE cannot probe a hidden row.
       values.add(
           target
               .policies()
               .guarded(
-                  target.guardedByBarriers(condition, existing),
+                  target.guardedByViews(condition, existing),
                   Policy.Command.UPDATE,
                   TablePolicies.Test.CONFLICTING_ROW,
                   existing.rows().columns()));

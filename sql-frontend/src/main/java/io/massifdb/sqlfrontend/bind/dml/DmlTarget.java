@@ -249,31 +249,23 @@ final class DmlTarget {
     return Source.of(rows, row.entry(), scope);
   }
 
-  /// Whether the statement writes through a view with `security_barrier`.
-  boolean hasBarrier() {
-    return Each.any(views, it -> TablePolicies.isBarrier(it.descriptor(), binding));
+  boolean writesThroughViews() {
+    return !views.isEmpty();
   }
 
-  /// The value, or an error if a barrier view hides the row, which the statement found by its key.
-  /// Such a view also hides what the views below it leave out.
-  RexNode guardedByBarriers(RexNode value, Row row) {
+  /// The value, or an error if a view hides the row, which the statement found by its key.
+  RexNode guardedByViews(RexNode value, Row row) {
     List<TablePolicies.Requirement> shown = new ArrayList<>();
-    String barrier = null;
     for (int i = views.size() - 1; i >= 0; i--) {
       SimpleView view = views.get(i);
-      if (barrier == null && TablePolicies.isBarrier(view.descriptor(), binding)) {
-        barrier = view.descriptor().name();
-      }
-      if (barrier == null) {
-        continue;
-      }
       RexNode condition =
           i == 0 && empty ? binding.rex().makeLiteral(false) : view.condition(row.views().get(i));
       if (condition != null) {
         shown.addFirst(
             new TablePolicies.Requirement(
                 binding.test(SqlStdOperatorTable.IS_TRUE, condition),
-                "ON CONFLICT DO UPDATE cannot change a row that view \"" + barrier + "\" hides"));
+                "ON CONFLICT DO UPDATE cannot change a row that view \"%s\" hides"
+                    .formatted(view.descriptor().name())));
       }
     }
     return TablePolicies.guarded(value, shown, SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE, binding);

@@ -22,8 +22,7 @@ final class CrossAllowances {
               ".* ON CONFLICT DO NOTHING.*",
               "55000",
               "deferrable"),
-          new Limit(
-              "an upsert of a row that a barrier view hides", ".* DO UPDATE .*", "55000", "hides"),
+          new Limit("an upsert of a row that a view hides", ".* DO UPDATE .*", "55000", "hides"),
           new Limit(
               "an upsert of a row that a policy hides, whatever its WHERE says",
               ".* DO UPDATE .* WHERE .*",
