@@ -260,15 +260,13 @@ public final class IndexDefinition {
     List<String> keys = new ArrayList<>();
     for (IndexElement element : statement.elements()) {
       SqlIdentifier named = element.column();
-      if (named != null && !Shards.accepts(column(table, named).type())) {
-        throw new SqlException(
-            SqlState.UNDEFINED_OBJECT,
-            "data type "
-                + column(table, named).type().displayName()
-                + " has no default operator class for access method \"hash\"");
+      if (named == null) {
+        keys.add("(" + element.expression().sql() + ")");
+      } else {
+        // The index works for every ordered type, though the values of some are not spread.
+        String name = Quoting.identifier(last(named));
+        keys.add(Shards.accepts(column(table, named).type()) ? name : "(" + name + " IS NULL)");
       }
-      keys.add(
-          named == null ? "(" + element.expression().sql() + ")" : Quoting.identifier(last(named)));
     }
     return HashSharding.expression(shards(statement), keys);
   }
