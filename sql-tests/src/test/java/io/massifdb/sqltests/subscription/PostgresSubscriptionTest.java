@@ -76,6 +76,8 @@ class PostgresSubscriptionTest {
               + " ms mood[], c couple, a amount, b bytea, z timestamptz, p char(3))",
           "CREATE TABLE heap (LIKE t)",
           "ALTER TABLE heap REPLICA IDENTITY FULL",
+          "CREATE TYPE nest AS (m mood, ms mood[], c couple, t citext, a amount)",
+          "CREATE TABLE nests (id int PRIMARY KEY, n nest, ns nest[])",
           "CREATE TABLE bare ()",
           "ALTER TABLE bare REPLICA IDENTITY FULL",
           "CREATE TABLE ranks (id int PRIMARY KEY, place int UNIQUE DEFERRABLE)");
@@ -99,6 +101,8 @@ class PostgresSubscriptionTest {
           pair.source(),
           insert.formatted("t", "Streamed", 9),
           insert.formatted("heap", "Streamed", 2),
+          "INSERT INTO nests VALUES (1, ROW('high', '{low}', '(1,b)', 'Ab', 2))",
+          "UPDATE nests SET ns = ARRAY[n]",
           "UPDATE t SET m = 'high'",
           "INSERT INTO bare SELECT FROM generate_series(1, 2)",
           "DELETE FROM bare WHERE ctid = '(0,1)'",
@@ -106,7 +110,7 @@ class PostgresSubscriptionTest {
           "UPDATE heap SET c = NULL WHERE ctid = '(0,1)'",
           "DELETE FROM heap WHERE ctid IN ('(0,2)', '(0,5)')",
           "UPDATE ranks SET id = id + 10, place = place + 1");
-      pair.assertSame("t", "heap", "ranks", "bare");
+      pair.assertSame("t", "heap", "ranks", "bare", "nests");
     }
   }
 

@@ -180,7 +180,7 @@ public final class ArrayType implements DataType {
     return length < 0 ? null : BinaryFormat.decode(in.readBytes(length), type, encoding);
   }
 
-  private static boolean isBuiltIn(int oid) {
+  static boolean isBuiltIn(int oid) {
     return Integer.toUnsignedLong(oid) < 10_000;
   }
 }

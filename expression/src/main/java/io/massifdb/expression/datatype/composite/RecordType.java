@@ -65,20 +65,25 @@ public final class RecordType implements DataType {
 
   @Override
   public Object receive(ByteReader in, SqlType type, TextEncoding encoding) {
-    RecordValue given = read(in, encoding);
     RowType row = type.row();
+    RecordValue given = read(in, row == null ? List.of() : row.fields(), encoding);
     EvaluationContext none = EvaluationContext.NONE;
     return row == null
         ? given
         : DomainChecks.checked(Casts.castRow(given, row, false, none), row, none);
   }
 
-  private static RecordValue read(ByteReader in, TextEncoding encoding) {
+  private static RecordValue read(ByteReader in, List<RowType.Field> fields, TextEncoding encoding) {
     int count = in.readInt();
     List<SqlType> types = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      SqlType type = SqlType.fromOid(in.readInt(), -1);
+      int oid = in.readInt();
+      // The oids of users' types differ between clusters, so the field's own type reads those.
+      SqlType type =
+          i < fields.size() && !ArrayType.isBuiltIn(oid)
+              ? fields.get(i).type()
+              : SqlType.fromOid(oid, -1);
       if (type == null) {
         throw BinaryFormat.malformed("unknown type in record");
       }
