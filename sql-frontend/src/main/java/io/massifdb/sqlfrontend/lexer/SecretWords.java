@@ -26,11 +26,14 @@ public final class SecretWords {
   static boolean areNamedIn(String sql) {
     // A statement with a mistake has its connection string all the same.
     boolean afterSubscription = false;
+    // A connection string may also be the argument of a routine that subscribes.
+    boolean afterKeyword = false;
     for (int at = 0; at + 4 < sql.length(); at++) {
       int first = sql.charAt(at) | 0x20;
       if (first == 'p' && is(sql, at, "pass")) {
         if (is(sql, at, "passphrase")
             || (afterSubscription && is(sql, at, PASSWORD))
+            || (afterKeyword && is(sql, at, "password="))
             || (is(sql, at, PASSWORD) && introducesValue(sql, at + PASSWORD.length()))) {
           return true;
         }
@@ -40,14 +43,31 @@ public final class SecretWords {
         }
       } else if (first == 's' && !afterSubscription && is(sql, at, "subscription")) {
         afterSubscription = true;
-      } else if (first == ':' && afterSubscription && is(sql, at, "://")) {
-        return true;
+      } else if (first == ':' && is(sql, at, "://")) {
+        if (afterSubscription || hasUserAndPassword(sql, at + "://".length())) {
+          return true;
+        }
+        afterKeyword = true;
+      } else if (first == 'h' && (is(sql, at, "host=") || is(sql, at, "hostaddr="))) {
+        afterKeyword = true;
       } else if (first == 's'
           && (is(sql, at, "secret_access")
               || is(sql, at, "session_token")
               || hasCredentials(sql, at))) {
         return true;
       }
+    }
+    return false;
+  }
+
+  /// Whether the authority of a URI, which begins at `from`, has the form `user:password@host`.
+  private static boolean hasUserAndPassword(String sql, int from) {
+    boolean afterColon = false;
+    for (int at = from; at < sql.length() && "/ \n".indexOf(sql.charAt(at)) < 0; at++) {
+      if (afterColon && sql.charAt(at) == '@') {
+        return true;
+      }
+      afterColon |= sql.charAt(at) == ':';
     }
     return false;
   }

@@ -77,6 +77,10 @@ public final class ConnectionInfo {
   private static final Pattern ADDRESS = Pattern.compile("(?:\\[([^]]*)]|([^:]*))(?::(.*))?");
   private static final Pattern HOST = Pattern.compile("[\\w.:%-]*");
 
+  /// `user= password=x`, as an empty variable of a script leaves it, names the user `password=x`.
+  /// Views and the publisher's errors would show that value.
+  private static final Pattern STRAY_PASSWORD = Pattern.compile("(?i)password\\s*=|://[^/]*:[^/]*@");
+
   private final String text;
   private final Map<String, String> values;
 
@@ -167,6 +171,9 @@ public final class ConnectionInfo {
     }
     if (value.indexOf('\0') >= 0) {
       throw invalid("a value holds a zero byte");
+    }
+    if (!SECRET.contains(keyword) && STRAY_PASSWORD.matcher(value).find()) {
+      throw invalid("the value of " + keyword + " holds a password; write an empty value as ''");
     }
     if (choices != null && !value.isEmpty() && !choices.contains(value)) {
       throw invalid(keyword + " must be one of " + String.join(", ", choices));

@@ -39,6 +39,11 @@ class ConnectionInfoTest {
         "postgres://u:a@secret@one/d",
         "postgres://u:secret%2@one/d",
         "postgres://u:secret/d",
+        "host=one user= password=secret",
+        "dbname=d,password=secret",
+        "dbname=postgres://u:secret@one/d",
+        "postgres://one/d&password=secret",
+        "postgres://one/d?application_name=a?password=secret",
         "sslmode=secret"
       })
   void anErrorQuotesNothing(String text) {

@@ -62,6 +62,7 @@ class BackupSecretsTest {
       strings = {
         "CREATE TABLE backup (restore text DEFAULT 'a')",
         "SELECT 'a' AS backup FROM job",
+        "SELECT 'https://example.org:8443/@me', 'ssh://git@example.org:22'",
         "SELECT password FROM users WHERE photo = 's3://b/1.png'"
       })
   void theWordsRemainNames(String sql) {
@@ -79,6 +80,9 @@ class BackupSecretsTest {
         "CREATE PROCEDURE p() LANGUAGE sql AS 'ALTER ROLE r PASSWORD ''hunter2'''",
         "CREATE ROLE r PASSWORD /* new */ E'hunter2'",
         "alter user r password $$hunter2$$",
+        "SELECT follow('postgres://me:hunter2@old/shop')",
+        "SELECT follow('postgres://old/shop?password=hunter2')",
+        "CALL follow('host=old user=me password=hunter2')",
         "SELECT set_password('r', 'hunter2')"
       })
   void aSecretIsFoundAnywhereInAText(String sql) {
