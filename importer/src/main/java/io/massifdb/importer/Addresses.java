@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -119,6 +120,12 @@ final class Addresses {
       throw new ShellException(
           "a host or port is not valid; in a URL's password, write @ as %40, / as %2F and ? as"
               + " %3F");
+    }
+    // Messages name the user and the database, and `dbname= password=x` has one keyword.
+    if (Stream.of("user", "dbname")
+        .map(address::value)
+        .anyMatch(it -> it != null && it.matches("(?is).*password\\s*=.*"))) {
+      throw new ShellException("the user or database holds a password; write an empty value as ''");
     }
     return address.value("application_name") == null
         ? address.with("application_name", APPLICATION_NAME)

@@ -142,7 +142,8 @@ final class Steps {
     } catch (ImportException e) {
       report.block(e.text());
     }
-    Trial.run(servers, inPlace, slot.name() + "_trial", globals, dump, report);
+    String probe = subscription.probe(conninfo());
+    Trial.run(servers, inPlace, slot.name() + "_trial", globals, dump, probe, report);
     report.conclude(out);
     return new Checked(schema, dump, globals);
   }
@@ -198,10 +199,13 @@ final class Steps {
       out.line("Subscribing; this waits for the transactions that are open at the source");
       // An interrupted CREATE SUBSCRIPTION may have left it.
       slot.drop();
-      subscription.create(
-          Conninfo.forSubscription(servers.source().address(), plan.sourceForNodes()));
+      subscription.create(conninfo());
     }
     state.enter(Phase.SUBSCRIBED);
+  }
+
+  private String conninfo() {
+    return Conninfo.forSubscription(servers.source().address(), plan.sourceForNodes());
   }
 
   private void requireOwnPublication() throws ImportException {

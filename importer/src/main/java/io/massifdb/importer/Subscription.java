@@ -4,6 +4,10 @@ import java.util.List;
 
 /// The target's subscription to the import's [Slot].
 final class Subscription {
+  /// Stands before an error of CREATE SUBSCRIPTION.
+  static final String SUBSCRIBING =
+      "subscribing (if the nodes reach the source at another address, pass --source-for-nodes)";
+
   /// The errors that a subscription gets past by trying again.
   private static final String PASSING_STATES = "(08|40|53|57|58)...|55006";
 
@@ -36,14 +40,22 @@ final class Subscription {
   /// Also creates the slot.
   void create(String conninfo) throws ImportException {
     try {
-      target.run(
-          "CREATE SUBSCRIPTION %s CONNECTION %s PUBLICATION %s"
-              .formatted(name, Sql.literal(conninfo), name));
+      target.run(creation(conninfo, name));
     } catch (ImportException e) {
-      throw e.during(
-          "subscribing (if the nodes reach the source at another address, pass"
-              + " --source-for-nodes)");
+      throw e.during(SUBSCRIBING);
     }
+  }
+
+  /// Returns a statement that connects to the source as [#create] does, but leaves nothing there
+  /// and can be rolled back. Its publication does not exist, so it needs no tables.
+  String probe(String conninfo) {
+    return creation(conninfo, name + "_trial")
+        + " WITH (slot_name = NONE, create_slot = false, enabled = false)";
+  }
+
+  private String creation(String conninfo, String publication) {
+    return "CREATE SUBSCRIPTION %s CONNECTION %s PUBLICATION %s"
+        .formatted(name, Sql.literal(conninfo), publication);
   }
 
   void enable() throws ImportException {

@@ -30,12 +30,14 @@ final class Trial {
   }
 
   /// @param scratch names the empty database that stands in for a target that cannot be used
+  /// @param probe the [Subscription#probe]
   static void run(
       Servers servers,
       boolean inPlace,
       String scratch,
       Globals globals,
       SchemaDump dump,
+      String probe,
       Report report)
       throws ImportException {
     Server admin = servers.targetAdmin();
@@ -46,10 +48,27 @@ final class Trial {
       admin.run("CREATE DATABASE " + Sql.name(scratch));
     }
     try (Server target = inPlace ? servers.target().another() : admin.with("dbname", scratch)) {
-      new Trial(target, report).run(globals, dump);
+      Trial trial = new Trial(target, report);
+      trial.subscribe(probe);
+      trial.run(globals, dump);
     } finally {
       admin.run(drop);
     }
+  }
+
+  /// Shows that the cluster can subscribe, and that a node reaches the source and is let in.
+  private void subscribe(String probe) throws ImportException {
+    target.run("BEGIN");
+    try {
+      target.run(probe);
+    } catch (ImportException e) {
+      // A connection error that leaves this session alive is about the node's link to the source.
+      if (e.isPassing() && !(e.sqlState().startsWith("08") && target.isConnected())) {
+        throw e;
+      }
+      report.block(e.during(Subscription.SUBSCRIBING).text());
+    }
+    target.run("ROLLBACK");
   }
 
   private void run(Globals globals, SchemaDump dump) throws ImportException {

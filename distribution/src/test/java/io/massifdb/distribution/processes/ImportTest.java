@@ -192,6 +192,23 @@ class ImportTest {
   }
 
   @Test
+  void aSourceThatTheNodesCannotReachBlocksTheImport() throws Exception {
+    createLedger("far");
+    source.sql("massif", "CREATE ROLE twin; CREATE ROLE follower IN ROLE twin");
+    target("massif", "CREATE ROLE twin SUPERUSER");
+    try {
+      assertThat(run("far", "--source-for-nodes", "port=" + Ports.reserve(1)).failed(1))
+          .contains("pass --source-for-nodes", "could not connect to the publisher")
+          .contains("role \"twin\" is a superuser at the target only", "nothing was changed")
+          .doesNotContain("Trying again");
+    } finally {
+      source.sql("massif", "DROP ROLE follower, twin");
+    }
+    assertThat(source.sql("far", "SELECT pubname FROM pg_publication")).isEmpty();
+    assertThat(target("massif", "SELECT datname FROM pg_database")).doesNotContain("far");
+  }
+
+  @Test
   void changesThatWouldBeLostStopTheImport() throws Exception {
     createLedger("drift");
     run("drift").succeeded();
@@ -294,6 +311,7 @@ class ImportTest {
             List.of("postgres://me:hidden@127.0.0.1/a", "postgres://me:hidden@127.0.0.1/b"),
             List.of("postgres://me:hidden/slash@127.0.0.1/a"),
             List.of("postgres://me:at@hidden@127.0.0.1/a"),
+            List.of("host=127.0.0.1 port=" + source.port() + " dbname= password=hidden"),
             List.of(source.url("massif"), "--check", "--abandon"))) {
       assertThat(execute(arguments, new ByteArrayOutputStream(), Prompter.NOBODY).failed(2))
           .doesNotContain("hidden");

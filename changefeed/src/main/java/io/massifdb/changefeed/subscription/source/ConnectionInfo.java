@@ -79,7 +79,8 @@ public final class ConnectionInfo {
 
   /// `user= password=x`, as an empty variable of a script leaves it, names the user `password=x`.
   /// Views and the publisher's errors would show that value.
-  private static final Pattern STRAY_PASSWORD = Pattern.compile("(?i)password\\s*=|://[^/]*:[^/]*@");
+  private static final Pattern STRAY_PASSWORD =
+      Pattern.compile("(?i)password\\s*=|://[^/]*:[^/]*@");
 
   private final String text;
   private final Map<String, String> values;

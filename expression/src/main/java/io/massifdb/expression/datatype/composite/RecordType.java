@@ -73,7 +73,8 @@ public final class RecordType implements DataType {
         : DomainChecks.checked(Casts.castRow(given, row, false, none), row, none);
   }
 
-  private static RecordValue read(ByteReader in, List<RowType.Field> fields, TextEncoding encoding) {
+  private static RecordValue read(
+      ByteReader in, List<RowType.Field> fields, TextEncoding encoding) {
     int count = in.readInt();
     List<SqlType> types = new ArrayList<>();
     List<@Nullable Object> values = new ArrayList<>();
