@@ -7,6 +7,7 @@ CREATE VIEW above AS TABLE bare;
 UPDATE bare SET j = 9 RETURNING *;
 DELETE FROM above RETURNING *;
 INSERT INTO above VALUES (2, 2);
+-- differs: an upsert cannot change a row that the ONLY of a view hides
 INSERT INTO bare VALUES (1, 1) ON CONFLICT (i) DO UPDATE SET j = 1;
 CREATE VIEW large AS SELECT * FROM parted WHERE j > 5;
 CREATE VIEW above_large AS TABLE large;
