@@ -143,6 +143,37 @@ class FinalizeTest {
   }
 
   @Test
+  void restoresFromTheHistoryWaitForVersion13(@TempDir Path directory) throws Exception {
+    FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-12.zip"), directory);
+    try (FixtureCluster cluster = FixtureCluster.start(directory);
+        Connection session = cluster.connect(0, "massif");
+        Statement statement = session.createStatement()) {
+      statement.execute("CREATE TABLE u (id int PRIMARY KEY); INSERT INTO u VALUES (1)");
+      statement.execute("ALTER TABLE u ALTER id TYPE int USING id * 10");
+      String then = clauseForNow(statement);
+      statement.execute("TRUNCATE u");
+      statement.execute("CREATE DATABASE empty TEMPLATE template0");
+      assertWaits(statement, "RESTORE TABLE u" + then);
+      assertWaits(statement, "CREATE DATABASE clone TEMPLATE empty");
+      assertThat(statement.executeUpdate("INSERT INTO u TABLE u" + then)).isEqualTo(1);
+      assertThat(formats(directory)).containsExactly("12", "12", "12");
+
+      statement.execute("SET CLUSTER SETTING version = '13'");
+      statement.execute("CREATE DATABASE clone TEMPLATE empty");
+      statement.execute("TRUNCATE u");
+      statement.execute("RESTORE TABLE u" + then);
+      assertThat(statement.executeUpdate("DELETE FROM u WHERE id = 10")).isEqualTo(1);
+    }
+  }
+
+  private static String clauseForNow(Statement statement) throws SQLException {
+    try (ResultSet row = statement.executeQuery("SELECT massif_cluster_time(), pg_sleep(0.003)")) {
+      assertThat(row.next()).isTrue();
+      return " AS OF SYSTEM TIME '" + row.getString(1) + "'";
+    }
+  }
+
+  @Test
   void grantsThatVersion6CannotStoreWarnUntilItIsLeft(@TempDir Path directory) throws Exception {
     FixtureCluster.unpack(Path.of("src/test/resources/fixtures/version-6.zip"), directory);
     try (FixtureCluster cluster = FixtureCluster.start(directory);

@@ -11,6 +11,7 @@ import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.definition.TypeUses;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -61,27 +62,56 @@ record Refill(TableDescriptor old) {
 
   /// Returns today's columns that get their former values.
   ///
-  /// @throws SqlException 55000 if a column has another type, or the table has lost its key
+  /// @throws SqlException 55000 if a column has another type, or the table has a key that the old
+  ///   rows lack
   List<ColumnDescriptor> columns(TableDescriptor table) {
+    requireUnconverted(old, table);
+    // Without their keys, nothing would keep a second restore from repeating the rows.
+    if (!Each.all(table.primary().columnIds(), id -> old.findColumn(id).isPresent())) {
+      throw changed(
+          table,
+          table.hasImplicitKey()
+              ? "its primary key was dropped"
+              : "a column of its primary key was added");
+    }
     List<ColumnDescriptor> columns = new ArrayList<>();
     for (ColumnDescriptor column : Each.filter(table.publicColumns(), it -> !it.isGenerated())) {
       ColumnDescriptor former =
           old.findColumn(column.id()).filter(it -> it.state().isPublic()).orElse(null);
       boolean isRowId = table.hasImplicitKey() && table.primary().uses(column.id());
-      if (former == null && isRowId) {
-        throw changed(table, "its primary key was dropped");
+      if (former == null && Each.any(droppedColumns(table), it -> it.name().equals(column.name()))) {
+        throw changed(table, column, "was replaced");
       }
-      // ALTER TYPE may have computed the values by any expression, which nothing records.
-      if (former == null
-          ? Each.any(droppedColumns(table), it -> it.name().equals(column.name()))
-          : !keepsValues(former.type(), column.type())) {
-        throw changed(table, "column \"" + column.name() + "\" has changed its type");
+      if (former != null && !keepsValues(former.type(), column.type())) {
+        throw changed(table, column, "has changed its type");
       }
       if (former != null && (isRowId || !column.hidden())) {
         columns.add(column);
       }
     }
     return columns;
+  }
+
+  /// ALTER TYPE may have computed a column's values by any expression, which nothing records.
+  private static void requireUnconverted(TableDescriptor old, TableDescriptor table) {
+    for (ColumnDescriptor column : old.visibleColumns()) {
+      if (!column.isGenerated() && table.rewrites().isConvertedSince(old.rewrites(), column.id())) {
+        throw changed(table, column, "was converted by ALTER TYPE");
+      }
+    }
+  }
+
+  /// ATTACH PARTITION matches columns by name and type, which does not show that they still mean
+  /// the same.
+  ///
+  /// @throws SqlException 55000 unless a partition of `old` holds what one of `parent` would
+  static void requireSameColumns(TableDescriptor old, TableDescriptor parent) {
+    requireUnconverted(old, parent);
+    for (ColumnDescriptor column : old.visibleColumns()) {
+      if (parent.column(column.name()).filter(it -> it.id() != column.id()).isPresent()) {
+        throw changed(parent, column, "was replaced");
+      }
+    }
   }
 
   private static boolean keepsValues(SqlType before, SqlType now) {
@@ -96,6 +126,10 @@ record Refill(TableDescriptor old) {
     return Each.filter(
         old.visibleColumns(),
         it -> table.findColumn(it.id()).filter(now -> now.state().isPublic()).isEmpty());
+  }
+
+  private static SqlException changed(TableDescriptor table, ColumnDescriptor column, String how) {
+    return changed(table, "column \"" + column.name() + "\" " + how);
   }
 
   private static SqlException changed(TableDescriptor table, String reason) {
@@ -133,7 +167,7 @@ record Refill(TableDescriptor old) {
     for (ColumnDescriptor column : columns) {
       // Today's version of a user's type reads the old values, and knows later labels and fields.
       if (column.type().user() != null || column.type().isArray()) {
-        stored = stored.withColumn(column.id(), it -> it.withType(column.type()));
+        stored = stored.withColumn(column.id(), it -> TypeUses.retyped(it, column.type()));
       }
     }
     IndexLayout primary = TableLayout.of(stored, "").primary();

@@ -94,6 +94,7 @@ final class TableRestore {
     remarks.addAll(EntryRewriter.remarks(selection));
     remarks.addAll(lostDependents(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
+    truncated.forEach(it -> remarks.addAll(movedSince(it)));
     SessionPublishing session = new SessionPublishing(job.transaction(), statement, selection, ids);
     long id =
         job.run(
@@ -181,7 +182,8 @@ final class TableRestore {
     if (!(relation instanceof TableDescriptor table)) {
       return false;
     }
-    boolean any = new Truncations(source, job.session().interruption()::check).hasOccurred(table);
+    boolean any = !table.isPartitioned()
+            && source.today().table(table.id()).orElseThrow().rewrites().isTruncatedSince(table.rewrites());
     if (any) {
       rights.requireOwner(table);
       refills.put(table.id(), new Refill(table));
@@ -268,6 +270,7 @@ final class TableRestore {
                   + ")";
         };
     try {
+      Refill.requireSameColumns(old, parent);
       transaction.define(
           "ALTER TABLE %s ATTACH PARTITION %s %s"
               .formatted(
@@ -318,6 +321,23 @@ final class TableRestore {
       }
     }
     return List.copyOf(remarks);
+  }
+
+  /// The rows return to their table, so the name in the statement may not show them.
+  private List<String> movedSince(Refill refill) {
+    TableDescriptor old = refill.old();
+    TableDescriptor table = refill.present(source.today());
+    String then = Selection.describe(old, source.then());
+    String now = Selection.describe(table, source.today());
+    List<String> remarks = new ArrayList<>();
+    if (!now.equals(then)) {
+      remarks.add("the rows of %s are in %s: it was renamed since".formatted(then, now));
+    }
+    long parentId = old.partitioning().parentId();
+    if (parentId != 0 && parentId != table.partitioning().parentId()) {
+      remarks.add("%s has its rows back, but was detached since".formatted(now));
+    }
+    return remarks;
   }
 
   /// Also refuses a table whose rows do not fit any more, before the job begins.

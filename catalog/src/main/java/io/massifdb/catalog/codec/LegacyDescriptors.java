@@ -16,6 +16,7 @@ import io.massifdb.catalog.descriptor.ObjectComments;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
 import io.massifdb.catalog.descriptor.RoleDescriptor;
+import io.massifdb.catalog.descriptor.RowRewrites;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SchemaState;
@@ -137,7 +138,8 @@ final class LegacyDescriptors {
         TableReplication.NONE,
         ZoneConfiguration.INHERITED,
         Partitioning.NONE,
-        Declarations.NONE);
+        Declarations.NONE,
+        RowRewrites.NONE);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {

@@ -11,6 +11,7 @@ import io.massifdb.catalog.descriptor.IndexMethod;
 import io.massifdb.catalog.descriptor.OptionList;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Partitioning;
+import io.massifdb.catalog.descriptor.RowRewrites;
 import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SchemaState;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -50,6 +51,8 @@ final class TableCodec {
             .setNextIndexId(table.nextIndexId())
             .setOnCommit(Table.OnCommit.valueOf(properties.onCommit().name()))
             .setPopulated(properties.populated())
+            .setTruncations(properties.rewrites().truncations())
+            .addAllConvertedColumnIds(properties.rewrites().convertedColumnIds())
             .setCheckOption(Table.CheckOption.valueOf(properties.checkOption().name()));
     message.addAllComments(DeclarationCodec.encode(properties.comments()));
     DeclarationCodec.encode(table, message);
@@ -101,7 +104,8 @@ final class TableCodec {
             ReplicationCodec.decode(table.getReplication()),
             ZoneCodec.decode(table.getZone()),
             PartitioningCodec.decode(table.getPartitions()),
-            DeclarationCodec.decode(table)));
+            DeclarationCodec.decode(table),
+            new RowRewrites(table.getTruncations(), table.getConvertedColumnIdsList())));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

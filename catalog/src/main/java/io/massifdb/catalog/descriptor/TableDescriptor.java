@@ -409,6 +409,14 @@ public record TableDescriptor(
     return withComments(comments().renamed(part, from, to));
   }
 
+  public RowRewrites rewrites() {
+    return properties.rewrites();
+  }
+
+  public TableDescriptor withRewrites(RowRewrites rewrites) {
+    return withProperties(properties.withRewrites(rewrites));
+  }
+
   public Declarations declarations() {
     return properties.declarations();
   }

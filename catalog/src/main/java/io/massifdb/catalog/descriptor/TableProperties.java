@@ -24,7 +24,8 @@ public record TableProperties(
     TableReplication replication,
     ZoneConfiguration zone,
     Partitioning partitioning,
-    Declarations declarations) {
+    Declarations declarations,
+    RowRewrites rewrites) {
 
   public static final TableProperties NONE =
       new TableProperties(
@@ -38,7 +39,8 @@ public record TableProperties(
           TableReplication.NONE,
           ZoneConfiguration.INHERITED,
           Partitioning.NONE,
-          Declarations.NONE);
+          Declarations.NONE,
+          RowRewrites.NONE);
 
   public TableProperties {
 
@@ -69,6 +71,10 @@ public record TableProperties(
 
   TableProperties withDeclarations(Declarations newDeclarations) {
     return edit(copy -> copy.declarations = newDeclarations);
+  }
+
+  TableProperties withRewrites(RowRewrites newRewrites) {
+    return edit(copy -> copy.rewrites = newRewrites);
   }
 
   /// The options of a view as `pg_class.reloptions` shows them. Up to format 12, a view has only
@@ -145,6 +151,7 @@ public record TableProperties(
     ZoneConfiguration zone = zone();
     Partitioning partitioning = partitioning();
     Declarations declarations = declarations();
+    RowRewrites rewrites = rewrites();
 
     TableProperties build() {
       return new TableProperties(
@@ -158,7 +165,8 @@ public record TableProperties(
           replication,
           zone,
           partitioning,
-          declarations);
+          declarations,
+          rewrites);
     }
   }
 }

@@ -86,7 +86,8 @@ public final class TypeUses {
     return users;
   }
 
-  private static ColumnDescriptor retyped(ColumnDescriptor column, SqlType type) {
+  /// Gives a column another version of its type, and spells its missing value accordingly.
+  public static ColumnDescriptor retyped(ColumnDescriptor column, SqlType type) {
     ColumnDescriptor changed = column.withType(type);
     String missing = column.missing();
     return missing != null

@@ -30,6 +30,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.Casts;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Ddl.AlterAction;
 import io.massifdb.sqlfrontend.tree.Statement;
@@ -214,6 +215,11 @@ public final class ColumnTypeChange {
 
     boolean key = table.primary().columnIds().contains(column.id());
     Statement.Expression using = set.using();
+    // A key column keeps its id, so its two types tell what a plain cast did to it.
+    if ((!key || using != null)
+        && context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)) {
+      table = table.withRewrites(table.rewrites().withConversion(column.id()));
+    }
     SchemaChange change =
         key
             ? KeyChange.type(old, byName(table, column, context), column, set, context)

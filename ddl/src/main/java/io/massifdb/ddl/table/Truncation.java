@@ -11,6 +11,7 @@ import io.massifdb.ddl.definition.Definitions;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import io.massifdb.sqlfrontend.tree.Only;
 import java.util.ArrayList;
@@ -61,7 +62,12 @@ public final class Truncation {
   public static SchemaChange truncate(Ddl.Truncate statement, DdlContext context) {
     CatalogSnapshot after = context.catalog();
     for (TableDescriptor table : tables(statement, context)) {
-      after = after.with(emptied(after.table(table.id()).orElseThrow()));
+      TableDescriptor emptied = emptied(after.table(table.id()).orElseThrow());
+      after =
+          after.with(
+              context.values().isActive(FormatFeature.DESCRIPTOR_FIELDS_FROM_4000)
+                  ? emptied.withRewrites(emptied.rewrites().withTruncation())
+                  : emptied);
       if (statement.restartIdentity()) {
         after = restarted(table.id(), after, context.newId());
       }

@@ -300,8 +300,81 @@ class HistoryRestoreTest {
     String then = moment();
     sql(owner, "ALTER TABLE t ALTER id TYPE int USING id * 10");
     refused(owner, "42P07", "RESTORE TABLE t" + then);
-    sql(owner, "TRUNCATE t; INSERT INTO t VALUES (3)", "RESTORE TABLE t" + then);
-    assertThat(rows(owner, "TABLE t")).containsExactly("1", "2", "3");
+    sql(owner, "TRUNCATE t");
+    refused(owner, "55000", "RESTORE TABLE t" + then);
+  }
+
+  @Test
+  void aTruncationIsFoundWhateverElseItsTransactionDid() throws SQLException {
+    sql(owner, "CREATE TABLE t (id int PRIMARY KEY)");
+    String empty = moment();
+    sql(owner, "INSERT INTO t VALUES (1), (2)");
+    refused(owner, "42P07", "RESTORE TABLE t" + empty);
+    String then = moment();
+    sql(owner, "TRUNCATE t; INSERT INTO t VALUES (3), (4); ALTER TABLE t ADD n int DEFAULT 7");
+    assertThat(rows(owner, "SELECT operation FROM massif_table_changes('t') LIMIT 1"))
+        .containsExactly("TRUNCATE");
+    sql(owner, "ALTER TABLE t ALTER n TYPE int8", "ALTER TABLE t RENAME TO u");
+    assertThat(warnings(owner, "RESTORE TABLE t" + then)).contains("\"public.u\"");
+    assertThat(rows(owner, "TABLE u")).containsExactly("1|7", "2|7", "3|7", "4|7");
+  }
+
+  @Test
+  void rowsStayAwayFromColumnsThatMeanSomethingElse() throws SQLException {
+    for (String change :
+        List.of(
+            "ALTER a TYPE int USING a * 100",
+            "ALTER b TYPE int USING b * 100",
+            "ALTER b TYPE int8; ALTER TABLE t RENAME b TO c",
+            "DROP b, ADD b int")) {
+      for (String mistake : List.of("TRUNCATE t", "DROP TABLE part")) {
+        refusedAfter(mistake, "ALTER TABLE t " + change);
+      }
+    }
+    refusedAfter(
+        "DROP TABLE part",
+        "ALTER TABLE t RENAME a TO x; ALTER TABLE t RENAME b TO a; ALTER TABLE t RENAME x TO b");
+    sql(owner, "CREATE TABLE heap AS SELECT 1 a");
+    String then = moment();
+    sql(owner, "TRUNCATE heap", "ALTER TABLE heap ADD id serial PRIMARY KEY");
+    refused(owner, "55000", "RESTORE TABLE heap" + then);
+  }
+
+  private void refusedAfter(String mistake, String change) throws SQLException {
+    sql(
+        owner,
+        "CREATE TABLE t (k int, a int, b int, PRIMARY KEY (k, a)) PARTITION BY LIST (k);"
+            + " CREATE TABLE part PARTITION OF t DEFAULT; INSERT INTO t VALUES (1, 2, 3)");
+    String then = moment();
+    sql(owner, mistake, change);
+    refused(owner, "55000", "RESTORE TABLE t" + then + " -- " + mistake + "; " + change);
+    sql(owner, "DROP TABLE t");
+  }
+
+  @Test
+  void aRenamedLabelKeepsItsMeaning() throws SQLException {
+    sql(
+        owner,
+        "CREATE TYPE state AS ENUM ('open', 'it''s paid')",
+        "CREATE TABLE plain AS SELECT 'open'::state s",
+        "CREATE TABLE spelled (s state[] DEFAULT ARRAY['it''s paid'::state])",
+        "CREATE TABLE filled AS SELECT 1 id",
+        "ALTER TABLE filled ADD s state DEFAULT 'open'",
+        "ALTER TABLE filled ALTER s DROP DEFAULT");
+    String then = moment();
+    sql(
+        owner,
+        "DROP TABLE plain, spelled",
+        "TRUNCATE filled",
+        "ALTER TYPE state RENAME VALUE 'open' TO 'due'",
+        "ALTER TYPE state RENAME VALUE 'it''s paid' TO 'open'");
+    refused(owner, "42710", "RESTORE TABLE spelled" + then);
+    refused(owner, "42710", "RESTORE TABLE filled" + then + " WITH new_table_name = 'beside'");
+    sql(owner, "RESTORE TABLE plain, filled" + then);
+    assertThat(rows(owner, "(SELECT * FROM plain, filled, filled old" + then + ")"))
+        .containsExactly("due|1|due|1|due");
+    sql(owner, "ALTER TYPE state RENAME VALUE 'open' TO 'it''s paid'");
+    sql(owner, "RESTORE TABLE spelled" + then);
   }
 
   @Test

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Rights for a table AS OF SYSTEM TIME in a statement that writes, and for the lists of versions.
+/// Rights for a table AS OF SYSTEM TIME in a statement that writes, for the lists of versions, and
+/// for clones and tables that come back from the history.
 @Tag("slow")
 class PastRightsTest {
   @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
@@ -59,20 +60,19 @@ class PastRightsTest {
           "SELECT who FROM s.t @ WHERE pin = 'two'",
           "SELECT pin FROM s.v @");
 
+  /// A subscription writes past all privileges and policies, so no grant may lead to one.
+  private static final List<String> FOR_SUPERUSERS =
+      List.of(
+          "CREATE SUBSCRIPTION n CONNECTION 'dbname=d' PUBLICATION p WITH (connect = false, slot_name = NONE)",
+          "SELECT subconninfo FROM pg_subscription",
+          "(SELECT subconninfo FROM pg_subscription AS OF SYSTEM TIME '-1ms')");
+
   /// No row changes, so a query of the present says what each role may see of the past.
   @Test
   void generatedRightsApplyAsTheyDoToday() throws SQLException {
     try (Connection admin = CLUSTER.connect(0);
         Connection user = CLUSTER.connect(0)) {
-      run(
-          admin,
-          "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers",
-          "CREATE SCHEMA s; SET search_path = s; GRANT USAGE ON SCHEMA s TO ann, bob",
-          "CREATE TABLE t (id int PRIMARY KEY, who text, pin text)",
-          "INSERT INTO t VALUES (1, 'ann', 'one'), (2, 'bob', 'two'), (3, 'eve', 'three')",
-          "CREATE VIEW v AS TABLE t; CREATE POLICY own ON t USING (who = current_user)",
-          "GRANT SELECT ON t TO readers",
-          "CREATE TABLE public.sink (line text); GRANT ALL ON public.sink TO PUBLIC");
+      createObjects(admin);
       Random random = new Random(Long.getLong("massif.fuzz.seed", 1));
       List<String> moments = new ArrayList<>();
       List<String> script = new ArrayList<>();
@@ -90,6 +90,9 @@ class PastRightsTest {
               .isEqualTo(today);
           seen.add(today);
         }
+        for (String sql : FOR_SUPERUSERS) {
+          assertThat(outcome(user, sql)).as("%s: %s", script, sql).isEqualTo("42501");
+        }
         String versions = "SELECT new_row->>'%s' FROM massif_row_versions('s.t', 2)";
         String who = outcome(user, "SELECT who FROM s.t WHERE id = 2");
         String pin = outcome(user, "SELECT pin FROM s.t WHERE id = 2");
@@ -100,6 +103,85 @@ class PastRightsTest {
       }
       assertThat(seen).contains("42501", "[3]", "[1]");
     }
+  }
+
+  /// Each round changes rights after the moment. What is then copied or brought back as of that
+  /// moment shows each role what the original shows it today.
+  @Test
+  void generatedRightsApplyToClonesAndRestoredTables() throws SQLException {
+    try (Connection admin = CLUSTER.connect(0);
+        Connection user = CLUSTER.connect(0)) {
+      createObjects(admin);
+      run(admin, "GRANT CREATE ON SCHEMA s TO ann, bob");
+      Random random = new Random(Long.getLong("massif.fuzz.seed", 1));
+      List<String> script = new ArrayList<>();
+      Set<String> seen = new HashSet<>();
+      Set<Boolean> permissions = new HashSet<>();
+      for (int round = 0; round < 8; round++) {
+        String then = moment(admin);
+        for (int step = 0; step < 4; step++) {
+          script.add(pick(CHANGES, random).formatted(pick(ROLES, random)));
+          run(admin, script.getLast());
+        }
+        String role = pick(ROLES, random);
+        if (round % 2 == 1) {
+          script.add("ALTER TABLE t OWNER TO " + role);
+          run(admin, script.getLast());
+        }
+        List<String> today = shown(user, "s.t");
+        seen.addAll(today);
+
+        run(admin, "CREATE DATABASE copy TEMPLATE massif" + then);
+        try (Connection clone = CLUSTER.connect(0, "massif", "copy")) {
+          assertThat(shown(clone, "s.t")).as("clone after %s", script).isEqualTo(today);
+        }
+        run(admin, "DROP DATABASE copy WITH (FORCE)");
+
+        run(admin, "RESTORE TABLE t" + then + " WITH new_table_name = 'beside'");
+        assertThat(shown(user, "s.beside")).as("copy after %s", script).isEqualTo(today);
+
+        String mayRestore =
+            "SELECT FROM pg_tables WHERE tablename = 't' AND tableowner = '%1$s'"
+                + " AND has_schema_privilege('%1$s', 's', 'usage')";
+        boolean allowed = !rows(admin, mayRestore.formatted(role)).isEmpty();
+        permissions.add(allowed);
+        run(admin, "DROP TABLE t, beside CASCADE");
+        run(user, "SET ROLE " + role);
+        assertThat(outcome(user, "RESTORE TABLE s.t" + then))
+            .as("%s restores after %s", role, script)
+            .contains(allowed ? "succeeded" : "42501");
+        run(admin, (allowed ? "RESTORE TABLE v" : "RESTORE TABLE t, v") + then);
+        assertThat(shown(user, "s.t")).as("undrop after %s", script).isEqualTo(today);
+      }
+      assertThat(seen).contains("42501", "[3]", "[1]");
+      assertThat(permissions).containsOnly(true, false);
+    }
+  }
+
+  /// The outcome of each query for each role, with `table` in the place of `s.t`.
+  private static List<String> shown(Connection user, String table) throws SQLException {
+    List<String> outcomes = new ArrayList<>();
+    for (String role : ROLES) {
+      run(user, "SET ROLE " + role);
+      for (String query : QUERIES) {
+        outcomes.add(outcome(user, query.replace("s.t @", table + " t").replace("@", "")));
+      }
+    }
+    return outcomes;
+  }
+
+  private static void createObjects(Connection admin) throws SQLException {
+      run(
+          admin,
+ "DROP SCHEMA IF EXISTS s CASCADE; DROP TABLE IF EXISTS sink",
+ "DROP ROLE IF EXISTS ann, bob, readers",
+          "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers",
+          "CREATE SCHEMA s; SET search_path = s; GRANT USAGE ON SCHEMA s TO ann, bob",
+          "CREATE TABLE t (id int PRIMARY KEY, who text, pin text)",
+          "INSERT INTO t VALUES (1, 'ann', 'one'), (2, 'bob', 'two'), (3, 'eve', 'three')",
+          "CREATE VIEW v AS TABLE t; CREATE POLICY own ON t USING (who = current_user)",
+          "GRANT SELECT ON t TO readers",
+          "CREATE TABLE public.sink (line text); GRANT ALL ON public.sink TO PUBLIC");
   }
 
   @Test

@@ -60,6 +60,12 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       if (ids.exists(old.id())) {
         Descriptor wanted = renumbering.of(roles.withinParts(old));
         requireUsable(old, wanted, selection, target);
+        if (old instanceof TypeDescriptor type
+            && type.type().user() instanceof EnumType before
+            && target.relation(wanted.id()).orElseThrow() instanceof TypeDescriptor present
+            && present.type().user() instanceof EnumType now) {
+          RenamedLabels.requireUnused(before, now, selection, ids);
+        }
         if (old instanceof Relation relation) {
           roles.requireTrustedOwner(relation, target.relation(wanted.id()).orElseThrow());
         }

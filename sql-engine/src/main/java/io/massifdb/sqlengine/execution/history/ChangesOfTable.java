@@ -3,14 +3,12 @@ package io.massifdb.sqlengine.execution.history;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
-import io.massifdb.execution.bulk.TableProbe;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.RecordValue;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlfrontend.bind.result.Access;
-import io.massifdb.txnlayer.SnapshotTooOldException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -80,29 +78,18 @@ final class ChangesOfTable extends ComputedRows {
     if (before == null) {
       return row(commit, "CREATE", false);
     }
-    boolean sameSpans = spans(before).equals(spans(after));
-    return row(commit, !sameSpans && wasEmptied(before, after) ? "TRUNCATE" : "DDL", sameSpans);
+    return row(
+        commit,
+        wasTruncated(before, after) ? "TRUNCATE" : "DDL",
+        spans(before).equals(spans(after)));
   }
 
-  /// Whether the table or a partition got new, empty storage in place of one with rows.
-  private static boolean wasEmptied(TablePast.Version before, TablePast.Version after) {
-    for (TableDescriptor leaf : after.leaves()) {
-      TableDescriptor old = before.view().catalog().table(leaf.id()).orElse(leaf);
-      if (!span(old).equals(span(leaf))
-          && TableProbe.count(leaf, after.view().reader(), 1) == 0
-          && mayHaveHadRows(old, before)) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private static boolean mayHaveHadRows(TableDescriptor leaf, TablePast.Version version) {
-    try {
-      return TableProbe.count(leaf, version.view().reader(), 1) > 0;
-    } catch (SnapshotTooOldException _) {
-      return true;
-    }
+  private static boolean wasTruncated(TablePast.Version before, TablePast.Version after) {
+    return Each.any(
+        after.leaves(),
+        leaf ->
+            leaf.rewrites()
+                .isTruncatedSince(before.view().catalog().table(leaf.id()).orElse(leaf).rewrites()));
   }
 
   /// @param counted false if rows came or went with their storage, which writes no versions
