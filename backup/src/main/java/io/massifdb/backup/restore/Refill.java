@@ -79,7 +79,8 @@ record Refill(TableDescriptor old) {
       ColumnDescriptor former =
           old.findColumn(column.id()).filter(it -> it.state().isPublic()).orElse(null);
       boolean isRowId = table.hasImplicitKey() && table.primary().uses(column.id());
-      if (former == null && Each.any(droppedColumns(table), it -> it.name().equals(column.name()))) {
+      if (former == null
+          && Each.any(droppedColumns(table), it -> it.name().equals(column.name()))) {
         throw changed(table, column, "was replaced");
       }
       if (former != null && !keepsValues(former.type(), column.type())) {

@@ -182,8 +182,14 @@ final class TableRestore {
     if (!(relation instanceof TableDescriptor table)) {
       return false;
     }
-    boolean any = !table.isPartitioned()
-            && source.today().table(table.id()).orElseThrow().rewrites().isTruncatedSince(table.rewrites());
+    boolean any =
+        !table.isPartitioned()
+            && source
+                .today()
+                .table(table.id())
+                .orElseThrow()
+                .rewrites()
+                .isTruncatedSince(table.rewrites());
     if (any) {
       rights.requireOwner(table);
       refills.put(table.id(), new Refill(table));

@@ -63,7 +63,8 @@ class PastRightsTest {
   /// A subscription writes past all privileges and policies, so no grant may lead to one.
   private static final List<String> FOR_SUPERUSERS =
       List.of(
-          "CREATE SUBSCRIPTION n CONNECTION 'dbname=d' PUBLICATION p WITH (connect = false, slot_name = NONE)",
+          "CREATE SUBSCRIPTION n CONNECTION 'dbname=d' PUBLICATION p WITH (connect = false,"
+              + " slot_name = NONE)",
           "SELECT subconninfo FROM pg_subscription",
           "(SELECT subconninfo FROM pg_subscription AS OF SYSTEM TIME '-1ms')");
 
@@ -171,17 +172,17 @@ class PastRightsTest {
   }
 
   private static void createObjects(Connection admin) throws SQLException {
-      run(
-          admin,
- "DROP SCHEMA IF EXISTS s CASCADE; DROP TABLE IF EXISTS sink",
- "DROP ROLE IF EXISTS ann, bob, readers",
-          "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers",
-          "CREATE SCHEMA s; SET search_path = s; GRANT USAGE ON SCHEMA s TO ann, bob",
-          "CREATE TABLE t (id int PRIMARY KEY, who text, pin text)",
-          "INSERT INTO t VALUES (1, 'ann', 'one'), (2, 'bob', 'two'), (3, 'eve', 'three')",
-          "CREATE VIEW v AS TABLE t; CREATE POLICY own ON t USING (who = current_user)",
-          "GRANT SELECT ON t TO readers",
-          "CREATE TABLE public.sink (line text); GRANT ALL ON public.sink TO PUBLIC");
+    run(
+        admin,
+        "DROP SCHEMA IF EXISTS s CASCADE; DROP TABLE IF EXISTS sink",
+        "DROP ROLE IF EXISTS ann, bob, readers",
+        "CREATE ROLE ann; CREATE ROLE bob; CREATE ROLE readers",
+        "CREATE SCHEMA s; SET search_path = s; GRANT USAGE ON SCHEMA s TO ann, bob",
+        "CREATE TABLE t (id int PRIMARY KEY, who text, pin text)",
+        "INSERT INTO t VALUES (1, 'ann', 'one'), (2, 'bob', 'two'), (3, 'eve', 'three')",
+        "CREATE VIEW v AS TABLE t; CREATE POLICY own ON t USING (who = current_user)",
+        "GRANT SELECT ON t TO readers",
+        "CREATE TABLE public.sink (line text); GRANT ALL ON public.sink TO PUBLIC");
   }
 
   @Test

@@ -89,7 +89,8 @@ final class ChangesOfTable extends ComputedRows {
         after.leaves(),
         leaf ->
             leaf.rewrites()
-                .isTruncatedSince(before.view().catalog().table(leaf.id()).orElse(leaf).rewrites()));
+                .isTruncatedSince(
+                    before.view().catalog().table(leaf.id()).orElse(leaf).rewrites()));
   }
 
   /// @param counted false if rows came or went with their storage, which writes no versions
