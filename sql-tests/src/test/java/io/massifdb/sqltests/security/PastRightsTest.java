@@ -142,12 +142,12 @@ class PastRightsTest {
         assertThat(shown(user, "s.beside")).as("copy after %s", script).isEqualTo(today);
 
         String mayRestore =
-            "SELECT FROM pg_tables WHERE tablename = 't' AND tableowner = '%1$s'"
-                + " AND has_schema_privilege('%1$s', 's', 'usage')";
-        boolean allowed = !rows(admin, mayRestore.formatted(role)).isEmpty();
+            "SELECT FROM pg_tables WHERE tablename = 't' AND tableowner = current_user"
+                + " AND has_schema_privilege('s', 'usage')";
+        run(user, "SET ROLE " + role);
+        boolean allowed = !rows(user, mayRestore).isEmpty();
         permissions.add(allowed);
         run(admin, "DROP TABLE t, beside CASCADE");
-        run(user, "SET ROLE " + role);
         assertThat(outcome(user, "RESTORE TABLE s.t" + then))
             .as("%s restores after %s", role, script)
             .contains(allowed ? "succeeded" : "42501");
