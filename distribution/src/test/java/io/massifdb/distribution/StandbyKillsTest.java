@@ -122,7 +122,16 @@ class StandbyKillsTest {
     }
   }
 
+  /// Repeats the query after 40001, as any client must: a kill can end a survivor's catalog lease.
   private static long number(Cluster cluster, String sql) throws SQLException {
-    return Long.parseLong(StreamedBank.rows(cluster.url(), sql).getFirst());
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return Long.parseLong(StreamedBank.rows(cluster.url(), sql).getFirst());
+      } catch (SQLException e) {
+        if (attempt == 3 || !"40001".equals(e.getSQLState())) {
+          throw e;
+        }
+      }
+    }
   }
 }
