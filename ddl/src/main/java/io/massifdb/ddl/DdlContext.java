@@ -323,15 +323,18 @@ public record DdlContext(
     order().requireUsage(name.names, rights());
     Optional<Relation> found =
         order().relation(name.names).filter(it -> !(it instanceof TypeDescriptor));
-    if (found.isPresent()
-        && RelationLookup.find(name.names, order(), SystemTables.standard())
-            .filter(it -> it.system() != null)
-            .isPresent()) {
+    if (found.isPresent() && isSystemRelation(name)) {
       throw new SqlException(
           SqlState.INSUFFICIENT_PRIVILEGE,
           "permission denied: \"" + last(name) + "\" is a system catalog");
     }
     return found;
+  }
+
+  public boolean isSystemRelation(SqlIdentifier name) {
+    return RelationLookup.find(name.names, order(), SystemTables.standard())
+        .filter(it -> it.system() != null)
+        .isPresent();
   }
 
   public Optional<TypeDescriptor> findType(SqlIdentifier name) {

@@ -136,7 +136,15 @@ public final class Grants {
 
   private SchemaChange object(SqlIdentifier name, CatalogSnapshot catalog) {
     return switch (statement.objectKind()) {
-      case "table" -> relation(context.with(catalog).existing(name), catalog);
+      case "table" -> {
+        DdlContext present = context.with(catalog);
+        if (present.findRelation(name).isEmpty() && present.isSystemRelation(name)) {
+          throw new SqlException(
+              SqlState.FEATURE_NOT_SUPPORTED,
+              "changing the privileges on a system relation is not supported");
+        }
+        yield relation(present.existing(name), catalog);
+      }
       case "sequence" -> {
         Relation found = context.with(catalog).existing(name);
         if (!(found instanceof SequenceDescriptor sequence)) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// Reads the past from within a statement of the present, under today's privileges and policies.
 /// The iterators are lazy, and those that hold anything are [ClosableRows].
 public interface HistoryAccess {
-  /// Who reads, and at the end of which millisecond since 1970.
+  /// A role that reads the state at the end of a millisecond since 1970.
   record Reader(String role, long millis) {}
 
   /// Runs a query as a transaction of that time would.

@@ -24,6 +24,15 @@ class NamesAndBarriersTest {
   }
 
   @Test
+  void privilegesOnSystemRelationsCannotBeChanged() throws SQLException {
+    try (Connection session = CLUSTER.connect(0)) {
+      fails(session, "REVOKE SELECT ON pg_catalog.pg_proc FROM PUBLIC", "0A000");
+      fails(session, "GRANT SELECT ON pg_authid TO PUBLIC", "0A000");
+      fails(session, "GRANT SELECT ON pg_catalog.pg_none TO PUBLIC", "42P01");
+    }
+  }
+
+  @Test
   void noWriteReachesARowThatABarrierHides() throws SQLException {
     try (Connection session = CLUSTER.connect(0)) {
       run(

@@ -55,6 +55,7 @@ class SystemKeysTest {
         ticket int8 DEFAULT nextval('shop.ticket'), twice int GENERATED ALWAYS AS (id * 2) STORED);
       CREATE INDEX ON customer USING gin (note gin_trgm_ops);
       CREATE INDEX ON customer (lower(note)) WHERE id > 0;
+      CREATE STATISTICS shop.together ON note, ticket FROM customer;
       CREATE TABLE _customer (whole customer, many customer[]);
       CREATE TYPE __customer AS (whole customer, mood shop.mood);
       CREATE TABLE orders (id int PRIMARY KEY, buyer int REFERENCES shop.customer) PARTITION BY RANGE (id);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Who sees an object in `information_schema`. The standard shows a role only what it owns or has a
+/// Decides which roles see an object in `information_schema`. The standard shows a role only what it owns or has a
 /// privilege on, and the views differ in which privileges count. Each test takes the reading
 /// session.
 final class Audience {
