@@ -24,7 +24,7 @@ sql() { # PORT DATABASE ARGUMENT...
 drop_databases() {
   local port
   for port in "$massifdb" "$postgresql"; do
-    sql "$port" "$PGUSER" -c 'SET client_min_messages = warning' -c 'DROP DATABASE IF EXISTS pgtap'
+    sql "$port" postgres -c 'SET client_min_messages = warning' -c 'DROP DATABASE IF EXISTS pgtap'
   done
 }
 
@@ -63,7 +63,7 @@ cd "$work"
 drop_databases
 trap drop_databases EXIT
 for port in "$massifdb" "$postgresql"; do
-  sql "$port" "$PGUSER" -c 'CREATE DATABASE pgtap'
+  sql "$port" postgres -c 'CREATE DATABASE pgtap'
   sql "$port" pgtap -1 -v ON_ERROR_STOP=1 -f /usr/share/postgresql/15/extension/pgtap.sql
 done
 

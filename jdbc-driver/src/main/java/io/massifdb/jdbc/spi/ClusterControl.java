@@ -30,11 +30,17 @@ public interface ClusterControl {
   void reset();
 
   /// Remembers the present roles, and a database to which nobody can connect.
-  void keep(String template);
+  ///
+  /// @throws UnsupportedOperationException if the server is of a release without templates
+  default void keep(String template) {
+    throw new UnsupportedOperationException("this embedded server cannot keep a template");
+  }
 
   /// Like [#reset], but leaves what [#keep] has remembered, and no database `massif`. Returns false
   /// if the template is gone, and then changes no data.
-  boolean resetToKept();
+  default boolean resetToKept() {
+    return false;
+  }
 
   /// Stops a node without notice to its clients or peers.
   void kill(int node);
