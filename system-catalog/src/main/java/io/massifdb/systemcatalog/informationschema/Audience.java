@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which roles see an object in `information_schema`. The standard shows a role only what it owns or has a
-/// privilege on, and the views differ in which privileges count. Each test takes the reading
-/// session.
+/// Decides which roles see an object in `information_schema`. The standard shows a role only what
+/// it owns or has a privilege on, and the views differ in which privileges count. Each test takes
+/// the reading session.
 final class Audience {
   private static final List<String> WRITES_OF_COLUMNS = List.of("insert", "update", "references");
   private static final List<String> WRITES_OF_TABLES = List.of("delete", "truncate", "trigger");
