@@ -6,6 +6,8 @@
   <name>MassifDB simulation</name>
   <description>The whole cluster in one thread from a seed.</description>
   <properties>
+    <!-- The JDK would keep the parked virtual threads of each finished run, and with them its cluster. -->
+    <argLine>-Djdk.trackAllThreads=false</argLine>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
