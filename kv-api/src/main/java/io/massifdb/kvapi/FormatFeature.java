@@ -102,7 +102,16 @@ public enum FormatFeature {
   HISTORY_RESTORES(13),
 
   /// Functions that tools for PostgreSQL call, and that version 12 lacks.
-  TOOL_FUNCTIONS(13);
+  TOOL_FUNCTIONS(13),
+
+  /// A node encrypts the files of its data directory.
+  ENCRYPTED_STORES(14),
+
+  /// Nodes tell each other their addresses without a quorum.
+  ADDRESS_EXCHANGE(14),
+
+  /// The catalog records the version of ICU under which each collated key was built.
+  COLLATION_VERSIONS(14);
 
   private final int version;
 
