@@ -10,6 +10,7 @@
 /// | `port` | what one module needs of another that it may not import; `server` wires them |
 /// | `task` | periodic tasks, retry policies and deadlines |
 /// | `codec` | the bytes of requests and answers between nodes |
+/// | `encryption` | the keys and the file format of encryption at rest |
 /// | `admission` | priorities and cancellation; a long loop calls `Work.checkpoint` |
 ///
 /// Each seam has a production twin and a simulated one in `testkit`. Code that goes around a seam
