@@ -64,7 +64,10 @@ public sealed interface Answer {
   record ConditionFailed(byte[] existing) implements Answer {}
 
   /// The request was not executed and never will be.
-  record Refused(Reason reason, String message) implements Answer {}
+  record Refused(Reason reason, String message) implements Answer {
+    /// The answer to a request that relies on a row lock which the range does not hold.
+    public static final Refused LOCK_LOST = new Refused(Reason.CONFLICT, "a row lock was lost");
+  }
 
   /// The request may have been executed. The sender must not change the commit form, the attempt or
   /// the statement until it gets a definite answer (R9).

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -73,6 +74,22 @@ class LostRowLockTest {
       machine(1).resume();
       holder.query(next);
       fails(holder, "COMMIT", "40001");
+    });
+  }
+
+  @Test
+  void isToldThatTheLockWasLostAndNotThatTheRowChanged() {
+    play((holder, other) -> {
+      holder.query("BEGIN ISOLATION LEVEL READ COMMITTED");
+      holder.query("SELECT FROM parent FOR UPDATE");
+      holder.query("DELETE FROM parent");
+      machine(1).pause();
+      other.query("SELECT FROM parent FOR UPDATE");
+      machine(1).resume();
+      assertThatThrownBy(() -> holder.query("COMMIT"))
+          .isInstanceOfSatisfying(
+              SqlException.class,
+              it -> assertThat(it.detail()).contains("lock was lost").doesNotContain("changed"));
     });
   }
 

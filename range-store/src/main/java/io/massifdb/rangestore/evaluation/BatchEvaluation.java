@@ -224,7 +224,7 @@ public final class BatchEvaluation {
     Timestamp since = request.lockedSince();
     return since == null || lockedSince.test(request.span().start(), since)
         ? null
-        : refuse(Answer.Reason.CONFLICT, "a row lock was lost");
+        : discard(Answer.Refused.LOCK_LOST);
   }
 
   Answer refuseChanged(Contention change) {

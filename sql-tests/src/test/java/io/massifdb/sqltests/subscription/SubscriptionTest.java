@@ -9,10 +9,13 @@ import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One database of a cluster subscribes to another, over the network.
 @Timeout(180)
@@ -74,6 +77,39 @@ class SubscriptionTest {
                   pair.target(),
                   "SELECT apply_error_count, sync_error_count FROM pg_stat_subscription_stats"))
           .containsExactly("0|0");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"40001", "40P01"})
+  void transactionsThatAreRolledBackTogetherAreAppliedOneByOne(String state) throws Exception {
+    try (SubscriptionPair pair = pair("apart" + state.toLowerCase(Locale.ROOT))) {
+      pair.both("CREATE TABLE t (id int PRIMARY KEY)");
+      run(
+          pair.target(),
+          "CREATE SEQUENCE failures",
+          "CREATE TABLE writers (xid bigint)",
+          """
+          CREATE FUNCTION one_row() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
+            IF EXISTS (SELECT FROM public.writers WHERE xid = txid_current()) THEN
+              PERFORM nextval('public.failures');
+              RAISE SQLSTATE '%s';
+            END IF;
+            INSERT INTO public.writers VALUES (txid_current());
+            RETURN NULL;
+          END $$\
+          """
+              .formatted(state),
+          "CREATE TRIGGER one_row AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION one_row()",
+          "ALTER TABLE t ENABLE ALWAYS TRIGGER one_row");
+      pair.subscribe("FOR TABLE t", "");
+      pair.alter("DISABLE");
+      for (int id = 0; id < 20; id++) {
+        run(pair.source(), "INSERT INTO t VALUES (" + id + ")");
+      }
+      pair.alter("ENABLE");
+      pair.assertSame("t");
+      assertThat(rows(pair.target(), "SELECT is_called FROM failures")).containsExactly("t");
     }
   }
 

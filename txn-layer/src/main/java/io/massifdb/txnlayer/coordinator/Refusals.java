@@ -17,6 +17,10 @@ final class Refusals {
   private Refusals() {}
 
   static TransactionException exception(Answer.Refused refused) {
+    if (refused.equals(Answer.Refused.LOCK_LOST)) {
+      return new TransactionRetryException(
+          "a row lock was lost in a failover, or because the node held too many");
+    }
     String message = refused.message();
     return switch (refused.reason()) {
       case CONFLICT, NEWER_VERSION ->

@@ -86,6 +86,9 @@ final class WaitReports {
       WaitAccount account, List<Request> requests, List<Answer> answers) {
     for (int i = 0; i < Math.min(answers.size(), requests.size()); i++) {
       Answer answer = answers.get(i);
+      if (answer.equals(Answer.Refused.LOCK_LOST)) {
+        return; // no other transaction is to blame
+      }
       if (isRefused(answer, Answer.Reason.CONFLICT)
           || isRefused(answer, Answer.Reason.NEWER_VERSION)) {
         Request request = requests.get(i);

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// Transactions that have already arrived form a group, which is one local transaction. The group's
 /// end position commits with its rows, and is confirmed to the publisher only then. If a group
 /// fails, the stream is read again with the transaction at fault in a group of its own. So all
-/// before it are applied when the conflict is reported.
+/// before it are applied when the conflict is reported. A group that is rolled back by a deadlock
+/// or a serialization failure is read again with each transaction in a group of its own.
 final class StreamFollower implements Applier.Listener {
   private static final int BUFFER_CHANGES_MAX = 8192;
   private static final int BUFFER_BYTES_MAX = 4 << 20;
@@ -188,7 +189,19 @@ final class StreamFollower implements Applier.Listener {
       return e.lsn() == 0
           ? new Suspects(failed.firstLsn, failed.lastLsn)
           : new Suspects(e.lsn(), e.lsn());
+    } catch (SqlException e) {
+      // A group holds more locks than any of its transactions, and for longer. It would come back
+      // just as large, so it could fail for ever where they would not.
+      Group failed = group;
+      if (failed == null || failed.firstLsn == failed.lastLsn || !isRollback(e.state())) {
+        throw e;
+      }
+      return new Suspects(failed.firstLsn, failed.lastLsn);
     }
+  }
+
+  private static boolean isRollback(SqlState state) {
+    return state.equals(SqlState.SERIALIZATION_FAILURE) || state.equals(SqlState.DEADLOCK_DETECTED);
   }
 
   private void receive(Message message, int bytes) {
