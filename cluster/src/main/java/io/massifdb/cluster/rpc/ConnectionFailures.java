@@ -41,9 +41,13 @@ final class ConnectionFailures {
     if (early != null) {
       return "its certificate is not valid yet (" + early.getMessage() + "): check the clocks";
     }
+    int revoked = message.indexOf("its certificate was revoked");
+    if (revoked >= 0) {
+      return message.substring(revoked);
+    }
     if (message.contains("Received fatal alert")) {
-      return "it does not accept our certificate, or has none that we accept: compare ca.crt and"
-          + " the clocks of both sides ("
+      return "it does not accept our certificate, or has none that we accept: compare ca.crt, ca.crl"
+          + " and the clocks of both sides ("
           + message
           + ")";
     }

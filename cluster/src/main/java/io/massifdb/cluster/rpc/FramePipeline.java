@@ -15,13 +15,14 @@ final class FramePipeline {
   private FramePipeline() {}
 
   /// `peer` is given by the connecting side, for host name verification.
-  static void install(SocketChannel channel, @Nullable SslContext tls, @Nullable HostAndPort peer) {
+  static void install(SocketChannel channel, @Nullable TlsSource tls, @Nullable HostAndPort peer) {
     ChannelPipeline pipeline = channel.pipeline();
     if (tls != null) {
+      SslContext context = tls.contextFor(channel);
       pipeline.addLast(
           peer == null
-              ? tls.newHandler(channel.alloc())
-              : tls.newHandler(channel.alloc(), peer.host(), peer.port()));
+              ? context.newHandler(channel.alloc())
+              : context.newHandler(channel.alloc(), peer.host(), peer.port()));
     }
     pipeline.addLast(new LengthFieldBasedFrameDecoder(FRAME_BYTES_MAX, 0, 4, 0, 4));
   }

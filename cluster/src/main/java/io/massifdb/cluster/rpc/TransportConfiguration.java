@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 public record TransportConfiguration(
     String listen,
     Duration connectTimeout,
-    @Nullable SslContext serverTls,
-    @Nullable SslContext clientTls,
+    @Nullable TlsSource serverTls,
+    @Nullable TlsSource clientTls,
     CallerPolicy callers) {
+  /// With certificates that never change, and open to every caller.
   public TransportConfiguration(
       String listen,
       Duration connectTimeout,
       @Nullable SslContext serverTls,
       @Nullable SslContext clientTls) {
-    this(listen, connectTimeout, serverTls, clientTls, CallerPolicy.OPEN);
+    this(listen, connectTimeout, TlsSource.fixed(serverTls), TlsSource.fixed(clientTls), CallerPolicy.OPEN);
   }
 }

@@ -4,10 +4,8 @@ import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.server.security.Certificates;
 import io.massifdb.server.security.Credentials;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -97,13 +95,13 @@ final class SecurityOptions {
       unreachable.accept(
           file + " is no node's certificate: it needs the usages serverAuth and clientAuth");
     }
-    warnOfExpiry(file, own.certificate(), warnings);
-    warnOfExpiry(
-        certificates.directory().resolve("ca.crt"),
-        own.authorities().stream()
-            .max(Comparator.comparing(authority -> authority.getNotAfter().toInstant()))
-            .orElseThrow(),
-        warnings);
+    if (Instant.now().plus(EXPIRY_WARNING).isAfter(own.expiry())) {
+      boolean itself = own.expiry().equals(own.certificate().getNotAfter().toInstant());
+      warnings.accept(
+          (itself ? file : certificates.directory().resolve("ca.crt"))
+              + " is valid only until "
+              + own.expiry());
+    }
   }
 
   private static String notFor(Path file, Credentials own, String host) {
@@ -115,13 +113,5 @@ final class SecurityOptions {
                 ? own.certificate().getSubjectX500Principal().getName()
                 : String.join(", ", hosts),
             host);
-  }
-
-  private static void warnOfExpiry(
-      Path file, X509Certificate certificate, Consumer<String> warnings) {
-    Instant until = certificate.getNotAfter().toInstant();
-    if (Instant.now().plus(EXPIRY_WARNING).isAfter(until)) {
-      warnings.accept(file + " is valid only until " + until);
-    }
   }
 }

@@ -201,12 +201,17 @@ public final class StartCommand implements Callable<Integer> {
   StartedNode start() {
     NodeConfiguration configuration = configuration();
     boolean fresh = !DataDirectory.isMember(configuration.data());
+    SecurityHistory history = SecurityHistory.of(configuration);
     StartedNode started = StartedNode.start(configuration);
+    history.recordWith(configuration);
     NodeProcess node = started.process();
     node.diskQuota(diskQuotaBytes);
     node.drainTimeout(drainTimeout);
     if (configuration.trust() && !security.saysInsecure()) {
       say("no --certs: every user of this machine can connect as a superuser, without a password");
+    }
+    if (configuration.trust()) {
+      warnIfOnceSecure(history, configuration, node);
     }
     if (fresh && !isAlone()) {
       Certificates certificates = configuration.certificates();
@@ -223,6 +228,29 @@ public final class StartCommand implements Callable<Integer> {
                     "ready node=%s sql=%s http=%s"
                         .formatted(id.value(), node.sqlAddress(), node.httpAddress())));
     return started;
+  }
+
+  private void warnIfOnceSecure(
+      SecurityHistory history, NodeConfiguration configuration, NodeProcess node) {
+    String consequence =
+        ": TLS and passwords are off, and whoever reaches a port is a superuser. Start it with"
+            + " --certs, or write the word insecure into %s if this is meant"
+                .formatted(SecurityHistory.file(configuration));
+    if (history == SecurityHistory.SECURE) {
+      warn(configuration.data() + " ran with --certs before, and now runs insecure" + consequence);
+    } else if (history == SecurityHistory.UNKNOWN && security.saysInsecure()) {
+      var _ =
+          node.ready()
+              .thenRun(() -> {
+                if (Objects.requireNonNull(node.node()).catalog().latest().roles().stream()
+                    .anyMatch(role -> role.scramVerifier() != null)) {
+                  warn(
+                      configuration.data()
+                          + " holds passwords and may have run with --certs, but now runs insecure"
+                          + consequence);
+                }
+              });
+    }
   }
 
   /// Initialises a node that needs no `init`, and blocks until that is done.

@@ -1,6 +1,7 @@
 package io.massifdb.server.console;
 
 import io.massifdb.cluster.metrics.Metrics;
+import io.massifdb.cluster.rpc.TlsSource;
 import io.massifdb.expression.SqlException;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
@@ -11,7 +12,6 @@ import io.massifdb.server.node.Node;
 import io.massifdb.server.seam.NodeFailure;
 import io.massifdb.sqlengine.session.resources.Version;
 import io.massifdb.sqlengine.state.audit.AuditLog;
-import io.netty.handler.ssl.SslContext;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -62,7 +62,7 @@ public final class Console implements AutoCloseable {
   /// @param listen `host:port`; port 0 takes a free one; empty for no listener
   /// @param tls null for plain HTTP
   /// @param trust SQL needs no passwords; without TLS the console then needs none either
-  public Console(String listen, @Nullable SslContext tls, boolean trust, Metrics metrics) {
+  public Console(String listen, @Nullable TlsSource tls, boolean trust, Metrics metrics) {
     this.metrics = metrics;
     this.secure = tls != null || !trust;
     this.listener = listen.isEmpty() ? null : new HttpListener(listen, tls, this::handle);
@@ -93,6 +93,15 @@ public final class Console implements AutoCloseable {
   /// From now on `/health` answers 503 while `reason` gives one. It must not block.
   public void watch(Supplier<Optional<String>> reason) {
     trouble = reason;
+  }
+
+  /// Makes everybody log in again.
+  public void endSessions() {
+    Running now = running;
+    HttpLogin login = now == null ? null : now.login();
+    if (login != null) {
+      login.endSessions();
+    }
   }
 
   /// Adds the routes of `massif demo`.

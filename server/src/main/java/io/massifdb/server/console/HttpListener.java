@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.massifdb.cluster.rpc.FileLimit;
 import io.massifdb.cluster.rpc.HostAndPort;
+import io.massifdb.cluster.rpc.TlsSource;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -32,7 +33,6 @@ import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.OptionalSslHandler;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.ByteArrayOutputStream;
@@ -90,7 +90,7 @@ final class HttpListener implements AutoCloseable {
   private final Channel listener;
 
   /// Binds the port. `routes` may block.
-  HttpListener(String listen, @Nullable SslContext tls, Function<Request, Response> routes) {
+  HttpListener(String listen, @Nullable TlsSource tls, Function<Request, Response> routes) {
     this.routes = routes;
     ChannelFuture bound =
         new ServerBootstrap()
@@ -104,7 +104,7 @@ final class HttpListener implements AutoCloseable {
                   protected void initChannel(SocketChannel channel) {
                     limit(channel);
                     if (tls != null) {
-                      channel.pipeline().addLast(new OptionalSslHandler(tls));
+                      channel.pipeline().addLast(new OptionalSslHandler(tls.contextFor(channel)));
                     }
                     channel.pipeline().addLast(new HttpServerCodec(), new Exchange());
                   }

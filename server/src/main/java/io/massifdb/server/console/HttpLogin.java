@@ -96,6 +96,10 @@ final class HttpLogin {
     return cookie + "=; Max-Age=0" + ATTRIBUTES;
   }
 
+  void endSessions() {
+    sessions.invalidateAll();
+  }
+
   private static Viewer viewerOf(RoleDescriptor role) {
     return new Viewer(
         role.name(), new Authentication.Password(Objects.requireNonNull(role.scramVerifier())));

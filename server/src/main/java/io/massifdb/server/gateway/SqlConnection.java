@@ -1,6 +1,7 @@
 package io.massifdb.server.gateway;
 
 import io.massifdb.cluster.rpc.PendingSockets;
+import io.massifdb.cluster.rpc.TlsSource;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.kvapi.admission.Work;
@@ -30,7 +31,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.net.InetSocketAddress;
@@ -354,13 +354,13 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   /// Answers "S" and installs TLS in one task of the event loop, so that no read comes between
   /// them.
   private boolean startTls() {
-    SslContext tls = server.tls();
+    TlsSource tls = server.tls();
     if (tls == null) {
       throw new AssertionError("TLS was offered without being configured");
     }
     // The event loop also carries Raft heartbeats, so the handshake's cryptography runs elsewhere.
     SslHandler handler =
-        tls.newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
+        tls.contextFor(channel).newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
     handler.setHandshakeTimeoutMillis(0); // the login timeout covers it
     if (channel.eventLoop().submit(() -> install(handler)).syncUninterruptibly().getNow()) {
       return true;

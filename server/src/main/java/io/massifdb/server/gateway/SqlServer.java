@@ -5,6 +5,7 @@ import io.massifdb.cluster.rpc.EventLoops;
 import io.massifdb.cluster.rpc.FileLimit;
 import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.rpc.PendingSockets;
+import io.massifdb.cluster.rpc.TlsSource;
 import io.massifdb.kvapi.seam.RandomSource;
 import io.massifdb.kvapi.seam.Scheduler;
 import io.massifdb.server.login.LoginSettings;
@@ -16,7 +17,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.DefaultEventLoop;
-import io.netty.handler.ssl.SslContext;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -35,7 +35,7 @@ public final class SqlServer implements AutoCloseable {
   private static final Duration GRACE = Duration.ofSeconds(3);
 
   private final boolean trust;
-  private final @Nullable SslContext tls;
+  private final @Nullable TlsSource tls;
   private final RandomSource random;
   private final EventLoops loops;
   private final boolean ownsLoops;
@@ -64,7 +64,7 @@ public final class SqlServer implements AutoCloseable {
   public SqlServer(
       String listen,
       boolean trust,
-      @Nullable SslContext tls,
+      @Nullable TlsSource tls,
       RandomSource random,
       LoginSettings settings,
       AuditLog audit,
@@ -238,7 +238,7 @@ public final class SqlServer implements AutoCloseable {
     return trust;
   }
 
-  @Nullable SslContext tls() {
+  @Nullable TlsSource tls() {
     return tls;
   }
 

@@ -2,24 +2,24 @@ package io.massifdb.server.metrics;
 
 import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.server.security.Credentials;
-import java.security.cert.X509Certificate;
+import io.massifdb.server.security.CertificateWatch;
+import io.massifdb.server.security.Certificates;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
 
-/// Reports when a secure node's certificates expire, after which its peers refuse it.
-public record CertificateMetrics(Instant expiry) implements MetricSource {
-  /// With several authorities the latest expiry counts, since an old one may be being phased out.
-  public static CertificateMetrics of(Credentials node) {
-    Instant own = ends(node.chain()).min(Comparator.naturalOrder()).orElseThrow();
-    Instant authority = ends(node.authorities()).max(Comparator.naturalOrder()).orElseThrow();
-    return new CertificateMetrics(own.isBefore(authority) ? own : authority);
-  }
-
-  private static Stream<Instant> ends(List<X509Certificate> certificates) {
-    return certificates.stream().map(it -> it.getNotAfter().toInstant());
+/// The state of a secure node's certificates at one moment.
+public record CertificateMetrics(Instant expiry, boolean refused, boolean revoked, long revocations)
+    implements MetricSource {
+  /// Returns a source that follows renewals and revocations.
+  public static MetricSource of(CertificateWatch watch) {
+    return scrape -> {
+      Certificates now = watch.tls().inForce();
+      new CertificateMetrics(
+              now.node().expiry(),
+              !watch.refusals().isEmpty(),
+              now.isRevoked(),
+              now.revocations().count())
+          .report(scrape);
+    };
   }
 
   @Override
@@ -28,5 +28,17 @@ public record CertificateMetrics(Instant expiry) implements MetricSource {
         "massif_certificate_expiry_timestamp_seconds",
         "When the node's certificate or its authority expires; on secure nodes only",
         expiry.getEpochSecond());
+    scrape.gauge(
+        "massif_certificate_reload_failed",
+        "1 while a file of --certs is refused and an earlier one is in force; on secure nodes only",
+        refused ? 1 : 0);
+    scrape.gauge(
+        "massif_certificate_revoked",
+        "1 while the node's own certificate is revoked; on secure nodes only",
+        revoked ? 1 : 0);
+    scrape.gauge(
+        "massif_certificate_revocations",
+        "Revoked certificates that the node knows of; on secure nodes only",
+        revocations);
   }
 }

@@ -11,6 +11,7 @@ import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.repair.StoreRepair;
 import io.massifdb.cluster.rpc.AddressBook;
 import io.massifdb.cluster.rpc.EventLoops;
+import io.massifdb.cluster.rpc.HostAndPort;
 import io.massifdb.cluster.rpc.NettyTransport;
 import io.massifdb.cluster.rpc.TransportConfiguration;
 import io.massifdb.cluster.settings.MemberSettings;
@@ -18,6 +19,7 @@ import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.kvapi.trace.Tracer;
 import io.massifdb.rangestore.MvccSettings;
 import io.massifdb.rangestore.engine.EngineFailure;
@@ -47,7 +49,9 @@ import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
 import io.massifdb.server.seam.archive.NodeDestinations;
 import io.massifdb.server.seam.inline.InlineScheduler;
+import io.massifdb.server.security.CertificateWatch;
 import io.massifdb.server.security.Certificates;
+import io.massifdb.server.security.NodeTls;
 import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.server.security.RpcAccess;
 import io.massifdb.sqlengine.session.resources.Version;
@@ -89,6 +93,8 @@ public final class NodeProcess implements AutoCloseable {
   private final FileDisk disk;
   private final StoreFormat format;
   private final StoreRepair repair;
+  private final @Nullable CertificateWatch certificates;
+  private final @Nullable PeriodicTask renewal;
   private final NettyTransport transport;
   private final SqlServer sql;
   private final Console console;
@@ -116,11 +122,12 @@ public final class NodeProcess implements AutoCloseable {
       throws IOException {
     this.cable = cable;
     this.configuration = configuration;
-    Certificates certificates = configuration.certificates();
     PrivateDirectory.prepare(configuration.data());
     this.disk = new FileDisk(configuration.data());
     this.format = new StoreFormat(disk, configuration.data().toString());
     format.check();
+    this.certificates = killed == null ? watchOf(configuration) : killed.certificates;
+    NodeTls tls = certificates == null ? null : certificates.tls();
     Optional<String> obstacle = InlineScheduler.obstacle();
     if (obstacle.isPresent()) {
       LOG.info("short statements take a slower path: {}", obstacle.get());
@@ -144,10 +151,10 @@ public final class NodeProcess implements AutoCloseable {
                     new TransportConfiguration(
                         configuration.rpc(),
                         CONNECT_TIMEOUT,
-                        certificates == null ? null : certificates.rpcServer(),
-                        certificates == null ? null : certificates.rpcClient(),
+                        tls == null ? null : tls.rpcServer(),
+                        tls == null ? null : tls.rpcClient(),
                         new RpcAccess(
-                            certificates == null ? null : certificates.roles(), audit, scheduler)),
+                            tls, audit, scheduler)),
                     clock,
                     routes == null ? addresses : routes,
                     loops));
@@ -159,7 +166,7 @@ public final class NodeProcess implements AutoCloseable {
                 new SqlServer(
                     killed == null ? configuration.sql() : killed.sqlAddress(),
                     configuration.trust(),
-                    certificates == null ? null : certificates.sqlServer(),
+                    tls == null ? null : tls.sqlServer(),
                     random,
                     configuration.logins(),
                     audit,
@@ -174,7 +181,7 @@ public final class NodeProcess implements AutoCloseable {
                     ? killed.console.reusedWith(metrics)
                     : new Console(
                         configuration.http(),
-                        certificates == null ? null : certificates.sqlServer(),
+                        tls == null ? null : tls.sqlServer(),
                         configuration.trust(),
                         metrics));
     console.watchFailure(failure);
@@ -186,6 +193,7 @@ public final class NodeProcess implements AutoCloseable {
             Listeners.advertised(configuration.sql(), told.sql(), sql::port),
             Listeners.advertised(configuration.http(), told.http(), console::port),
             Version.NUMBER);
+    this.renewal = certificates == null ? null : follow(certificates);
     this.membership =
         new Membership(
             transport,
@@ -197,6 +205,21 @@ public final class NodeProcess implements AutoCloseable {
             self,
             configuration.join(),
             new NodeDiagnostics(configuration, metrics, this::node)::collect);
+  }
+
+  private static @Nullable CertificateWatch watchOf(NodeConfiguration configuration) {
+    Certificates first = configuration.certificates();
+    return first == null ? null : new CertificateWatch(first, configuration.data());
+  }
+
+  private PeriodicTask follow(CertificateWatch watch) {
+    metrics.source(CertificateMetrics.of(watch));
+    watch.tls().whenOwnIsRevoked(console::endSessions);
+    String rpc = self.rpcAddress();
+    PeriodicTask task = watch.task(clock, rpc.isEmpty() ? "" : HostAndPort.parse(rpc).host());
+    task.wake();
+    task.start(scheduler);
+    return task;
   }
 
   private static AuditLog openAuditLog(
@@ -292,6 +315,9 @@ public final class NodeProcess implements AutoCloseable {
     }
     if (stopping) {
       return Optional.of("the node is shutting down");
+    }
+    if (certificates != null && certificates.tls().isRevoked()) {
+      return Optional.of("the certificate of the node is revoked");
     }
     Readiness present = readiness;
     return present == null ? Optional.of("the node is starting") : present.trouble();
@@ -398,10 +424,6 @@ public final class NodeProcess implements AutoCloseable {
         "massif_sql_connections_max",
         "SQL sessions that the node admits",
         configuration.logins()::maxConnections);
-    Certificates certificates = configuration.certificates();
-    if (certificates != null) {
-      metrics.source(CertificateMetrics.of(certificates.node()));
-    }
   }
 
   public void diskQuota(long bytes) {
@@ -567,6 +589,9 @@ public final class NodeProcess implements AutoCloseable {
   }
 
   private void release() {
+    if (renewal != null) {
+      renewal.close();
+    }
     repair.close();
     if (drain != null && readiness != null) {
       drain.close();

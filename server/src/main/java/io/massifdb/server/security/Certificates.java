@@ -6,41 +6,58 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLException;
 
-/// The folder of `--certs`: `ca.crt`, `node.crt`, `node.key` (PEM, PKCS#8). On the RPC port both
-/// sides present a certificate of the authority; SQL and HTTP clients need none.
+/// The folder of `--certs` at one moment: `ca.crt`, `node.crt`, `node.key` (PEM, PKCS#8) and
+/// perhaps `ca.crl`. On the RPC port both sides present a certificate of the authority; SQL and
+/// HTTP clients need none. Immutable; [NodeTls] holds the one that is in force.
 public final class Certificates {
   private static final String ADMINISTRATOR = "client." + CertificateRoles.ADMINISTRATOR;
 
   private final Path directory;
-  private final Credentials node;
+  private final Credentials own;
+  private final Trust trust;
 
   /// @throws IllegalArgumentException with the file and what is wrong with it
   public Certificates(Path directory) {
-    requireDirectory(directory);
+    this(directory, "node");
+  }
+
+  private Certificates(Path directory, String owner) {
+    this(directory, Credentials.read(requireDirectory(directory), owner));
+    own.requireNotRevoked(trust.revocations(), directory.resolve(owner + ".crt"));
+  }
+
+  private Certificates(Path directory, Credentials own) {
+    this(directory, own, Revocations.in(directory, own.issuers()));
+  }
+
+  Certificates(Path directory, Credentials own, Revocations revocations) {
     this.directory = directory;
-    this.node = Credentials.read(directory, "node");
+    this.own = own;
+    this.trust = new Trust(own.authorities(), revocations);
   }
 
   /// For admin commands: presents `client.massif.crt` if the folder has it, or else the node's
   /// certificate.
   public static SslContext administrator(Path directory) {
-    requireDirectory(directory);
-    boolean own = Files.exists(directory.resolve(ADMINISTRATOR + ".crt"));
+    boolean own = Files.exists(requireDirectory(directory).resolve(ADMINISTRATOR + ".crt"));
     if (!own && Files.notExists(directory.resolve("node.crt"))) {
       throw new IllegalArgumentException(
           "%s has neither %s.crt nor node.crt: make one with `massif cert create-client`"
               .formatted(directory, ADMINISTRATOR));
     }
-    return client(directory, Credentials.read(directory, own ? ADMINISTRATOR : "node"));
+    return new Certificates(directory, own ? ADMINISTRATOR : "node").rpcClient();
   }
 
-  private static void requireDirectory(Path directory) {
+  private static Path requireDirectory(Path directory) {
     if (Files.notExists(directory) || Files.isRegularFile(directory)) {
       throw new IllegalArgumentException(
           "--certs %s is no directory; `massif cert` makes one".formatted(directory));
     }
+    return directory;
   }
 
   public Path directory() {
@@ -48,41 +65,59 @@ public final class Certificates {
   }
 
   public Credentials node() {
-    return node;
+    return own;
   }
 
-  public SslContext rpcServer() {
-    return build(
-        directory, server().trustManager(node.authorities()).clientAuth(ClientAuth.REQUIRE));
+  Trust trust() {
+    return trust;
+  }
+
+  public Revocations revocations() {
+    return trust.revocations();
+  }
+
+  public boolean isRevoked() {
+    return own.revokedAt(revocations()).isPresent();
+  }
+
+  SslContext rpcServer() {
+    return build(server().trustManager(own.authorities()).clientAuth(ClientAuth.REQUIRE));
   }
 
   public SslContext rpcClient() {
-    return client(directory, node);
+    return build(
+        SslContextBuilder.forClient()
+            .keyManager(own.key(), own.chain())
+            .trustManager(new RevocationCheck(own.trust(), trust)));
   }
 
   /// For SQL and HTTP clients.
-  public SslContext sqlServer() {
-    return build(directory, server());
+  SslContext sqlServer() {
+    return build(server());
   }
 
   /// Tells nodes from administrators and other clients.
-  public CertificateRoles roles() {
-    return new CertificateRoles(node.trust(), node.certificate());
+  CertificateRoles roles() {
+    return new CertificateRoles(own.trust(), own.certificate());
   }
 
+  /// A revoked certificate is not presented, since few SQL and HTTP clients would notice. Without
+  /// one, every handshake fails.
   private SslContextBuilder server() {
-    return SslContextBuilder.forServer(node.key(), node.chain());
+    if (!isRevoked()) {
+      return SslContextBuilder.forServer(own.key(), own.chain());
+    }
+    try {
+      KeyManagerFactory none =
+          KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+      none.init(null, null);
+      return SslContextBuilder.forServer(none);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("the JDK has no key manager", e);
+    }
   }
 
-  private static SslContext client(Path directory, Credentials own) {
-    return build(
-        directory,
-        SslContextBuilder.forClient()
-            .keyManager(own.key(), own.chain())
-            .trustManager(own.authorities()));
-  }
-
-  private static SslContext build(Path directory, SslContextBuilder builder) {
+  private SslContext build(SslContextBuilder builder) {
     try {
       return builder.sslProvider(SslProvider.JDK).protocols("TLSv1.3", "TLSv1.2").build();
     } catch (SSLException | IllegalArgumentException e) {

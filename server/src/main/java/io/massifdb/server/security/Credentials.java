@@ -1,6 +1,7 @@
 package io.massifdb.server.security;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -10,10 +11,13 @@ import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 /// A certificate with its key and the authorities of `ca.crt`, known to fit together.
 public record Credentials(
@@ -34,10 +38,55 @@ public record Credentials(
     List<X509Certificate> chain = PemFiles.certificates(file);
     PrivateKey key = PemFiles.keyOf(file, directory.resolve(owner + ".key"));
     requireValidNow(chain.getFirst(), file);
-    if (chain.stream().noneMatch(link -> authorities.stream().anyMatch(ca -> vouches(ca, link)))) {
+    Credentials read = new Credentials(chain, key, authorities);
+    if (!read.isSignedByOneOf(authorities)) {
       throw new IllegalArgumentException(file + " is not signed by the authority in " + authority);
     }
-    return new Credentials(chain, key, authorities);
+    return read;
+  }
+
+  boolean isSignedByOneOf(List<X509Certificate> candidates) {
+    return signersAmong(candidates).findAny().isPresent();
+  }
+
+  private Stream<X509Certificate> signersAmong(List<X509Certificate> candidates) {
+    return candidates.stream().filter(ca -> chain.stream().anyMatch(link -> vouches(ca, link)));
+  }
+
+  /// Those who may sign a revocation list: the authorities, and the intermediate ones of the chain.
+  List<X509Certificate> issuers() {
+    return Stream.concat(authorities.stream(), chain.stream().skip(1)).toList();
+  }
+
+  /// When the chain or the authority that signed it expires.
+  public Instant expiry() {
+    Stream<Instant> authority = signersAmong(authorities).map(Credentials::end);
+    return Stream.concat(
+            chain.stream().map(Credentials::end), authority.max(Comparator.naturalOrder()).stream())
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  private static Instant end(X509Certificate certificate) {
+    return certificate.getNotAfter().toInstant();
+  }
+
+  Optional<Instant> revokedAt(Revocations revocations) {
+    return revocations.of(chain).or(() -> revocations.of(signersAmong(authorities).toList()));
+  }
+
+  public void requireNotRevoked(Revocations revocations, Path file) {
+    Instant when = revokedAt(revocations).orElse(null);
+    if (when != null) {
+      throw new IllegalArgumentException(
+          "%s was revoked at %s: make a new one with `massif cert renew`".formatted(file, when));
+    }
+  }
+
+  /// Formats a serial number as OpenSSL does.
+  public static String serial(BigInteger number) {
+    String digits = number.toString(16).toUpperCase(Locale.ROOT);
+    return digits.length() % 2 == 0 ? digits : "0" + digits;
   }
 
   public static void requireValidNow(X509Certificate certificate, Path file) {
@@ -53,7 +102,7 @@ public record Credentials(
     }
   }
 
-  private static boolean vouches(X509Certificate authority, X509Certificate certificate) {
+  public static boolean vouches(X509Certificate authority, X509Certificate certificate) {
     try {
       certificate.verify(authority.getPublicKey());
       return true;
@@ -66,7 +115,7 @@ public record Credentials(
     return chain.getFirst();
   }
 
-  public X509TrustManager trust() {
+  public X509ExtendedTrustManager trust() {
     try {
       KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
       store.load(null, null);
@@ -76,7 +125,7 @@ public record Credentials(
       TrustManagerFactory factory =
           TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
       factory.init(store);
-      return (X509TrustManager) factory.getTrustManagers()[0];
+      return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalArgumentException("ca.crt cannot be used: " + e.getMessage(), e);
     }

@@ -14,6 +14,7 @@ import io.massifdb.sqlengine.state.audit.AuditEvent;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,35 +22,37 @@ import org.jspecify.annotations.Nullable;
 /// Authorizes calls on the RPC port: a node may make all, an administrator only admin commands, and
 /// other clients none. Admin commands and refusals go to the audit log.
 public final class RpcAccess implements CallerPolicy {
-  private final @Nullable CertificateRoles roles;
+  private final @Nullable NodeTls tls;
   private final AuditLog audit;
   private final Scheduler scheduler;
 
-  /// `roles` is null on an insecure cluster, where every caller counts as a node.
-  public RpcAccess(@Nullable CertificateRoles roles, AuditLog audit, Scheduler scheduler) {
-    this.roles = roles;
+  /// `tls` is null on an insecure cluster, where every caller counts as a node.
+  public RpcAccess(@Nullable NodeTls tls, AuditLog audit, Scheduler scheduler) {
+    this.tls = tls;
     this.audit = audit;
     this.scheduler = scheduler;
   }
 
   @Override
   public Decision decide(List<X509Certificate> chain, InetSocketAddress client) {
-    if (roles == null) {
+    if (tls == null) {
       return new Caller(Role.NODE, client, null);
     }
     if (chain.isEmpty()) {
       return new Refused("no certificate was presented");
     }
     String subject = chain.getFirst().getSubjectX500Principal().getName();
-    Caller caller = new Caller(roles.of(chain), client, subject);
+    Caller caller = new Caller(tls.roles().of(chain), client, subject);
+    String fault = tls.inForce().trust().fault(chain, Instant.now()).orElse(null);
+    if (fault != null) {
+      return caller.refuse("the certificate of " + subject + " " + fault);
+    }
     if (caller.role != Role.CLIENT) {
       return caller;
     }
-    String reason =
+    return caller.refuse(
         "the certificate of %s is neither a node's nor an administrator's (CN=%s)"
-            .formatted(subject, CertificateRoles.ADMINISTRATOR);
-    caller.deny(reason);
-    return new Refused(reason);
+            .formatted(subject, CertificateRoles.ADMINISTRATOR));
   }
 
   /// The command line of an admin command; null for what only nodes may ask.
@@ -108,6 +111,11 @@ public final class RpcAccess implements CallerPolicy {
         deny(reason);
         reply.error(reason);
       }
+    }
+
+    Refused refuse(String reason) {
+      deny(reason);
+      return new Refused(reason);
     }
 
     /// The audit log may wait for the disk, which an event loop must not.

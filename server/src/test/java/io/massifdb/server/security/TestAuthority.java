@@ -67,7 +67,7 @@ final class TestAuthority {
     }
   }
 
-  private static void openssl(Path folder, String words, String last) throws Exception {
+  static void openssl(Path folder, String words, String last) throws Exception {
     List<String> command = new ArrayList<>(List.of(("openssl " + words).split(" ", -1)));
     command.add(last);
     Process process;

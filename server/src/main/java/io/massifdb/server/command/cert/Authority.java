@@ -9,6 +9,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.SecureRandom;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.time.Duration;
@@ -21,6 +22,8 @@ import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.CRLNumber;
+import org.bouncycastle.asn1.x509.CRLReason;
 import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
@@ -29,12 +32,17 @@ import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CRLConverter;
+import org.bouncycastle.cert.jcajce.JcaX509CRLHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
+import org.bouncycastle.cert.jcajce.JcaX509v2CRLBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.jspecify.annotations.Nullable;
 
 /// A certificate authority. The keys that it makes are ECDSA on P-256, and are the JDK's.
 record Authority(X509Certificate certificate, PrivateKey key) {
@@ -81,22 +89,67 @@ record Authority(X509Certificate certificate, PrivateKey key) {
         sign(leaf(user, pair, until, KeyPurposeId.id_kp_clientAuth), key), pair.getPrivate());
   }
 
+  /// Returns a certificate with a new key, and the subject, names and purposes of `earlier`.
+  Issued renewal(X509Certificate earlier, Instant until)
+      throws GeneralSecurityException, IOException {
+    KeyPair pair = newKey();
+    JcaX509CertificateHolder model = new JcaX509CertificateHolder(earlier);
+    X509v3CertificateBuilder draft = leaf(model.getSubject(), pair, until);
+    for (var kind : List.of(Extension.extendedKeyUsage, Extension.subjectAlternativeName)) {
+      if (model.getExtension(kind) != null) {
+        draft.addExtension(model.getExtension(kind));
+      }
+    }
+    return new Issued(sign(draft, key), pair.getPrivate());
+  }
+
+  /// Returns a list with the entries of `earlier` and those for `serials`. It is valid as long as
+  /// the authority, since OpenSSL refuses all certificates once a list has expired.
+  X509CRL revocationList(List<X509CRL> earlier, List<BigInteger> serials)
+      throws GeneralSecurityException, IOException {
+    Instant now = Instant.now();
+    var draft = new JcaX509v2CRLBuilder(certificate, Date.from(now.minus(BACKDATING)));
+    draft.setNextUpdate(certificate.getNotAfter());
+    BigInteger number = BigInteger.ZERO;
+    for (X509CRL list : earlier) {
+      JcaX509CRLHolder holder = new JcaX509CRLHolder(list);
+      draft.addCRL(holder);
+      Extension counter = holder.getExtension(Extension.cRLNumber);
+      if (counter != null) {
+        number = number.max(CRLNumber.getInstance(counter.getParsedValue()).getCRLNumber());
+      }
+    }
+    serials.forEach(serial -> draft.addCRLEntry(serial, Date.from(now), CRLReason.unspecified));
+    draft.addExtension(Extension.cRLNumber, false, new CRLNumber(number.add(BigInteger.ONE)));
+    AuthorityKeyIdentifier id = keyIdentifier();
+    if (id != null) {
+      draft.addExtension(Extension.authorityKeyIdentifier, false, id);
+    }
+    return new JcaX509CRLConverter().getCRL(draft.build(signer(key)));
+  }
+
   private X509v3CertificateBuilder leaf(
       String subject, KeyPair pair, Instant until, KeyPurposeId... purposes)
       throws GeneralSecurityException, IOException {
-    JcaX509CertificateHolder own = new JcaX509CertificateHolder(certificate);
+    return leaf(name(subject), pair, until)
+        .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
+  }
+
+  private X509v3CertificateBuilder leaf(X500Name subject, KeyPair pair, Instant until)
+      throws GeneralSecurityException, IOException {
     X509v3CertificateBuilder draft =
-        draft(own.getSubject(), name(subject), pair, until)
+        draft(new JcaX509CertificateHolder(certificate).getSubject(), subject, pair, until)
             .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
-            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
-            .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes));
-    SubjectKeyIdentifier id = SubjectKeyIdentifier.fromExtensions(own.getExtensions());
-    return id == null
-        ? draft
-        : draft.addExtension(
-            Extension.authorityKeyIdentifier,
-            false,
-            new AuthorityKeyIdentifier(id.getKeyIdentifier()));
+            .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
+    AuthorityKeyIdentifier id = keyIdentifier();
+    return id == null ? draft : draft.addExtension(Extension.authorityKeyIdentifier, false, id);
+  }
+
+  private @Nullable AuthorityKeyIdentifier keyIdentifier() throws GeneralSecurityException {
+    SubjectKeyIdentifier id =
+        SubjectKeyIdentifier.fromExtensions(
+            new JcaX509CertificateHolder(certificate).getExtensions());
+    return id == null ? null : new AuthorityKeyIdentifier(id.getKeyIdentifier());
   }
 
   private static X509v3CertificateBuilder draft(
@@ -117,11 +170,12 @@ record Authority(X509Certificate certificate, PrivateKey key) {
 
   private static X509Certificate sign(X509v3CertificateBuilder draft, PrivateKey key)
       throws GeneralSecurityException {
+    return new JcaX509CertificateConverter().getCertificate(draft.build(signer(key)));
+  }
+
+  private static ContentSigner signer(PrivateKey key) throws GeneralSecurityException {
     try {
-      return new JcaX509CertificateConverter()
-          .getCertificate(
-              draft.build(
-                  new JcaContentSignerBuilder(PemFiles.signatureAlgorithm(key)).build(key)));
+      return new JcaContentSignerBuilder(PemFiles.signatureAlgorithm(key)).build(key);
     } catch (OperatorCreationException e) {
       throw new GeneralSecurityException("the authority's key cannot sign: " + e.getMessage(), e);
     }

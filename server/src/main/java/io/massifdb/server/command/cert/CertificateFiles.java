@@ -3,6 +3,7 @@ package io.massifdb.server.command.cert;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.massifdb.server.seam.FileFailures;
+import io.massifdb.server.security.PemFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,13 +11,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
-import java.security.cert.CertificateEncodingException;
+import java.security.cert.X509CRL;
 import java.security.cert.X509Certificate;
-import java.util.Base64;
+import java.util.List;
 import java.util.Objects;
 
-/// Writes certificates and keys as PEM. A file appears whole, and a key is never open to others.
+/// Writes certificates, keys and revocation lists as PEM. A file appears whole, and a key is never open to others.
 final class CertificateFiles {
   private final boolean overwrite;
 
@@ -35,17 +37,24 @@ final class CertificateFiles {
   }
 
   void write(Path file, PrivateKey key) {
-    write(file, "PRIVATE KEY", key.getEncoded(), "rw-------");
+    write(file, PemFiles.encode(key).getBytes(US_ASCII), "rw-------");
   }
 
-  void write(Path file, X509Certificate certificate) throws CertificateEncodingException {
-    write(file, "CERTIFICATE", certificate.getEncoded(), "rw-r--r--");
+  void writeCertificates(Path file, List<X509Certificate> certificates)
+      throws GeneralSecurityException {
+    StringBuilder text = new StringBuilder();
+    for (X509Certificate certificate : certificates) {
+      text.append(PemFiles.encode(certificate));
+    }
+    write(file, text.toString().getBytes(US_ASCII), "rw-r--r--");
   }
 
-  private void write(Path file, String label, byte[] der, String mode) {
-    String body = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(der);
-    String text = "-----BEGIN %s-----\n%s\n-----END %s-----\n".formatted(label, body, label);
-    write(file, text.getBytes(US_ASCII), mode);
+  void writeLists(Path file, List<X509CRL> lists) throws GeneralSecurityException {
+    StringBuilder text = new StringBuilder();
+    for (X509CRL list : lists) {
+      text.append(PemFiles.encode(list));
+    }
+    write(file, text.toString().getBytes(US_ASCII), "rw-r--r--");
   }
 
   void copy(Path from, Path to) throws IOException {

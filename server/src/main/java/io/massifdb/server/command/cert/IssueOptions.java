@@ -5,15 +5,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options of all commands that make a certificate.
 final class IssueOptions {
-  @Option(
-      names = "--ca-key",
-      paramLabel = "FILE",
-      description = "the authority's key (default: ca.key in --certs)")
-  private @Nullable Path caKey;
+  @Mixin private KeyOption key = new KeyOption();
 
   @Option(
       names = "--lifetime",
@@ -22,11 +19,8 @@ final class IssueOptions {
       description = "how long it is valid, as 90d (default: 3650d for the authority, else 1825d)")
   private @Nullable Duration lifetime;
 
-  @Option(names = "--overwrite", description = "replace a certificate and key that exist")
-  private boolean overwrite;
-
-  Path caKey(Path certs) {
-    return caKey == null ? certs.resolve("ca.key") : caKey;
+  AuthorityFolder authorityIn(Path certs) {
+    return key.in(certs);
   }
 
   Instant until(Duration byDefault) {
@@ -34,9 +28,5 @@ final class IssueOptions {
       throw new IllegalArgumentException("--lifetime must be positive");
     }
     return Instant.now().plus(lifetime == null ? byDefault : lifetime);
-  }
-
-  CertificateFiles files() {
-    return new CertificateFiles(overwrite);
   }
 }
