@@ -46,8 +46,8 @@ final class ConnectionFailures {
       return message.substring(revoked);
     }
     if (message.contains("Received fatal alert")) {
-      return "it does not accept our certificate, or has none that we accept: compare ca.crt, ca.crl"
-          + " and the clocks of both sides ("
+      return "it does not accept our certificate, or has none that we accept: compare ca.crt,"
+                 + " ca.crl and the clocks of both sides ("
           + message
           + ")";
     }

@@ -21,6 +21,11 @@ public record TransportConfiguration(
       Duration connectTimeout,
       @Nullable SslContext serverTls,
       @Nullable SslContext clientTls) {
-    this(listen, connectTimeout, TlsSource.fixed(serverTls), TlsSource.fixed(clientTls), CallerPolicy.OPEN);
+    this(
+        listen,
+        connectTimeout,
+        TlsSource.fixed(serverTls),
+        TlsSource.fixed(clientTls),
+        CallerPolicy.OPEN);
   }
 }

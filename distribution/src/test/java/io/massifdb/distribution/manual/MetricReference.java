@@ -86,7 +86,8 @@ final class MetricReference {
   private static byte[] scrape() {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
       Metrics metrics = requireNonNull(cluster.nodes().getFirst().node()).services().metrics();
-      metrics.source(new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
+      metrics.source(
+          new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
       metrics.source(new JobMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }

@@ -360,7 +360,8 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
     }
     // The event loop also carries Raft heartbeats, so the handshake's cryptography runs elsewhere.
     SslHandler handler =
-        tls.contextFor(channel).newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
+        tls.contextFor(channel)
+            .newHandler(channel.alloc(), task -> threads.spawn("TLS handshake", task));
     handler.setHandshakeTimeoutMillis(0); // the login timeout covers it
     if (channel.eventLoop().submit(() -> install(handler)).syncUninterruptibly().getNow()) {
       return true;

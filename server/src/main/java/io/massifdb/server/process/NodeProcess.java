@@ -153,8 +153,7 @@ public final class NodeProcess implements AutoCloseable {
                         CONNECT_TIMEOUT,
                         tls == null ? null : tls.rpcServer(),
                         tls == null ? null : tls.rpcClient(),
-                        new RpcAccess(
-                            tls, audit, scheduler)),
+                        new RpcAccess(tls, audit, scheduler)),
                     clock,
                     routes == null ? addresses : routes,
                     loops));

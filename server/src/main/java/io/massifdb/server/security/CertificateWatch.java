@@ -118,7 +118,8 @@ public final class CertificateWatch {
           revocations.count());
       reportOwnRevocation();
     }
-    for (String refusal : found) {
+    List<String> distinct = found.stream().distinct().toList();
+    for (String refusal : distinct) {
       if (!refusals.contains(refusal)) {
         LOG.warn("a file of --certs is refused, and the earlier one stays in force: {}", refusal);
       }
@@ -126,7 +127,7 @@ public final class CertificateWatch {
     if (found.isEmpty() && !refusals.isEmpty()) {
       LOG.info("the files of --certs are in force again");
     }
-    refusals = List.copyOf(found);
+    refusals = distinct;
   }
 
   private void reportOwnRevocation() {

@@ -25,8 +25,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads certificates, keys and revocation lists. A file may also hold comments and other blocks. Each failure is an
-/// [IllegalArgumentException] that names the file and the cause.
+/// Reads certificates, keys and revocation lists. A file may also hold comments and other blocks.
+/// Each failure is an [IllegalArgumentException] that names the file and the cause.
 public final class PemFiles {
   private static final Pattern CERTIFICATE =
       Pattern.compile("-+BEGIN\\s[^-]*CERTIFICATE[^-]*-+([A-Za-z0-9+/=\\s]+)-+END");

@@ -96,10 +96,11 @@ public record Revocations(List<Signed> lists) {
     return Optional.empty();
   }
 
-  /// Returns the union. An own list is left out only if one of `more` has all its entries.
+  /// Returns the union. A list is left out only if another one has all its entries.
   Revocations and(Revocations more) {
-    Stream<Signed> kept = lists.stream().filter(own -> !more.covers(own));
-    return new Revocations(Stream.concat(more.lists.stream(), kept).distinct().toList());
+    var kept = new Revocations(lists.stream().filter(own -> !more.covers(own)).toList());
+    Stream<Signed> added = more.lists.stream().filter(other -> !kept.covers(other));
+    return new Revocations(Stream.concat(added, kept.lists.stream()).distinct().toList());
   }
 
   boolean covers(Signed other) {

@@ -153,6 +153,7 @@ class CertificateWatchTest {
       assertThat(a.refusals()).singleElement().asString().contains(unfit.getValue());
       assertThat(a.tls().inForce().node()).isEqualTo(before);
     }
+    take("good", "a");
     Files.delete(folder.resolve("a/node.key"));
     cert("revoke --serial 0A:bc --certs @ca");
     copy("ca/ca.crl", "a/ca.crl");

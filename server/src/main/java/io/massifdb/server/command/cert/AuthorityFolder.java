@@ -107,7 +107,8 @@ record AuthorityFolder(Path directory, Path key) {
       FILES.write(oldKey(), earlier.key());
       FILES.writeCertificates(
           certificates(),
-          Stream.concat(Stream.of(next.certificate()), PemFiles.certificates(certificates()).stream())
+          Stream.concat(
+                  Stream.of(next.certificate()), PemFiles.certificates(certificates()).stream())
               .toList());
       FILES.write(key, next.key());
       if (!lists.isEmpty()) {

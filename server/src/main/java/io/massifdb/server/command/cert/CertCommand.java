@@ -47,7 +47,8 @@ public final class CertCommand {
       aliases = "ca",
       description = "Make the cluster's authority: ca.crt and ca.key.",
       mixinStandardHelpOptions = true)
-  int createAuthority(@Mixin CertsOption certs, @Mixin IssueOptions options, @Mixin OverwriteOption overwrite)
+  int createAuthority(
+      @Mixin CertsOption certs, @Mixin IssueOptions options, @Mixin OverwriteOption overwrite)
       throws GeneralSecurityException, IOException {
     Path certificate = certs.directory().resolve("ca.crt");
     Path key = options.authorityIn(certs.directory()).key();
@@ -74,7 +75,8 @@ public final class CertCommand {
           List<String> hosts,
       @Option(names = "--out", paramLabel = "DIR", description = OUT) @Nullable Path target,
       @Mixin CertsOption certs,
-      @Mixin IssueOptions options, @Mixin OverwriteOption overwrite)
+      @Mixin IssueOptions options,
+      @Mixin OverwriteOption overwrite)
       throws GeneralSecurityException, IOException {
     hosts.forEach(this::requireHost);
     Authority authority = authority(certs.directory(), options);
@@ -97,7 +99,8 @@ public final class CertCommand {
           String name,
       @Option(names = "--out", paramLabel = "DIR", description = OUT) @Nullable Path target,
       @Mixin CertsOption certs,
-      @Mixin IssueOptions options, @Mixin OverwriteOption overwrite)
+      @Mixin IssueOptions options,
+      @Mixin OverwriteOption overwrite)
       throws GeneralSecurityException, IOException {
     if (!name.matches("\\w[\\w.@-]{0,63}")) {
       throw usage("create-client", "'" + name + "' is no name of up to 64 letters and digits");
@@ -175,8 +178,8 @@ public final class CertCommand {
     AuthorityFolder folder = key.in(certs.directory());
     List<Map.Entry<Authority, BigInteger>> entries = new ArrayList<>();
     leaves(files == null ? List.of() : files)
-        .forEach((file, it) ->
-            entries.add(Map.entry(folder.issuerOf(it, file), it.getSerialNumber())));
+        .forEach(
+            (file, it) -> entries.add(Map.entry(folder.issuerOf(it, file), it.getSerialNumber())));
     for (String serial : serials == null ? List.<String>of() : serials) {
       if (!serial.matches("\\p{XDigit}(:?\\p{XDigit}){0,41}")) {
         throw usage("revoke", "'" + serial + "' is no serial number in hexadecimal digits");

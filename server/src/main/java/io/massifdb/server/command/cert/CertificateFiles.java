@@ -18,7 +18,8 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 
-/// Writes certificates, keys and revocation lists as PEM. A file appears whole, and a key is never open to others.
+/// Writes certificates, keys and revocation lists as PEM. A file appears whole, and a key is never
+/// open to others.
 final class CertificateFiles {
   private final boolean overwrite;
 
