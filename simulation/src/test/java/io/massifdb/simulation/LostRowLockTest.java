@@ -87,9 +87,8 @@ class LostRowLockTest {
       other.query("SELECT FROM parent FOR UPDATE");
       machine(1).resume();
       assertThatThrownBy(() -> holder.query("COMMIT"))
-          .isInstanceOfSatisfying(
-              SqlException.class,
-              it -> assertThat(it.detail()).contains("lock was lost").doesNotContain("changed"));
+          .hasMessageContaining("lock was lost")
+          .hasMessageNotContaining("changed");
     });
   }
 
