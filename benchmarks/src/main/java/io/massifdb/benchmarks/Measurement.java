@@ -1,5 +1,6 @@
 package io.massifdb.benchmarks;
 
+import io.massifdb.benchmarks.client.Stalls;
 import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Map;
@@ -9,9 +10,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.HdrHistogram.Histogram;
 
 /// The counters and latencies that the clients of a load share. Thread-safe.
-///
-/// The longest stall is the longest time in which no client succeeded: what an application as a
-/// whole notices of a node's death.
 final class Measurement {
   private static final long LATENCY_MICROS_MAX = 600_000_000L;
 
@@ -20,8 +18,7 @@ final class Measurement {
   private final Map<String, AtomicLong> errors = new ConcurrentSkipListMap<>();
   private final AtomicLong retries = new AtomicLong();
   private final long startNanos = System.nanoTime();
-  private long lastSuccessNanos = startNanos;
-  private long longestStallNanos;
+  private final Stalls stalls = new Stalls();
   private long endNanos = startNanos;
 
   /// One unit of work that succeeded now and began at the given time.
@@ -30,8 +27,7 @@ final class Measurement {
     lock.lock();
     try {
       latencyMicros.recordValue(Math.min((now - begunNanos) / 1000, LATENCY_MICROS_MAX));
-      longestStallNanos = Math.max(longestStallNanos, now - lastSuccessNanos);
-      lastSuccessNanos = Math.max(lastSuccessNanos, now);
+      stalls.end();
     } finally {
       lock.unlock();
     }
@@ -54,7 +50,7 @@ final class Measurement {
     lock.lock();
     try {
       endNanos = System.nanoTime();
-      longestStallNanos = Math.max(longestStallNanos, endNanos - lastSuccessNanos);
+      stalls.end();
     } finally {
       lock.unlock();
     }
@@ -86,7 +82,7 @@ final class Measurement {
           latencyMicros.getValueAtPercentile(95) / 1e3,
           latencyMicros.getValueAtPercentile(99) / 1e3,
           latencyMicros.getMaxValue() / 1e3,
-          longestStallNanos / 1e9,
+          stalls.longestSeconds(),
           retries.get(),
           errors.isEmpty() ? "none" : errors);
     } finally {

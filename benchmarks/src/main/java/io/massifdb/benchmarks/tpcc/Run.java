@@ -1,6 +1,6 @@
 package io.massifdb.benchmarks.tpcc;
 
-import io.massifdb.benchmarks.client.Retries;
+import io.massifdb.benchmarks.client.Stalls;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,27 +14,40 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 
 /// Terminals at work for a time. With think time there are ten for each warehouse, which share the
-/// sessions; without, one for each session.
+/// clients; without, one for each client.
 final class Run {
+  private static final long POLL_NANOS = 100_000_000;
+
   private final Scale scale;
   private final boolean thinks;
-  private final BlockingQueue<Session> idle;
+  private final Duration pause;
+  private final BlockingQueue<Client> idle;
+  private final Stalls stalls = new Stalls();
   private final Tally tally = new Tally();
   private final CountDownLatch end = new CountDownLatch(1);
 
-  Run(Scale scale, List<Session> sessions, boolean thinks) {
+  /// @param pause between a terminal's transactions, if it has no think time
+  Run(Scale scale, List<Client> clients, boolean thinks, Duration pause) {
     this.scale = scale;
     this.thinks = thinks;
-    this.idle = new ArrayBlockingQueue<>(sessions.size(), true, sessions);
+    this.pause = pause;
+    this.idle = new ArrayBlockingQueue<>(clients.size(), true, clients);
   }
 
-  /// Any failure but a conflict ends the run and is thrown.
-  Tally measure(Duration warmUp, Duration duration) throws SQLException, InterruptedException {
+  Stalls stalls() {
+    return stalls;
+  }
+
+  /// Returns the report. The failure of a client ends the run and is thrown.
+  String measure(Duration warmUp, Duration duration, BooleanSupplier endIsAsked)
+      throws SQLException, InterruptedException {
     int terminals = thinks ? scale.warehouses() * Scale.DISTRICTS : idle.size();
     long from = System.nanoTime() + warmUp.toNanos();
     long until = from + duration.toNanos();
+    Duration measured;
     Thread.Builder threads = thinks ? Thread.ofVirtual() : Thread.ofPlatform();
     try (ExecutorService executor = Executors.newThreadPerTaskExecutor(threads.factory())) {
       List<Future<Void>> results = new ArrayList<>();
@@ -43,7 +56,10 @@ final class Run {
           Terminal terminal = new Terminal(scale, i);
           results.add(executor.submit(() -> work(terminal, from, until)));
         }
-        var _ = end.await(until - System.nanoTime(), TimeUnit.NANOSECONDS);
+        awaitEnd(until, endIsAsked);
+        stalls.end();
+        measured =
+            Duration.ofNanos(Math.clamp(System.nanoTime() - from, 1_000_000, duration.toNanos()));
       } finally {
         end.countDown();
       }
@@ -53,22 +69,29 @@ final class Run {
     } catch (ExecutionException e) {
       throw e.getCause() instanceof SQLException cause ? cause : new SQLException(e.getCause());
     }
-    return tally;
+    return tally.report(measured);
   }
 
   private Void work(Terminal terminal, long from, long until)
       throws SQLException, InterruptedException {
     try {
       Transaction transaction = terminal.next();
-      while (goesOnAfter(transaction.kind().keyingTime)) {
+      while (goesOnAfter(thinks ? transaction.kind().keyingTime : Duration.ZERO)) {
         AtomicInteger retries = new AtomicInteger();
         long begun = System.nanoTime();
-        boolean committed = execute(transaction, retries);
+        Client.Outcome outcome = execute(transaction, retries);
         long now = System.nanoTime();
-        if (now - from >= 0 && now - until < 0) {
-          tally.add(transaction.kind(), now - begun, retries.get(), committed);
+        if (outcome != Client.Outcome.INTERRUPTED) {
+          stalls.end();
+          if (now - from >= 0 && now - until < 0) {
+            tally.add(
+                transaction.kind(),
+                now - begun,
+                retries.get(),
+                outcome == Client.Outcome.COMMITTED);
+          }
         }
-        if (!goesOnAfter(terminal.thinkTime(transaction.kind()))) {
+        if (!goesOnAfter(thinks ? terminal.thinkTime(transaction.kind()) : pause)) {
           break;
         }
         transaction = terminal.next();
@@ -79,26 +102,27 @@ final class Run {
     }
   }
 
-  private boolean goesOnAfter(Duration wait) throws InterruptedException {
-    return !end.await(thinks ? wait.toNanos() : 0, TimeUnit.NANOSECONDS);
+  private void awaitEnd(long until, BooleanSupplier endIsAsked) throws InterruptedException {
+    while (until - System.nanoTime() > 0
+        && !endIsAsked.getAsBoolean()
+        && !end.await(Math.min(until - System.nanoTime(), POLL_NANOS), TimeUnit.NANOSECONDS)) {
+      if (!thinks) {
+        stalls.announceIfLong();
+      }
+    }
   }
 
-  private boolean execute(Transaction transaction, AtomicInteger retries)
+  private boolean goesOnAfter(Duration wait) throws InterruptedException {
+    return !end.await(wait.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private Client.Outcome execute(Transaction transaction, AtomicInteger retries)
       throws SQLException, InterruptedException {
-    Session session = idle.take();
+    Client client = idle.take();
     try {
-      return Retries.untilDone(
-          session.connection(), retries::incrementAndGet, () -> session.run(transaction));
-    } catch (SQLException | RuntimeException e) {
-      // Other terminals may be waiting for its locks.
-      try {
-        session.connection().rollback();
-      } catch (SQLException also) {
-        e.addSuppressed(also);
-      }
-      throw e;
+      return client.run(transaction, retries::incrementAndGet);
     } finally {
-      idle.add(session);
+      idle.add(client);
     }
   }
 }

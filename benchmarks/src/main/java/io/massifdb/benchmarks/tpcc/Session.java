@@ -14,6 +14,7 @@ public final class Session implements AutoCloseable {
   private final Connection connection;
   private final boolean canLock;
   private final Map<String, PreparedStatement> prepared = new HashMap<>();
+  private boolean committing;
 
   /// Takes over the connection.
   public Session(Connection connection) throws SQLException {
@@ -24,13 +25,20 @@ public final class Session implements AutoCloseable {
 
   /// One attempt; false if the transaction rolled back as its input demanded.
   public boolean run(Transaction transaction) throws SQLException {
+    committing = false;
     boolean complete = transaction.run(this);
     if (complete) {
+      committing = true;
       connection.commit();
     } else {
       connection.rollback();
     }
     return complete;
+  }
+
+  /// Whether the last attempt came as far as its commit.
+  boolean isCommitting() {
+    return committing;
   }
 
   Connection connection() {

@@ -1,6 +1,8 @@
 package io.massifdb.benchmarks.tpcc;
 
 import io.massifdb.benchmarks.client.Endpoint;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -95,6 +97,31 @@ public final class TpccCommand implements Callable<Integer> {
       description = "how long; 0 only checks the conditions (default ${DEFAULT-VALUE})")
   private int seconds = 30;
 
+  @Option(
+      names = "--until",
+      paramLabel = "FILE",
+      description = "end as soon as this file is there, before the seconds are over")
+  private @Nullable Path until;
+
+  @Option(
+      names = "--pause",
+      paramLabel = "MS",
+      description = "between the transactions of a connection (default ${DEFAULT-VALUE})")
+  private int pauseMillis;
+
+  @Option(
+      names = "--faults",
+      description =
+          "go on after a lost connection, and check that no acknowledged order or payment is"
+              + " missing; no other client may write the tables")
+  private boolean allowsFaults;
+
+  @Option(
+      names = "--gaps",
+      paramLabel = "FILE",
+      description = "file for the times in which nothing succeeded")
+  private @Nullable Path gaps;
+
   /// For the command line.
   public TpccCommand() {}
 
@@ -117,11 +144,21 @@ public final class TpccCommand implements Callable<Integer> {
           "loaded in " + Duration.ofNanos(System.nanoTime() - begun).toSeconds() + " s");
     }
     requireTables(endpoints.getFirst());
+    Client.Faults faults = null;
+    if (allowsFaults) {
+      try (Connection connection = endpoints.getFirst().connect()) {
+        faults = new Client.Faults(Commits.fromNow(connection));
+      }
+    }
     if (seconds > 0) {
-      run(endpoints);
+      run(endpoints, faults);
     }
     try (Connection connection = endpoints.getFirst().connect()) {
-      List<String> violations = Consistency.violations(connection);
+      List<String> violations = new ArrayList<>();
+      if (faults != null) {
+        violations.addAll(faults.commits().violations(connection));
+      }
+      violations.addAll(Consistency.violations(connection));
       System.out.println(
           violations.isEmpty()
               ? "the 12 consistency conditions hold"
@@ -133,6 +170,9 @@ public final class TpccCommand implements Callable<Integer> {
   private @Nullable String mistake() {
     if (connections < 1 || connections > 1000 || seconds < 0 || warmUp < 0) {
       return "--connections takes 1 to 1000, --seconds and --warm-up 0 or more";
+    }
+    if (pauseMillis < 0 || (pauseMillis > 0 && thinks)) {
+      return "--pause takes 0 or more, and does not go with --think-time";
     }
     if ((warehouses != null && warehouses < 1) || shrink < 1 || shrink > Scale.SHRINK_MAX) {
       return "--warehouses takes 1 or more, --shrink 1 to " + Scale.SHRINK_MAX;
@@ -162,7 +202,8 @@ public final class TpccCommand implements Callable<Integer> {
     }
   }
 
-  private void run(List<Endpoint> endpoints) throws SQLException, InterruptedException {
+  private void run(List<Endpoint> endpoints, Client.@Nullable Faults faults)
+      throws SQLException, InterruptedException, IOException {
     Scale scale = used(endpoints.getFirst());
     System.out.println(
         "tpcc: %s warehouses, %s items, %s customers a district, %s connections, %s think time"
@@ -172,21 +213,43 @@ public final class TpccCommand implements Callable<Integer> {
                 scale.customers(),
                 connections,
                 thinks ? "with" : "no"));
-    List<Session> sessions = new ArrayList<>();
+    List<Client> clients = new ArrayList<>();
     try {
       for (int i = 0; i < connections; i++) {
-        sessions.add(new Session(endpoints.get(i % endpoints.size()).connect()));
-        if (isolation != null) {
-          sessions.getLast().connection().setTransactionIsolation(isolation.level);
+        Endpoint endpoint = endpoints.get(i % endpoints.size());
+        clients.add(new Client(() -> connect(endpoint), faults));
+      }
+      Run run = new Run(scale, clients, thinks, Duration.ofMillis(pauseMillis));
+      System.out.println(
+          run.measure(
+              Duration.ofSeconds(warmUp),
+              Duration.ofSeconds(seconds),
+              () -> until != null && Files.exists(until)));
+      if (faults != null) {
+        System.out.printf(
+            "tpcc: longest stall %.2f s; errors %s%n",
+            run.stalls().longestSeconds(),
+            faults.countsByState().isEmpty() ? "none" : faults.countsByState());
+      }
+      if (gaps != null) {
+        run.stalls().writeTo(gaps);
+      }
+    } finally {
+      for (Client client : clients) {
+        try {
+          client.close();
+        } catch (SQLException _) {
+          // Its node has gone since its last transaction.
         }
       }
-      Duration duration = Duration.ofSeconds(seconds);
-      Tally tally = new Run(scale, sessions, thinks).measure(Duration.ofSeconds(warmUp), duration);
-      System.out.println(tally.report(duration));
-    } finally {
-      for (Session session : sessions) {
-        session.close();
-      }
     }
+  }
+
+  private Connection connect(Endpoint endpoint) throws SQLException {
+    Connection connection = endpoint.connect();
+    if (isolation != null) {
+      connection.setTransactionIsolation(isolation.level);
+    }
+    return connection;
   }
 }

@@ -38,7 +38,7 @@ final class AppendClient {
     this.successes = successes;
   }
 
-  void run(BooleanSupplier running) throws InterruptedException {
+  void run(BooleanSupplier running, int pauseMillis) throws InterruptedException {
     while (running.getAsBoolean()) {
       Connection open = connected();
       if (open == null) {
@@ -48,6 +48,9 @@ final class AppendClient {
       int operations = ThreadLocalRandom.current().nextInt(1, OPERATIONS_MAX + 1);
       boolean single = operations == 1 && ThreadLocalRandom.current().nextBoolean();
       transaction(open, operations, single);
+      if (pauseMillis > 0) {
+        Thread.sleep(pauseMillis);
+      }
     }
     close();
   }

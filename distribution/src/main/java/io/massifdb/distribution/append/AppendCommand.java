@@ -1,6 +1,7 @@
 package io.massifdb.distribution.append;
 
 import io.massifdb.benchmarks.AdditionalLoad;
+import io.massifdb.benchmarks.client.Stalls;
 import io.massifdb.testkit.history.ConsistencyModel;
 import io.massifdb.testkit.history.Edn;
 import io.massifdb.testkit.history.History;
@@ -61,6 +62,12 @@ public final class AppendCommand implements AdditionalLoad {
       description = "seconds after which a silent server counts as lost (default ${DEFAULT-VALUE})")
   private int socketTimeout = 20;
 
+  @Option(
+      names = "--pause",
+      paramLabel = "MS",
+      description = "between the transactions of a connection (default ${DEFAULT-VALUE})")
+  private int pauseMillis;
+
   @Option(names = "--check", description = "check the history in the end")
   private boolean check;
 
@@ -80,8 +87,9 @@ public final class AppendCommand implements AdditionalLoad {
 
   @Override
   public Integer call() throws Exception {
-    if (connections < 1 || connections > 1000 || seconds < 0) {
-      System.err.println("massif workload: --connections takes 1 to 1000, --seconds 0 or more");
+    if (connections < 1 || connections > 1000 || seconds < 0 || pauseMillis < 0) {
+      System.err.println(
+          "massif workload: --connections takes 1 to 1000, --seconds and --pause 0 or more");
       return 2;
     }
     try (Connection connection = connect()) {
@@ -115,11 +123,12 @@ public final class AppendCommand implements AdditionalLoad {
         AppendClient client = new AppendClient(i, this::connect, keys, history, successes);
         running.add(
             executor.submit(() -> {
-              client.run(() -> !stop.get());
+              client.run(() -> !stop.get(), pauseMillis);
               return null;
             }));
       }
-      awaitEnd(running);
+      awaitEnd(running, successes.stalls());
+      successes.stalls().end();
       stop.set(true);
       for (Future<Void> client : running) {
         client.get(COME_BACK_WITHIN.toSeconds(), TimeUnit.SECONDS);
@@ -132,25 +141,24 @@ public final class AppendCommand implements AdditionalLoad {
   }
 
   /// The end of a client before its time is a failure, which its future tells.
-  private void awaitEnd(List<Future<Void>> running) throws InterruptedException {
+  private void awaitEnd(List<Future<Void>> running, Stalls stalls) throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     while (System.nanoTime() < end
         && running.stream().noneMatch(Future::isDone)
         && (until == null || !Files.exists(until))) {
       Thread.sleep(50);
+      stalls.announceIfLong();
     }
   }
 
   private void report(Successes successes) throws IOException {
-    List<Successes.Gap> found = successes.end();
-    long longest = found.stream().mapToLong(Successes.Gap::millis).max().orElse(0);
     System.out.printf(
         "append: %d transactions; longest stall %.2f s; errors %s%n",
         successes.count(),
-        longest / 1e3,
+        successes.stalls().longestSeconds(),
         successes.errors().isEmpty() ? "none" : successes.errors());
     if (gaps != null) {
-      Files.write(gaps, found.stream().map(it -> it.fromMillis() + "\t" + it.toMillis()).toList());
+      successes.stalls().writeTo(gaps);
     }
   }
 
