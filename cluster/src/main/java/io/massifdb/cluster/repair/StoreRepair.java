@@ -8,6 +8,7 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.task.Backoff;
@@ -63,20 +64,25 @@ public final class StoreRepair {
 
   /// Repairs the engine first if it is known or found to be damaged.
   public RocksEngine open(RocksSettings settings) throws IOException {
+    return open(settings, null);
+  }
+
+  /// @param ring the keys of an encrypted engine
+  public RocksEngine open(RocksSettings settings, @Nullable KeyRing ring) throws IOException {
     folder.finishExchange();
     if (folder.isMarked()) {
-      salvage(settings);
+      salvage(settings, ring);
     }
     RocksEngine engine;
     try {
-      engine = RocksEngine.open(folder.path(), settings);
+      engine = RocksEngine.open(folder.path(), settings, ring);
     } catch (EngineFailure e) {
       if (!e.isCorruption() || hopeless) {
         throw e;
       }
       LOG.error("the engine does not open", e);
-      salvage(settings);
-      engine = RocksEngine.open(folder.path(), settings);
+      salvage(settings, ring);
+      engine = RocksEngine.open(folder.path(), settings, ring);
     }
     engine.onCorruption(this::found);
     return engine;
@@ -99,10 +105,10 @@ public final class StoreRepair {
     return damage.isDone() && !hopeless;
   }
 
-  private void salvage(RocksSettings settings) throws IOException {
+  private void salvage(RocksSettings settings, @Nullable KeyRing ring) throws IOException {
     Path copy = folder.emptyCopy();
     long began = clock.monotonicNanos();
-    try (RocksEngine damaged = openDamaged(settings)) {
+    try (RocksEngine damaged = openDamaged(settings, ring)) {
       Salvage salvage = damaged == null ? null : Salvage.survey(damaged, disk).orElse(null);
       String obstacle = obstacle(salvage);
       if (obstacle != null) {
@@ -111,7 +117,7 @@ public final class StoreRepair {
         folder.removeMark();
         return;
       }
-      try (RocksEngine fresh = RocksEngine.open(copy, settings)) {
+      try (RocksEngine fresh = RocksEngine.open(copy, settings, ring)) {
         if (salvage != null) {
           salvage.copyTo(fresh);
         }
@@ -125,9 +131,9 @@ public final class StoreRepair {
     folder.exchange();
   }
 
-  private @Nullable RocksEngine openDamaged(RocksSettings settings) {
+  private @Nullable RocksEngine openDamaged(RocksSettings settings, @Nullable KeyRing ring) {
     try {
-      return RocksEngine.openDamaged(folder.path(), settings);
+      return RocksEngine.openDamaged(folder.path(), settings, ring);
     } catch (EngineFailure e) {
       if (!e.isLossOfData()) {
         throw e;

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.seam.RandomSource;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.zip.CRC32C;
 
 /// The data keys of one directory. The first wraps the keys of new files, and all of them open
@@ -66,18 +67,24 @@ public final class KeyRing {
         && Arrays.equals(start, 0, MAGIC.length, MAGIC, 0, MAGIC.length);
   }
 
+  /// Returns the id of the data key that a file needs, or empty if the file is plain or its header
+  /// is damaged.
+  public static OptionalLong keyIdOf(byte[] start) {
+    ByteBuffer header = ByteBuffer.wrap(start);
+    return start.length >= HEADER_BYTES
+            && isEncrypted(start)
+            && header.getInt(CHECKSUM_AT) == checksum(start)
+        ? OptionalLong.of(header.getLong(MAGIC.length))
+        : OptionalLong.empty();
+  }
+
   /// Returns the key of an existing file.
   ///
   /// @param start the file's first bytes; those behind the header are ignored
   /// @param file its name, for messages
   public FileKey open(byte[] start, String file) throws EncryptionException {
     ByteBuffer header = ByteBuffer.wrap(Arrays.copyOf(start, HEADER_BYTES));
-    if (start.length < HEADER_BYTES
-        || !isEncrypted(start)
-        || header.getInt(CHECKSUM_AT) != checksum(start)) {
-      throw damaged(file);
-    }
-    long id = header.getLong(MAGIC.length);
+    long id = keyIdOf(start).orElseThrow(() -> damaged(file));
     for (WrappingKey key : keys) {
       if (key.id() == id) {
         byte[] wrapped =

@@ -17,7 +17,7 @@ final class FamilyOptions {
   private static final double BLOOM_BITS_PER_KEY = 10;
 
   /// An ingested file waits in level 0 until the files that it overlaps are rewritten.
-  private static final int DATA_FILE_BYTES = 8 << 20;
+  static final int DATA_FILE_BYTES = 8 << 20;
 
   /// Until the last level is this large, every compaction of level 0 rewrites all of it. RocksDB's
   /// default of 256 MiB can hold tens of millions of compressed versions.

@@ -1,10 +1,13 @@
 package io.massifdb.rangestore.engine;
 
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.EngineIterator;
 import io.massifdb.kvapi.seam.EngineStatistics;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
+import io.massifdb.rangestore.engine.encrypted.EncryptedEnv;
+import io.massifdb.rangestore.engine.encrypted.StackReserve;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
@@ -22,6 +26,7 @@ import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -57,6 +62,11 @@ public final class RocksEngine implements Engine {
   private final ColumnFamilyHandle[] handles;
   private final SstFiles files;
   private final DurableFlush durableFlush;
+
+  /// Null unless the engine is encrypted.
+  private final @Nullable Reencryption reencryption;
+
+  private final ReentrantLock reencrypting = new ReentrantLock();
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final ReadOptions readOptions = new ReadOptions();
   private final ConcurrentLinkedDeque<BoundedOptions> pool = new ConcurrentLinkedDeque<>();
@@ -75,26 +85,40 @@ public final class RocksEngine implements Engine {
       List<AutoCloseable> natives,
       RocksDB database,
       List<ColumnFamilyHandle> opened,
-      SstFiles files) {
+      SstFiles files,
+      @Nullable KeyRing ring) {
     this.directory = directory;
     this.files = files;
     this.natives = natives;
     this.database = database;
     this.handles = opened.toArray(ColumnFamilyHandle[]::new);
     this.durableFlush = keep(natives, new DurableFlush(database, opened));
+    this.reencryption = ring == null ? null : new Reencryption(directory, ring, database, opened);
   }
 
   /// Opens or creates; throws [EngineFailure] with a message for the operator.
   public static RocksEngine open(Path directory, RocksSettings settings) {
-    return open(directory, settings, false);
+    return open(directory, settings, null);
+  }
+
+  /// @param ring if given, all new files are encrypted, and plain ones stay readable. A file under
+  ///   a key that is not given is refused before anything changes, and is no corruption.
+  public static RocksEngine open(Path directory, RocksSettings settings, @Nullable KeyRing ring) {
+    return open(directory, settings, ring, false);
   }
 
   /// Opens the engine read-only. A corrupt or missing file fails only the reads that need it.
   public static RocksEngine openDamaged(Path directory, RocksSettings settings) {
-    return open(directory, settings, true);
+    return openDamaged(directory, settings, null);
   }
 
-  private static RocksEngine open(Path directory, RocksSettings settings, boolean damaged) {
+  public static RocksEngine openDamaged(
+      Path directory, RocksSettings settings, @Nullable KeyRing ring) {
+    return open(directory, settings, ring, true);
+  }
+
+  private static RocksEngine open(
+      Path directory, RocksSettings settings, @Nullable KeyRing ring, boolean damaged) {
     RocksDB.loadLibrary();
     try {
       Files.createDirectories(directory);
@@ -102,8 +126,13 @@ public final class RocksEngine implements Engine {
       throw new EngineFailure("cannot create the store's directory " + directory, e);
     }
     List<AutoCloseable> natives = new ArrayList<>();
+    EncryptedEnv encrypted = prepareEncryption(directory, ring, natives);
     Cache cache = keep(natives, new LRUCache(settings.cacheBytes()));
     DBOptions options = keep(natives, databaseOptions(settings, cache, natives));
+    if (encrypted != null) {
+      // The info log stays plain, and its messages may quote keys. Its headers list only options.
+      options.setEnv(encrypted.env()).setInfoLogLevel(InfoLogLevel.HEADER_LEVEL);
+    }
     List<ColumnFamilyHandle> opened = new ArrayList<>();
     try {
       List<ColumnFamilyDescriptor> families = descriptors(settings, cache, natives);
@@ -118,14 +147,31 @@ public final class RocksEngine implements Engine {
               ? RocksDB.openReadOnly(options, directory.toString(), families, opened)
               : RocksDB.open(options, directory.toString(), families, opened);
       ColumnFamilyOptions data = families.get(Family.DATA.id()).getOptions();
-      SstFiles files = keep(natives, new SstFiles(directory.resolve("ingest"), options, data));
-      RocksEngine engine = new RocksEngine(directory, natives, database, opened, files);
+      SstFiles files =
+          keep(natives, new SstFiles(directory.resolve("ingest"), options, data, ring));
+      RocksEngine engine = new RocksEngine(directory, natives, database, opened, files, ring);
       engine.readOnly = damaged;
       engine.checkFamilyIds();
       return engine;
     } catch (RocksDBException e) {
       closeAll(natives);
       throw new EngineFailure(explain(directory, e), e);
+    }
+  }
+
+  private static @Nullable EncryptedEnv prepareEncryption(
+      Path directory, @Nullable KeyRing ring, List<AutoCloseable> natives) {
+    try {
+      FileHeaders.checkKeys(directory, ring);
+      if (ring == null) {
+        return null;
+      }
+      EncryptedEnv encrypted = keep(natives, EncryptedEnv.open(ring, directory));
+      Reencryption.deleteInfoLogs(directory);
+      return encrypted;
+    } catch (IOException e) {
+      closeAll(natives);
+      throw new EngineFailure("cannot open the store in " + directory + ": " + e.getMessage(), e);
     }
   }
 
@@ -235,6 +281,9 @@ public final class RocksEngine implements Engine {
 
   /// Keeps the native objects open until [#exit].
   private void enter() {
+    if (reencryption != null) {
+      StackReserve.check();
+    }
     users.incrementAndGet();
     if (closed) {
       exit();
@@ -357,6 +406,32 @@ public final class RocksEngine implements Engine {
     } finally {
       exit();
     }
+  }
+
+  /// Rewrites a few files that are plain or under an older key, while the engine is in use. Returns
+  /// false if none was left, or if the engine is not encrypted. A step may only find that its files
+  /// are busy, so the caller should pause between steps.
+  ///
+  /// An old file stays on disk while an iterator reads it. The manifest and the other files that
+  /// RocksDB creates when it opens keep their key until it opens again.
+  public boolean reencryptSome() {
+    enter();
+    reencrypting.lock();
+    try {
+      return reencryption != null && reencryption.step();
+    } catch (RocksDBException e) {
+      throw failure("encrypting the store's files failed", e);
+    } catch (IOException e) {
+      throw new EngineFailure("encrypting the store's files failed: " + e.getMessage(), e);
+    } finally {
+      reencrypting.unlock();
+      exit();
+    }
+  }
+
+  /// Reads the header of each file.
+  public KeyUsage keyUsage() throws IOException {
+    return FileHeaders.usage(directory);
   }
 
   @Override

@@ -1,12 +1,15 @@
 package io.massifdb.rangestore.engine;
 
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Engine;
+import io.massifdb.rangestore.engine.encrypted.EncryptedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
@@ -20,16 +23,21 @@ import org.rocksdb.SstFileWriter;
 import org.rocksdb.Status;
 
 /// Builds SST files and hands them to RocksDB, through a folder of temporary files. Thread-safe.
+///
+/// The bytes that callers get and give are plain, because other nodes have other keys. An encrypted
+/// engine never has them plain on disk.
 final class SstFiles implements AutoCloseable {
   private final Path folder;
+  private final @Nullable KeyRing ring;
   private final AtomicLong names = new AtomicLong();
   private final EnvOptions environment = new EnvOptions();
   private final IngestExternalFileOptions ingestion = new IngestExternalFileOptions();
   private final Options options;
 
   /// Removes the files that a crash left in the folder.
-  SstFiles(Path folder, DBOptions database, ColumnFamilyOptions family) {
+  SstFiles(Path folder, DBOptions database, ColumnFamilyOptions family, @Nullable KeyRing ring) {
     this.folder = folder;
+    this.ring = ring;
     // The writer would use the bottommost compression, which is several times as costly for a bulk
     // load.
     this.options =
@@ -53,7 +61,7 @@ final class SstFiles implements AutoCloseable {
       writer.open(path.toString());
       content.writeTo((key, value) -> put(writer, key, value));
       writer.finish();
-      return Files.readAllBytes(path);
+      return ring == null ? Files.readAllBytes(path) : EncryptedFiles.read(ring, path);
     } catch (RocksDBException | IOException e) {
       throw new EngineFailure("writing an SST file failed: " + e.getMessage(), e);
     } finally {
@@ -73,7 +81,7 @@ final class SstFiles implements AutoCloseable {
   void ingest(RocksDB database, ColumnFamilyHandle family, byte[] file) {
     Path path = newPath();
     try {
-      Files.write(path, file);
+      Files.write(path, ring == null ? file : EncryptedFiles.encrypt(ring, file));
       boolean ingested;
       do {
         ingested = tryToIngest(database, family, path);
