@@ -153,7 +153,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif, instance: n1}
             exp_annotations: {summary: "A certificate of n1 expires within 14 days"}
-  - name: a backup that fails, and none that succeeds
+  - name: a backup that fails, and none that succeeds on nodes of an older release
     interval: 1m
     input_series:
       - {series: 'massif_jobs_failed_total{job="massif", instance="n1", kind="backup"}', values: '0 1x1600'}
@@ -171,7 +171,62 @@ tests:
         alertname: MassifBackupOverdue
         exp_alerts:
           - exp_labels: {severity: warning, job: massif}
-            exp_annotations: {summary: "No backup has succeeded for 26 hours"}
+            exp_annotations: {summary: "No backup has succeeded for 1d 2h 10m 0s"}
+  - name: backups that are older than each cluster allows, or were never made
+    interval: 1m
+    input_series:
+      - {series: 'massif_backup_last_success_timestamp_seconds{job="massif", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_ever_succeeded{job="massif", instance="n1"}', values: '1x30'}
+      - {series: 'massif_backup_ever_succeeded{job="massif", instance="n2"}', values: '0x30'}
+      - {series: 'massif_backup_alert_age_seconds{job="massif", instance="n1"}', values: '600x30'}
+      - {series: 'process_start_time_seconds{job="massif", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_ever_succeeded{job="massif-new", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_alert_age_seconds{job="massif-new", instance="n1"}', values: '600x30'}
+      - {series: 'process_start_time_seconds{job="massif-new", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_ever_succeeded{job="massif-off", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_alert_age_seconds{job="massif-off", instance="n1"}', values: '0x30'}
+      - {series: 'process_start_time_seconds{job="massif-off", instance="n1"}', values: '0x30'}
+      - {series: 'massif_backup_last_success_timestamp_seconds{job="massif-old-off", instance="n1"}', values: '-200000x30'}
+      - {series: 'massif_backup_alert_age_seconds{job="massif-old-off", instance="n1"}', values: '0x30'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: MassifBackupOverdue, exp_alerts: []}
+      - {eval_time: 14m, alertname: MassifNeverBackedUp, exp_alerts: []}
+      - eval_time: 20m
+        alertname: MassifBackupOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "No backup has succeeded for 20m 0s"}
+      - eval_time: 20m
+        alertname: MassifNeverBackedUp
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif-new}
+            exp_annotations: {summary: "No backup has ever succeeded"}
+  - name: schedules in trouble count once, also while a node restarts
+    interval: 1m
+    input_series:
+      - {series: 'massif_backup_schedules_failing{job="massif", instance="n1"}', values: '0 2 2 stale _ 2x10'}
+      - {series: 'massif_backup_schedules_failing{job="massif", instance="n2"}', values: '0 2x14'}
+      - {series: 'massif_backup_schedules_overdue{job="massif", instance="n1"}', values: '0 3x14'}
+      - {series: 'massif_backup_schedules_cleanup_failing{job="massif", instance="n1"}', values: '0 4x14'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MassifScheduleFailing, exp_alerts: []}
+      - {eval_time: 5m, alertname: MassifScheduleOverdue, exp_alerts: []}
+      - {eval_time: 5m, alertname: MassifScheduleCleanupFailing, exp_alerts: []}
+      - eval_time: 7m
+        alertname: MassifScheduleFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "The last run of 2 backup schedules did not succeed"}
+      - eval_time: 7m
+        alertname: MassifScheduleOverdue
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "The next run of 3 backup schedules has not begun in time"}
+      - eval_time: 7m
+        alertname: MassifScheduleCleanupFailing
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "4 backup schedules cannot delete their old backups"}
   - name: slow syncs
     interval: 1m
     input_series:

@@ -93,7 +93,7 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within 14 days"
 
-  - name: massif-storage
+  - name: massif-backups
     rules:
       - alert: MassifBackupFailed
         expr: sum by (job) (increase(massif_jobs_failed_total{kind="backup"}[1h])) > 0
@@ -101,11 +101,45 @@ groups:
         annotations:
           summary: "A backup has failed within the last hour"
       - alert: MassifBackupOverdue
-        expr: time() - max by (job) (massif_backup_last_success_timestamp_seconds) > 26 * 3600
+        # Nodes of an older release do not report the setting, so its default stands in.
+        expr: >-
+          time() - max by (job) (massif_backup_last_success_timestamp_seconds)
+          > ((max by (job) (massif_backup_alert_age_seconds)
+          or 0 * max by (job) (massif_backup_last_success_timestamp_seconds) + 26 * 3600) > 0)
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "No backup has succeeded for 26 hours"
+          summary: "No backup has succeeded for {{ $value | humanizeDuration }}"
+      - alert: MassifNeverBackedUp
+        # The oldest process stands for the age of the cluster.
+        expr: >-
+          max by (job) (massif_backup_ever_succeeded) == 0
+          and time() - min by (job) (process_start_time_seconds) > (max by (job) (massif_backup_alert_age_seconds) > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No backup has ever succeeded"
+      - alert: MassifScheduleFailing
+        expr: max by (job) (massif_backup_schedules_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last run of {{ $value }} backup schedules did not succeed"
+      - alert: MassifScheduleOverdue
+        expr: max by (job) (massif_backup_schedules_overdue) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The next run of {{ $value }} backup schedules has not begun in time"
+      - alert: MassifScheduleCleanupFailing
+        expr: max by (job) (massif_backup_schedules_cleanup_failing) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} backup schedules cannot delete their old backups"
+
+  - name: massif-storage
+    rules:
       - alert: MassifSlowDisk
         expr: histogram_quantile(0.99, rate(massif_raft_log_sync_seconds_bucket[5m])) > 0.25
         for: 10m

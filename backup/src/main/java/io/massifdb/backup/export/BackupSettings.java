@@ -26,8 +26,16 @@ public final class BackupSettings {
           32 << 20,
           "uncompressed size at which a backup begins another data file");
 
+  public static final ClusterSetting<Duration> ALERT_AGE =
+      ClusterSetting.duration(
+          "backup.alert_age",
+          Duration.ofHours(26),
+          Duration.ZERO,
+          Duration.ofDays(400),
+          "how long no backup may succeed before the console and the alert rules warn; 0 for no warning");
+
   public static final List<ClusterSetting<?>> ALL =
-      List.of(HISTORY_RETENTION, NODE_CONCURRENCY, FILE_SIZE);
+      List.of(HISTORY_RETENTION, NODE_CONCURRENCY, FILE_SIZE, ALERT_AGE);
 
   private BackupSettings() {}
 }

@@ -3,22 +3,18 @@ package io.massifdb.changefeed.slot;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.holds.Hold;
 import io.massifdb.cluster.meta.LeaderTask;
-import io.massifdb.cluster.metrics.MetricSource;
-import io.massifdb.cluster.metrics.Scrape;
-import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.port.LeaseView;
 import io.massifdb.kvapi.seam.Scheduler;
-import io.massifdb.systemcatalog.state.SlotStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
 /// Maintains the slots, on the node that leads the system range. It removes the slots of dead
-/// sessions and dropped databases, applies a changed lag limit to idle slots, and collects the
-/// metrics. It reads nothing until a publication exists or this node has seen a slot.
-public final class SlotUpkeep implements MetricSource, AutoCloseable {
+/// sessions and dropped databases, and applies a changed lag limit to idle slots. It
+/// reads nothing until a publication exists or this node has seen a slot.
+public final class SlotUpkeep implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
   /// A younger slot may belong to a database that this node has not heard of yet.
@@ -26,14 +22,11 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
 
   private final Slots slots;
   private final Supplier<CatalogSnapshot> catalog;
-  private final LeaseView lease;
   private final LeaderTask rounds;
-  private volatile List<SlotStatus> last = List.of();
 
   public SlotUpkeep(Slots slots, Supplier<CatalogSnapshot> catalog, LeaseView lease) {
     this.slots = slots;
     this.catalog = catalog;
-    this.lease = lease;
     this.rounds = new LeaderTask("replication-slots", slots.clock, lease, PAUSE, this::round);
   }
 
@@ -45,31 +38,6 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
   public void close() {
     rounds.close();
     slots.close();
-  }
-
-  @Override
-  public void report(Scrape scrape) {
-    List<SlotStatus> shown = lease.leaseTerm(RangeId.SYSTEM).isPresent() ? last : List.of();
-    List<SlotStatus> usable = shown.stream().filter(it -> !it.lost()).toList();
-    scrape.gauge(
-        "massif_replication_slots",
-        "Replication slots of the cluster; only the node that leads the system range counts them",
-        (long) shown.size());
-    scrape.gauge(
-        "massif_replication_slots_lost",
-        "Those of massif_replication_slots that fell too far behind to be read",
-        (long) (shown.size() - usable.size()));
-    scrape.gauge(
-        "massif_replication_slot_lag_seconds",
-        "How far the slowest of massif_replication_slots is behind, without the lost ones",
-        usable.stream().mapToLong(SlotStatus::lagMillis).max().orElse(0) / 1000.0);
-    scrape.gauge(
-        "massif_replication_slot_lag_ratio",
-        "That lag as a share of replication.max_slot_lag, at which the slot is lost",
-        usable.stream()
-            .mapToDouble(it -> (double) it.lagMillis() / (it.lagMillis() + it.remainingMillis()))
-            .max()
-            .orElse(0));
   }
 
   private void round() {
@@ -102,6 +70,5 @@ public final class SlotUpkeep implements MetricSource, AutoCloseable {
     holds.values().stream()
         .filter(it -> it.name().startsWith(Slot.HOLD_PREFIX))
         .forEach(it -> slots.holds.release(it.name(), it.owner()));
-    last = all.isEmpty() ? List.of() : slots.status();
   }
 }

@@ -29,8 +29,8 @@ public final class JobCounts {
     return endings.getOrDefault(new Ending(kind, status), 0L);
   }
 
-  /// Returns null if this node knows of no success. The leader of the system range knows the
-  /// latest.
+  /// Returns null if this node knows of no success. It learns of those on other nodes through
+  /// [Jobs#readLastSuccess].
   public @Nullable Long lastSuccessMillis(JobKind kind) {
     return successMillis.get(kind);
   }

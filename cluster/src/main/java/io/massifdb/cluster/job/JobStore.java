@@ -17,9 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,8 +42,6 @@ final class JobStore {
   private final JobTransactions records;
   private final LegacyIndexJobs legacy;
   private final Predicate<FormatFeature> formats;
-
-  record Overview(List<Job> active, Map<JobKind, Long> successMillis) {}
 
   JobStore(
       TransactionCoordinator transactions,
@@ -99,21 +95,16 @@ final class JobStore {
     return Stream.concat(jobs, legacy.all()).sorted(Comparator.comparingLong(Job::id)).toList();
   }
 
-  Overview overview() {
-    Overview overview = new Overview(new ArrayList<>(), new EnumMap<>(JobKind.class));
-    for (KeyValue pair : records.read(reader -> scan(reader, new KeySpan(ACTIVE, ENTRIES)))) {
-      byte[] value = Objects.requireNonNull(pair.value());
-      if (pair.key().startsWith(ACTIVE)) {
-        overview.active().add(JobCodec.decode(value));
-      }
-      for (JobKind kind : JobKind.values()) {
-        if (pair.key().equals(success(kind))) {
-          overview.successMillis().put(kind, ByteBuffer.wrap(value).getLong());
-        }
-      }
-    }
-    legacy.all().filter(job -> !job.status().isFinished()).forEach(overview.active()::add);
-    return overview;
+  List<Job> unfinished() {
+    List<Job> jobs = new ArrayList<>(records.read(reader -> jobs(reader, ACTIVE)));
+    legacy.all().filter(job -> !job.status().isFinished()).forEach(jobs::add);
+    return jobs;
+  }
+
+  Optional<Long> lastSuccessMillis(JobKind kind) {
+    return records
+        .read(reader -> Optional.ofNullable(reader.get(success(kind))))
+        .map(stored -> ByteBuffer.wrap(stored).getLong());
   }
 
   byte[] details(long id) {

@@ -151,15 +151,14 @@ public final class Jobs implements AutoCloseable {
   }
 
   private void adoptAbandoned() {
-    JobStore.Overview overview = store.overview();
-    overview.successMillis().forEach(counts::succeededAt);
-    for (Job job : overview.active()) {
+    List<Job> unfinished = store.unfinished();
+    for (Job job : unfinished) {
       if (job.isAbandoned(store.nowMillis())) {
         LOG.info("taking a job over: id={}, node={}", job.id(), job.node());
         adopt(job.id());
       }
     }
-    for (Job job : overview.active()) {
+    for (Job job : unfinished) {
       JobRunner runner = runners.get(job.kind());
       if (job.status() == JobStatus.PAUSED && runner != null && runner.isObsolete(job)) {
         cancel(job.id());
@@ -172,7 +171,13 @@ public final class Jobs implements AutoCloseable {
   }
 
   public List<Job> unfinished() {
-    return store.overview().active();
+    return store.unfinished();
+  }
+
+  /// Reads when a job of this kind last succeeded on any node, and notes that in [#counts]. The time
+  /// outlives the job's record.
+  public void readLastSuccess(JobKind kind) {
+    store.lastSuccessMillis(kind).ifPresent(millis -> counts.succeededAt(kind, millis));
   }
 
   /// Returns all jobs in order of id, including finished ones.

@@ -44,7 +44,7 @@ import org.openqa.selenium.Keys;
 @Tag("slow")
 class ConsoleTest {
   private static final List<String> PAGES =
-      List.of("Overview", "Ranges", "Statements", "Sessions", "Jobs", "Databases", "Demo");
+      List.of("Overview", "Ranges", "Statements", "Sessions", "Jobs", "Backups", "Slots", "Databases", "Demo");
   private static final boolean LONG = Boolean.getBoolean("massif.long");
   private static final long DISK_BYTES = 4L << 30;
 
@@ -251,6 +251,62 @@ class ConsoleTest {
   }
 
   @Test
+  @Order(5)
+  void backupsAndSchedulesShowTheirTroubleAsTextAndWithoutSecrets() throws Exception {
+    String name = "<img src=x onerror=alert(1)>";
+    open("overview");
+    browser.shows("main", "Last backup\nNever");
+
+    operator.run(
+        "SET CLUSTER SETTING backup.schedule_interval = '200ms'",
+        "CREATE TABLE ledger (id int PRIMARY KEY)",
+        """
+        CREATE SCHEDULE "%s" FOR BACKUP TABLE ledger INTO '%s' WITH encryption_passphrase = 'HUSH'
+        RECURRING '@every 1s' FULL BACKUP '@yearly' WITH SCHEDULE OPTIONS first_run = 'now'\
+        """
+            .formatted(name, folder.resolve("backups")));
+    open("backups");
+    browser.shows("#schedules tbody tr", name, "Active", "Succeeded", " ago", "BACKUP TABLE ledger");
+    browser.shows("#backups tbody", name, "Succeeded");
+    browser.shows(".figures", " ago", "all on time");
+
+    operator.run("DROP TABLE ledger", "SET CLUSTER SETTING backup.alert_age = '1s'");
+    open("overview");
+    browser.shows("#health.warning", "1 backup schedule is failing", "The last backup is older");
+    browser.screenshot("backup-alerts");
+    browser.press("See the backups");
+    browser.shows("#schedules tbody tr", "Failing", "Failed", "dropped");
+    assertThat(browser.findAll("main img")).isEmpty();
+    assertThat(browser.evaluate("fetch('/api/backups').then((answer) => answer.text())"))
+        .asString()
+        .contains("encryption_passphrase")
+        .doesNotContain("HUSH");
+    browser.screenshot("backups");
+
+    operator.run("PAUSE SCHEDULE \"%s\"".formatted(name), "RESET CLUSTER SETTING backup.alert_age");
+    browser.shows("#schedules tbody tr", "Paused");
+  }
+
+  @Test
+  @Order(5)
+  void aSlotShowsItsLagAndIsLost() throws Exception {
+    operator.run("SELECT pg_create_logical_replication_slot('reports', 'pgoutput')");
+    open("slots");
+    browser.shows("#slots tbody tr", "reports", "in massif", "Inactive", "0%", "in 23 h 59 min");
+
+    operator.run("SET CLUSTER SETTING replication.max_slot_lag = '1s'");
+    open("overview");
+    browser.shows("#health.critical", "1 replication slot is lost");
+    browser.press("See the slots");
+    browser.shows("#slots tbody tr", "reports", "Lost");
+
+    operator.run(
+        "SELECT pg_drop_replication_slot('reports')",
+        "RESET CLUSTER SETTING replication.max_slot_lag");
+    browser.shows("#slots", "No replication slots");
+  }
+
+  @Test
   @Order(6)
   void everyPageFitsItsWindowAndTheThemeIsKept() throws Exception {
     open("overview");
@@ -441,6 +497,20 @@ class ConsoleTest {
       browser.open("https://" + node.httpAddress() + "/#/jobs");
       browser.shows("#subscriptions", "payroll", "Failing", "08006", "<insufficient privilege>");
       admin.run("ALTER SUBSCRIPTION payroll DISABLE");
+
+      String into = " TABLE salaries INTO '" + folder.resolve("classified") + "'";
+      admin.run(
+          "BACKUP" + into,
+          "CREATE SCHEDULE classified FOR BACKUP" + into + " RECURRING '@yearly'",
+          "SELECT pg_create_logical_replication_slot('audit', 'pgoutput')");
+      browser.press("Backups");
+      browser.shows("main", " ago", "Only superusers see schedules", "No backups that this role");
+      assertThat(browser.evaluate("fetch('/api/backups').then((answer) => answer.text())"))
+          .asString()
+          .doesNotContain("classified");
+      browser.press("Slots");
+      browser.shows("#slots tbody tr", "audit", "Inactive");
+      assertThat(browser.find("#slots td.number").getText()).isEqualTo("–");
     }
 
     browser.press("Log out");

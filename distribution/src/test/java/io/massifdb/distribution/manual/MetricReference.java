@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.server.embedded.EmbeddedCluster;
+import io.massifdb.server.metrics.BackupMetrics;
 import io.massifdb.server.metrics.CertificateMetrics;
-import io.massifdb.server.metrics.JobMetrics;
+import io.massifdb.server.node.Node;
 import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
@@ -34,6 +35,7 @@ final class MetricReference {
           new Section("SQL", "sql_|plan_|query_|spill_"),
           new Section("Transactions", "transaction|oracle_|lock"),
           new Section("Admission control", "admission_"),
+          new Section("Backups and replication slots", "backup_|replication_slot"),
           new Section("Ranges", "range|replica|leases|follower_"),
           new Section("Raft and snapshots", "raft_|snapshots_"),
           new Section("Disk and RocksDB", "disk_|rocksdb_"),
@@ -85,10 +87,12 @@ final class MetricReference {
 
   private static byte[] scrape() {
     try (EmbeddedCluster cluster = EmbeddedCluster.start(1, 0, 0, null)) {
-      Metrics metrics = requireNonNull(cluster.nodes().getFirst().node()).services().metrics();
-      metrics.source(
-          new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
-      metrics.source(new JobMetrics.LastBackup(0)); // as one has after a backup
+      Node node = requireNonNull(cluster.nodes().getFirst().node());
+      node.backupMetrics().schedules().read();
+      node.slotCounts().read();
+      Metrics metrics = node.services().metrics();
+      metrics.source(new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
+      metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }
   }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,10 @@ class MonitoringTest {
     }
     prometheus = new Prometheus(directory, http);
     cluster = EmbeddedCluster.start(3, 0, port(http.getFirst()), null);
+    // The node's own first reading would take ten seconds.
+    Node first = requireNonNull(cluster.nodes().getFirst().node());
+    first.backupMetrics().schedules().read();
+    first.slotCounts().read();
   }
 
   private static int port(String address) {

@@ -63,6 +63,8 @@ final class ApiRoutes {
       case "/api/sessions" -> sql(SqlAnswers::sessions);
       case "/api/contention" -> sql(SqlAnswers::contention);
       case "/api/jobs" -> sql(SqlAnswers::jobs);
+      case "/api/backups" -> sql(answers -> answers.backups(rights().isUnrestricted()));
+      case "/api/slots" -> sql(SqlAnswers::slots);
       case "/api/databases" -> sql(SqlAnswers::databases);
       case "/api/tables" -> tables();
       case "/api/demo" -> demo().state();

@@ -11,17 +11,6 @@ import java.util.TreeMap;
 
 /// How backups and restores have ended.
 public record JobMetrics(JobCounts counts) implements MetricSource {
-  /// Reported only by nodes that know of a successful backup.
-  public record LastBackup(long millis) implements MetricSource {
-    @Override
-    public void report(Scrape scrape) {
-      scrape.gauge(
-          "massif_backup_last_success_timestamp_seconds",
-          "When a backup last succeeded; take the greatest of all nodes. Absent before the first",
-          millis / 1000);
-    }
-  }
-
   @Override
   public void report(Scrape scrape) {
     scrape.counters(
@@ -34,10 +23,6 @@ public record JobMetrics(JobCounts counts) implements MetricSource {
         "Backups, restores and jobs of subscriptions that failed on this node",
         "kind",
         ended(JobStatus.FAILED));
-    Long last = counts.lastSuccessMillis(JobKind.BACKUP);
-    if (last != null) {
-      new LastBackup(last).report(scrape);
-    }
   }
 
   private Map<String, Long> ended(JobStatus status) {

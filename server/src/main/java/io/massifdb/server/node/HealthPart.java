@@ -10,11 +10,14 @@ import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.rangestore.Store;
 import io.massifdb.server.metrics.AdmissionMetrics;
+import io.massifdb.server.metrics.BackupMetrics;
 import io.massifdb.server.metrics.EngineMetrics;
 import io.massifdb.server.metrics.HealthMetrics;
 import io.massifdb.server.metrics.JobMetrics;
+import io.massifdb.server.metrics.Polled;
 import io.massifdb.server.metrics.RaftMetrics;
 import io.massifdb.server.metrics.ReplicaMetrics;
+import io.massifdb.server.metrics.SlotCounts;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
 import io.massifdb.txnlayer.oracle.IssuedTimestamps;
@@ -24,6 +27,8 @@ final class HealthPart {
   final HealthMonitor monitor;
   final ClusterMetrics clusterMetrics;
   final Repairs repairs;
+  final BackupMetrics backups;
+  final Polled<SlotCounts> slots;
   private final NodeSeams seams;
 
   HealthPart(StoragePart storage, ClusterPart cluster, SqlPart sql, Metrics metrics) {
@@ -62,9 +67,13 @@ final class HealthPart {
                 () ->
                     IdleHolds.revoke(
                         storage.holds, storage.status::gather, storage.dropped.hurry())));
+    this.backups = new BackupMetrics(sql.backups);
+    this.slots =
+        new Polled<>("slot-metrics", seams.clock(), () -> SlotCounts.of(sql.streams.slots().status()));
     metrics.source(repairs);
     metrics.source(storage.diskWatch);
-    metrics.source(sql.slotUpkeep);
+    metrics.source(backups);
+    metrics.source(scrape -> slots.current().ifPresent(it -> it.report(scrape)));
     metrics.source(sql.subscriptionMetrics);
     metrics.source(new JobMetrics(sql.services.jobs().counts()));
     metrics.source(new AdmissionMetrics(storage.admission));
@@ -95,10 +104,14 @@ final class HealthPart {
 
   void start() {
     monitor.start(seams.scheduler());
+    backups.schedules().start(seams.scheduler());
+    slots.start(seams.scheduler());
   }
 
   void close() {
     monitor.close();
+    backups.schedules().close();
+    slots.close();
     repairs.close();
   }
 }

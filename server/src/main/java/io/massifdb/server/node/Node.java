@@ -31,7 +31,10 @@ import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.pgwire.auth.Passwords;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.loop.StoreFailure;
+import io.massifdb.server.metrics.BackupMetrics;
 import io.massifdb.server.metrics.DiskWatch;
+import io.massifdb.server.metrics.Polled;
+import io.massifdb.server.metrics.SlotCounts;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.sqlengine.session.services.SqlServices;
 import io.massifdb.sqlengine.state.DefaultIsolation;
@@ -232,6 +235,14 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public HealthMonitor health() {
     return health.monitor;
+  }
+
+  public BackupMetrics backupMetrics() {
+    return health.backups;
+  }
+
+  public Polled<SlotCounts> slotCounts() {
+    return health.slots;
   }
 
   public RelationSizes sizes() {

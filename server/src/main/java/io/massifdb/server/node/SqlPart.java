@@ -58,13 +58,13 @@ final class SqlPart {
   final StreamServices streams;
   final BackupServices backups;
   final SqlServices services;
-  final SlotUpkeep slotUpkeep;
   final SubscriptionMetrics subscriptionMetrics;
   private final StoragePart storage;
   private final NodeSeams seams;
   private final StatisticsCollection statistics;
   private final IndexJobs indexJobs;
   private final Schedules schedules;
+  private final SlotUpkeep slotUpkeep;
   private final RestoreRunner restores;
 
   /// @param node is still under construction; system tables ask it later

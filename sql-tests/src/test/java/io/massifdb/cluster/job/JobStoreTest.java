@@ -39,7 +39,7 @@ class JobStoreTest {
       assertThat(store.all()).hasSize(1);
       store.forgetOld(now + Duration.ofDays(15).toMillis());
       assertThat(store.all()).isEmpty();
-      assertThat(store.overview().successMillis()).containsEntry(JobKind.BACKUP, now);
+      assertThat(store.lastSuccessMillis(JobKind.BACKUP)).contains(now);
     }
   }
 }

@@ -30,9 +30,10 @@ public record Overview(
     String status,
     List<Problem> problems,
     Ranges ranges,
+    BackupSummary backups,
     List<Member> nodes) {
-  private static final String WARNING = "warning";
-  private static final String CRITICAL = "critical";
+  static final String WARNING = "warning";
+  static final String CRITICAL = "critical";
   private static final double DISK_WARNING_PERCENT = 85;
   private static final double DISK_CRITICAL_PERCENT = 95;
 
@@ -71,7 +72,8 @@ public record Overview(
             map.count(State.UNAVAILABLE),
             map.count(State.UNDER_REPLICATED),
             bytes(map.ranges()));
-    List<Problem> problems = problems(node, sight, ranges);
+    BackupSummary backups = BackupSummary.of(node, map.time(), oldestStart(sight));
+    List<Problem> problems = problems(node, sight, ranges, backups);
     return new Overview(
         map.time(),
         node.identity().clusterId(),
@@ -79,7 +81,17 @@ public record Overview(
         problems.isEmpty() ? "ok" : problems.getFirst().severity(),
         problems,
         ranges,
+        backups,
         sight.members().stream().map(it -> member(it, node.id(), sight, charts)).toList());
+  }
+
+  private static long oldestStart(Observation sight) {
+    return sight.figures().values().stream()
+        .mapToDouble(NodeFigures::startedSeconds)
+        .filter(Double::isFinite)
+        .mapToLong(seconds -> (long) (seconds * 1000))
+        .min()
+        .orElse(sight.map().time());
   }
 
   private static long bytes(List<MappedRange> ranges) {
@@ -87,7 +99,7 @@ public record Overview(
   }
 
   /// The worst first.
-  private static List<Problem> problems(Node node, Observation sight, Ranges ranges) {
+  private static List<Problem> problems(Node node, Observation sight, Ranges ranges, BackupSummary backups) {
     List<Problem> problems = new ArrayList<>();
     int self = node.id().value();
     node.health()
@@ -110,6 +122,7 @@ public record Overview(
       String text = "The upgrade is not finalized: run massif node finalize";
       problems.add(new Problem(WARNING, "upgrade_pending", null, text));
     }
+    problems.addAll(backups.problems());
     problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));
     return problems;
   }

@@ -1,11 +1,14 @@
 package io.massifdb.server.console.api;
 
+import io.massifdb.backup.schedule.ScheduleHealth;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The answers that come from SQL views. Every query has the name `massif_console` in it, by which
-/// the list of statements leaves it out.
+/// the list of statements leaves it out. SHOW SCHEDULES has no place for a name.
 public final class SqlAnswers {
   private static final String STATEMENTS =
       """
@@ -14,7 +17,7 @@ public final class SqlAnswers {
              max_time AS max_ms, lock_time AS lock_ms, consensus_time AS consensus_ms,
              oracle_time AS oracle_ms, last_run, last_error, to_json(nodes) AS nodes, plan
       FROM massif_internal.massif_statements AS massif_console
-      WHERE strpos(query, 'massif_console') = 0
+      WHERE strpos(query, 'massif_console') = 0 AND query <> 'SHOW SCHEDULES'
       ORDER BY total_time DESC LIMIT 200\
       """;
 
@@ -56,6 +59,26 @@ public final class SqlAnswers {
       FROM pg_stat_subscription AS massif_console
         JOIN pg_subscription AS s ON s.oid = subid JOIN pg_database AS d ON d.oid = subdbid
       ORDER BY last_error_code IS NULL, datname, s.subname\
+      """;
+
+  private static final String NOW = "SELECT massif_cluster_time() AS massif_console";
+
+  private static final String BACKUPS =
+      """
+      SELECT * FROM massif_internal.massif_jobs AS massif_console WHERE kind = 'BACKUP'
+      ORDER BY finished IS NOT NULL, started DESC LIMIT 200\
+      """;
+
+  /// A slot's hold on history is named `slot NAME ID`, and lies at the slot's position.
+  private static final String SLOTS =
+      """
+      SELECT slot_name AS name, "database", "temporary", active, active_pid AS pid,
+             active_pid >> 20 AS node, wal_status = 'lost' AS lost, held_from, expires
+      FROM pg_replication_slots AS massif_console LEFT JOIN (
+        SELECT split_part(name, ' ', 2) AS slot, max(held_from) AS held_from, max(expires) AS expires
+        FROM massif_internal.massif_history_holds
+        WHERE name LIKE 'slot %' AND status = 'held' GROUP BY 1) AS holds ON slot = slot_name::text
+      ORDER BY lost DESC, held_from, name\
       """;
 
   private static final String DATABASES =
@@ -119,6 +142,37 @@ public final class SqlAnswers {
     var jobs = session.query(JOBS);
     var subscriptions = session.query(SUBSCRIPTIONS);
     return Map.of("jobs", jobs, "subscriptions", subscriptions, "notices", session.notices());
+  }
+
+  /// @param schedules null for a role that may not see them
+  public record Backups(
+      long time,
+      List<Map<String, @Nullable Object>> backups,
+      @Nullable List<Map<String, @Nullable Object>> schedules,
+      List<String> notices) {}
+
+  /// @param superuser whether SHOW SCHEDULES would be allowed; each refusal would be audited
+  public Backups backups(boolean superuser) {
+    var backups = session.query(BACKUPS);
+    var schedules = superuser ? session.query("SHOW SCHEDULES") : null;
+    long now = now();
+    if (schedules != null) {
+      for (var row : schedules) {
+        ScheduleHealth health =
+            ScheduleHealth.of((Long) row.get("next_run"), (String) row.get("last_status"), now);
+        row.put("health", health.name().toLowerCase(Locale.ROOT));
+      }
+    }
+    return new Backups(now, backups, schedules, session.notices());
+  }
+
+  public Object slots() {
+    var slots = session.query(SLOTS);
+    return Map.of("time", now(), "slots", slots, "notices", session.notices());
+  }
+
+  private long now() {
+    return (Long) Objects.requireNonNull(session.query(NOW).getFirst().get("massif_console"));
   }
 
   public Object databases() {

@@ -1,11 +1,13 @@
 // The frame around every page: navigation, the cluster's state, the user.
 import { post } from './api.js';
+import { Backups } from './pages/backups.js';
 import { Databases } from './pages/databases.js';
 import { Demo } from './pages/demo.js';
 import { Jobs } from './pages/jobs.js';
 import { Overview } from './pages/overview.js';
 import { Ranges } from './pages/ranges.js';
 import { Sessions } from './pages/sessions.js';
+import { Slots } from './pages/slots.js';
 import { Statements } from './pages/statements.js';
 import { toast } from './parts/feedback.js';
 import { healthBadge } from './parts/health.js';
@@ -22,6 +24,8 @@ const PAGES = [
   { id: 'statements', title: 'Statements', view: Statements, about: 'What costs time, over all nodes' },
   { id: 'sessions', title: 'Sessions', view: Sessions, about: 'Who is connected, and who waits for whom' },
   { id: 'jobs', title: 'Jobs', view: Jobs, about: 'Long work and its progress' },
+  { id: 'backups', title: 'Backups', view: Backups, about: 'The last backup, and the schedules that make the next' },
+  { id: 'slots', title: 'Slots', view: Slots, about: 'How far the consumers of change streams are behind' },
   { id: 'databases', title: 'Databases', view: Databases, about: 'Tables, their sizes and their use' },
   { id: 'demo', title: 'Demo', view: Demo, about: 'Move money, break a node, and watch the total', demoOnly: true },
 ];

@@ -7,6 +7,7 @@ import { card, choice, figures, meter, twoLines } from '../parts/blocks.js';
 import { healthBanner, isMember, nodeBadge } from '../parts/health.js';
 import { poll } from '../parts/poll.js';
 import { loaded } from '../parts/states.js';
+import { lastBackupFigure, schedulesFigure, slotsFigure } from '../parts/summaries.js';
 import { table } from '../parts/table.js';
 import { setParams } from '../router.js';
 import { h } from '../view.js';
@@ -19,6 +20,7 @@ export function Overview({ params, overview }) {
   return loaded(overview, (cluster) => [
     healthBanner(cluster),
     summary(cluster),
+    figures(lastBackupFigure(cluster), schedulesFigure(cluster), slotsFigure(cluster)),
     charts(cluster.nodes.filter(isMember), params),
     card({ name: 'nodes', title: 'Nodes' }, nodeTable(cluster)),
   ]);

@@ -10,6 +10,12 @@ const NODE_TONES = {
   live: 'ok', running: 'ok', starting: 'info', draining: 'info', decommissioning: 'info',
   stalled: 'warning', paused: 'warning', unreachable: 'critical', killed: 'critical', isolated: 'critical',
 };
+// The page that explains a kind of problem.
+const DETAILS = [
+  [/_ranges$/, 'ranges', 'See the map'],
+  [/^(backup|schedule)_/, 'backups', 'See the backups'],
+  [/^slot_/, 'slots', 'See the slots'],
+];
 
 export function healthBadge({ data, error }) {
   if (error) return badge('State unknown', 'critical');
@@ -33,5 +39,6 @@ export function healthBanner({ status, problems }) {
 }
 
 function problem({ kind, text }) {
-  return h('li', sentence(text), kind.endsWith('_ranges') && h('a', { href: link('ranges') }, 'See the map'));
+  const [, page, label] = DETAILS.find(([kinds]) => kinds.test(kind)) ?? [];
+  return h('li', sentence(text), page && h('a', { href: link(page) }, label));
 }

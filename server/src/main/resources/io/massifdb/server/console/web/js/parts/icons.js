@@ -9,6 +9,8 @@ const PATHS = {
   statements: 'M4 7l5 5-5 5M12 18h8',
   sessions: 'M9 5a3 3 0 1 0 0 6 3 3 0 0 0 0-6zM3 20a6 6 0 0 1 12 0M16 5a3 3 0 0 1 0 6M18 15a6 6 0 0 1 3 5',
   jobs: `${CIRCLE}M12 7v5l3 2`,
+  backups: 'M3 5h18v4H3zM5 9v10h14V9M10 13h4',
+  slots: 'M4 8h14M15 5l3 3-3 3M4 16h8M9 13l3 3-3 3',
   databases: 'M4 6c0-4 16-4 16 0s-16 4-16 0v12c0 4 16 4 16 0V6M4 12c0 4 16 4 16 0',
   demo: 'M13 3 5 14h6l-1 7 8-11h-6z',
   ok: `${CIRCLE}M8 12.5l3 3 5-6`,
