@@ -98,11 +98,14 @@ class BackupMetricsTest {
     assertThat(everywhere("massif_replication_slots")).containsOnly(2.0);
     assertThat(everywhere("massif_replication_slots_lost")).containsOnly(1.0);
     assertThat(everywhere("massif_replication_slots_inactive")).containsOnly(1.0);
-    assertThat(everywhere("massif_replication_slot_lag_ratio")).allMatch(it -> it > 0.01 && it < 0.1);
+    assertThat(everywhere("massif_replication_slot_lag_ratio"))
+        .allMatch(it -> it > 0.01 && it < 0.1);
   }
 
   private List<Double> everywhere(String metric) {
-    return running().stream().map(it -> node(it).services().metrics().values(metric).sum(metric)).toList();
+    return running().stream()
+        .map(it -> node(it).services().metrics().values(metric).sum(metric))
+        .toList();
   }
 
   private List<SimulatedMachine> running() {

@@ -32,7 +32,8 @@ public final class BackupSettings {
           Duration.ofHours(26),
           Duration.ZERO,
           Duration.ofDays(400),
-          "how long no backup may succeed before the console and the alert rules warn; 0 for no warning");
+          "how long no backup may succeed before the console and the alert rules warn; 0 for no"
+              + " warning");
 
   public static final List<ClusterSetting<?>> ALL =
       List.of(HISTORY_RETENTION, NODE_CONCURRENCY, FILE_SIZE, ALERT_AGE);

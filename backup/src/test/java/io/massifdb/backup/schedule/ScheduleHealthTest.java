@@ -29,7 +29,8 @@ class ScheduleHealthTest {
       assertThat(ScheduleHealth.of(failed.started(new Run(2, "a", "a")), DUE))
           .isEqualTo(ScheduleHealth.FAILING);
       assertThat(ScheduleHealth.of(failed.withPaused(true), DUE)).isEqualTo(ScheduleHealth.PAUSED);
-      assertThat(ScheduleHealth.of(failed.succeeded(new Result(2, 2, "succeeded", ""), "a", 2), DUE))
+      assertThat(
+              ScheduleHealth.of(failed.succeeded(new Result(2, 2, "succeeded", ""), "a", 2), DUE))
           .isEqualTo(ScheduleHealth.OK);
     }
   }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /// Maintains the slots, on the node that leads the system range. It removes the slots of dead
-/// sessions and dropped databases, and applies a changed lag limit to idle slots. It
-/// reads nothing until a publication exists or this node has seen a slot.
+/// sessions and dropped databases, and applies a changed lag limit to idle slots. It reads nothing
+/// until a publication exists or this node has seen a slot.
 public final class SlotUpkeep implements AutoCloseable {
   private static final Duration PAUSE = Duration.ofSeconds(2);
 

@@ -174,8 +174,8 @@ public final class Jobs implements AutoCloseable {
     return store.unfinished();
   }
 
-  /// Reads when a job of this kind last succeeded on any node, and notes that in [#counts]. The time
-  /// outlives the job's record.
+  /// Reads when a job of this kind last succeeded on any node, and notes that in [#counts]. The
+  /// time outlives the job's record.
   public void readLastSuccess(JobKind kind) {
     store.lastSuccessMillis(kind).ifPresent(millis -> counts.succeededAt(kind, millis));
   }

@@ -44,7 +44,16 @@ import org.openqa.selenium.Keys;
 @Tag("slow")
 class ConsoleTest {
   private static final List<String> PAGES =
-      List.of("Overview", "Ranges", "Statements", "Sessions", "Jobs", "Backups", "Slots", "Databases", "Demo");
+      List.of(
+          "Overview",
+          "Ranges",
+          "Statements",
+          "Sessions",
+          "Jobs",
+          "Backups",
+          "Slots",
+          "Databases",
+          "Demo");
   private static final boolean LONG = Boolean.getBoolean("massif.long");
   private static final long DISK_BYTES = 4L << 30;
 
@@ -266,7 +275,8 @@ class ConsoleTest {
         """
             .formatted(name, folder.resolve("backups")));
     open("backups");
-    browser.shows("#schedules tbody tr", name, "Active", "Succeeded", " ago", "BACKUP TABLE ledger");
+    browser.shows(
+        "#schedules tbody tr", name, "Active", "Succeeded", " ago", "BACKUP TABLE ledger");
     browser.shows("#backups tbody", name, "Succeeded");
     browser.shows(".figures", " ago", "all on time");
 

@@ -63,7 +63,9 @@ public final class BackupMetrics implements MetricSource {
     }
     if (last != null || counts != null) {
       scrape.flag(
-          "massif_backup_ever_succeeded", "0 until the cluster's first backup has succeeded", last != null);
+          "massif_backup_ever_succeeded",
+          "0 until the cluster's first backup has succeeded",
+          last != null);
     }
     if (counts != null) {
       counts.report(scrape);

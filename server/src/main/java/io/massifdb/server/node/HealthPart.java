@@ -69,7 +69,8 @@ final class HealthPart {
                         storage.holds, storage.status::gather, storage.dropped.hurry())));
     this.backups = new BackupMetrics(sql.backups);
     this.slots =
-        new Polled<>("slot-metrics", seams.clock(), () -> SlotCounts.of(sql.streams.slots().status()));
+        new Polled<>(
+            "slot-metrics", seams.clock(), () -> SlotCounts.of(sql.streams.slots().status()));
     metrics.source(repairs);
     metrics.source(storage.diskWatch);
     metrics.source(backups);

@@ -99,7 +99,8 @@ public record Overview(
   }
 
   /// The worst first.
-  private static List<Problem> problems(Node node, Observation sight, Ranges ranges, BackupSummary backups) {
+  private static List<Problem> problems(
+      Node node, Observation sight, Ranges ranges, BackupSummary backups) {
     List<Problem> problems = new ArrayList<>();
     int self = node.id().value();
     node.health()
