@@ -61,8 +61,10 @@ class BackupMetricsTest {
   }
 
   private void makeTrouble(SimulatedClient client) {
-    String create = "CREATE SCHEDULE %s FOR BACKUP TABLE t INTO 'sim://s' RECURRING '@yearly'";
-    List.of("failing", "overdue", "paused").forEach(it -> client.query(create.formatted(it)));
+    for (String name : List.of("failing", "overdue", "paused")) {
+      client.query(
+          "CREATE SCHEDULE " + name + " FOR BACKUP TABLE t INTO 'sim://s' RECURRING '@yearly'");
+    }
     client.query("PAUSE SCHEDULE paused");
     client.query("DROP TABLE t");
     BackupServices services = node(cluster.oracle()).backups();

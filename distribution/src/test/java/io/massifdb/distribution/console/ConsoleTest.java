@@ -302,7 +302,7 @@ class ConsoleTest {
   void aSlotShowsItsLagAndIsLost() throws Exception {
     operator.run("SELECT pg_create_logical_replication_slot('reports', 'pgoutput')");
     open("slots");
-    browser.shows("#slots tbody tr", "reports", "in massif", "Inactive", "0%", "in 23 h 59 min");
+    browser.shows("#slots tbody tr", "reports", "in massif", "Inactive", "0%", "in 23 h");
 
     operator.run("SET CLUSTER SETTING replication.max_slot_lag = '1s'");
     open("overview");

@@ -91,7 +91,8 @@ final class MetricReference {
       node.backupMetrics().schedules().read();
       node.slotCounts().read();
       Metrics metrics = node.services().metrics();
-      metrics.source(new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
+      metrics.source(
+          new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
       metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }

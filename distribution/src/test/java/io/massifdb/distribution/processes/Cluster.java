@@ -101,6 +101,16 @@ public final class Cluster implements AutoCloseable {
     }
   }
 
+  /// Prepares three nodes with TLS that start from the class path of the tests.
+  static Cluster secure(Path directory, Path certificates, String password) throws IOException {
+    return new Cluster(
+        directory,
+        Map.of("MASSIF_PASSWORD", password),
+        List.of("--certs", certificates.toString()),
+        CLASS_PATH_COMMAND,
+        FOUNDERS);
+  }
+
   public int sqlPort(int node) {
     return port(node, 0);
   }

@@ -35,6 +35,8 @@ export const duration = known((ms) => {
 /** From `start` to `now`, both by the cluster's clocks: the browser's may differ. */
 export const since = (start, now) => duration(start == null ? null : now - start);
 
+export const ago = (time, now) => `${now - time < 1000 ? '< 1 s' : since(time, now)} ago`;
+
 export const clock = known((time) => new Date(time).toLocaleTimeString('en-GB'));
 
 export const dateAndClock = known((time) =>

@@ -1,5 +1,5 @@
 // The last backup, the schedules, and the recent backups.
-import { dateAndClock, duration, sentence, since } from '../format.js';
+import { ago, dateAndClock, duration, sentence } from '../format.js';
 import { badge, card, figures, twoLines } from '../parts/blocks.js';
 import { poll } from '../parts/poll.js';
 import { sqlExcerpt } from '../parts/sql.js';
@@ -31,11 +31,11 @@ function scheduleTable(schedules, now) {
     whenEmpty: empty('No schedules', 'CREATE SCHEDULE makes backups at set times.'),
     columns: [
       { title: 'Schedule', value: (it) => it.label, cell: (it) => twoLines(h('strong', { title: it.label }, it.label), recurrence(it)) },
+      { title: 'Statement', wide: true, cell: statement },
       { title: 'State', value: rank, cell: (it) => twoLines(badge(...HEALTH[it.health]), it.running_job && `job ${it.running_job} has not ended`) },
       { title: 'Backed up to', value: (it) => it.backed_up_to, cell: (it) => backedUp(it.backed_up_to, now) },
       { title: 'Last run', value: (it) => it.last_run, cell: lastRun },
       { title: 'Next run', value: (it) => it.next_run, cell: (it) => nextRun(it.next_run, now) },
-      { title: 'Statement', wide: true, cell: statement },
     ],
   });
 }
@@ -45,7 +45,7 @@ function recurrence({ recurrence: every, full_recurrence: full }) {
 }
 
 function backedUp(time, now) {
-  return time == null ? 'Never' : twoLines(`${since(time, now)} ago`, dateAndClock(time));
+  return time == null ? 'Never' : twoLines(ago(time, now), dateAndClock(time));
 }
 
 function lastRun({ last_status: status, last_run: time }) {

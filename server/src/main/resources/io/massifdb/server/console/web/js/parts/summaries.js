@@ -1,5 +1,5 @@
 // Backups, schedules and slots as large figures, from the overview's answer.
-import { count, dateAndClock, duration, since, UNKNOWN } from '../format.js';
+import { ago, count, dateAndClock, duration, UNKNOWN } from '../format.js';
 
 /** The share of its limit from which a slot's lag is a problem, as in BackupSummary.java. */
 export const SLOT_LAG_WARNING = 0.25;
@@ -12,7 +12,7 @@ export function lastBackupFigure({ time, backups: { last_success: last, never, l
   if (last == null) return { label, ...UNREAD };
   // Without a reading of the schedules, the node has no current one of the last backup either.
   const note = late ? ', overdue' : schedules ? '' : ', as last read';
-  return { label, value: `${since(last, time)} ago`, detail: `ended ${dateAndClock(last)}${note}`, tone: late && 'warning' };
+  return { label, value: ago(last, time), detail: `ended ${dateAndClock(last)}${note}`, tone: late && 'warning' };
 }
 
 export function schedulesFigure({ backups: { schedules } }) {
