@@ -105,6 +105,11 @@ final class SimulatedCluster {
         .toList();
   }
 
+  /// Encrypts the disks of all machines. Before [#boot].
+  void encrypt() {
+    machines.forEach(SimulatedMachine::encrypt);
+  }
+
   void boot() {
     for (int i = 0; i < machines.size(); i++) {
       machines.get(i).setPublishers(machines);

@@ -12,6 +12,8 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
+import io.massifdb.kvapi.encryption.EncryptedDisk;
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.Node;
@@ -58,6 +60,7 @@ final class SimulatedMachine {
   private Duration wallOffset = Duration.ZERO;
   private boolean diskFails;
   private final List<Repairs> repairs = new ArrayList<>();
+  private @Nullable KeyRing ring;
   private int lives;
   private @Nullable Life life;
   private @Nullable String brokenBecause;
@@ -111,6 +114,11 @@ final class SimulatedMachine {
   void setDisk(Duration newSyncMax, double newStall) {
     syncMax = newSyncMax;
     stall = newStall;
+  }
+
+  /// Encrypts the Raft log, snapshots and spill files. Before the first start.
+  void encrypt() {
+    ring = KeyRing.generate(random.split("keys"));
   }
 
   /// Where the machine finds backups, from its next start on.
@@ -294,7 +302,7 @@ final class SimulatedMachine {
                 lifeRandom.split("node"),
                 scheduler,
                 network.join(descriptor.id(), scheduler, clock),
-                disk,
+                EncryptedDisk.over(disk, ring),
                 new TracedEngine(
                     engine,
                     timeline,

@@ -77,6 +77,10 @@ public final class Simulation {
                     TinyLimits.draw(random.split("limits"), focus.with(Focus.TinyLimit.ALLOCATOR))),
                 settings.bug())
             : new SimulatedCluster(timeline, random.split("cluster"), plan, settings.bug(), focus);
+    // Encryption adds syncs, which would move the seeds that are known to find planted bugs.
+    if (settings.bug() == InjectedBug.NONE && random.split("encryption").chance(0.2)) {
+      cluster.encrypt();
+    }
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);
     crew =

@@ -75,6 +75,8 @@ public final class ClusterMessageCodec {
               MoveReplica.newBuilder().setRange(range).setFrom(from.value()).setTo(to.value()));
       case ClusterRequest.Drain(NodeId node, boolean undo) ->
           message.getDrainBuilder().setNode(node.value()).setUndo(undo);
+      case ClusterRequest.RotateKey(NodeId node) ->
+          message.getRotateKeyBuilder().setNode(node.value());
       case ClusterRequest.Finalize _ -> message.setFinalize(Finalize.getDefaultInstance());
       case ClusterRequest.CheckRange check ->
           message
@@ -118,6 +120,8 @@ public final class ClusterMessageCodec {
         case DRAIN ->
             new ClusterRequest.Drain(
                 new NodeId(message.getDrain().getNode()), message.getDrain().getUndo());
+        case ROTATE_KEY ->
+            new ClusterRequest.RotateKey(new NodeId(message.getRotateKey().getNode()));
         case FINALIZE -> new ClusterRequest.Finalize();
         case MOVE_LEASE ->
             new ClusterRequest.MoveLease(
@@ -375,12 +379,15 @@ public final class ClusterMessageCodec {
 
   private static StatusReply.Node node(NodeId node, NodeReport report) {
     Disk.Space disk = report.disk();
+    NodeEncryption encryption = report.encryption();
     return StatusReply.Node.newBuilder()
         .setNode(node.value())
         .setDraining(report.draining())
         .setFull(report.full())
         .setDamaged(report.damaged())
         .setRebuilding(report.rebuilding())
+        .setStoreKey(encryption == null ? "" : encryption.storeKey())
+        .setPlainBytes(encryption == null ? 0 : encryption.plainBytes())
         .setDiskCapacityBytes(disk == null ? 0 : disk.capacityBytes())
         .setDiskAvailableBytes(disk == null ? 0 : disk.availableBytes())
         .build();
@@ -393,7 +400,10 @@ public final class ClusterMessageCodec {
         node.getFull(),
         node.getDamaged(),
         node.getRebuilding(),
-        capacity == 0 ? null : new Disk.Space(capacity, node.getDiskAvailableBytes()));
+        capacity == 0 ? null : new Disk.Space(capacity, node.getDiskAvailableBytes()),
+        node.getStoreKey().isEmpty()
+            ? null
+            : new NodeEncryption(node.getStoreKey(), node.getPlainBytes()));
   }
 
   private static Bootstrap bootstrap(String clusterId, List<NodeDescriptor> founders) {

@@ -48,6 +48,12 @@ public sealed interface ClusterRequest {
     public static final Duration TIME_MAX = Duration.ofMinutes(65);
   }
 
+  /// Moves a node to the first key of its key file or command. The receiver forwards the request.
+  record RotateKey(NodeId node) implements ClusterRequest {
+    /// Longer than a key command may take.
+    public static final Duration TIME_MAX = Duration.ofSeconds(60);
+  }
+
   record Finalize() implements ClusterRequest {}
 
   /// Compares the replicas of a range. Without a `trusted` node the majority is right.

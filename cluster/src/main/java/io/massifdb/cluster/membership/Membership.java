@@ -1,6 +1,7 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.cluster.rpc.NettyTransport;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
@@ -60,6 +61,7 @@ public final class Membership {
   private final CompletableFuture<ClusterService> service = new CompletableFuture<>();
   private final ReentrantLock lock = new ReentrantLock();
   private volatile Drainer drainer = _ -> notRunning();
+  private volatile @Nullable Supplier<ClusterReply> keyRotation;
 
   /// Drains this node, or undoes that. Blocks.
   public interface Drainer {
@@ -98,6 +100,13 @@ public final class Membership {
     List<String> all = new ArrayList<>(join);
     all.add(self.rpcAddress());
     return List.copyOf(all);
+  }
+
+  /// Says that this node's directory is encrypted. Before [#start].
+  ///
+  /// @param rotation rotates the store key, and may block
+  public void encrypted(Supplier<ClusterReply> rotation) {
+    keyRotation = rotation;
   }
 
   /// Reads the identity or looks for a cluster until one takes this node in.
@@ -164,6 +173,7 @@ public final class Membership {
       case ClusterRequest.MoveReplica(long range, var from, var to) ->
           service.isDone() ? service.join().moveReplica(range, from, to) : notRunning();
       case ClusterRequest.Drain drain -> service.isDone() ? drain(drain) : notRunning();
+      case ClusterRequest.RotateKey rotate -> service.isDone() ? rotateKey(rotate) : notRunning();
       case ClusterRequest.Finalize _ ->
           service.isDone() ? service.join().finalizeUpgrade() : notRunning();
       case ClusterRequest.CheckRange check ->
@@ -179,6 +189,16 @@ public final class Membership {
     return request.node().equals(identity.join().self())
         ? drainer.drain(request.undo())
         : caller.call(request.node(), request, ClusterRequest.Drain.TIME_MAX);
+  }
+
+  private ClusterReply rotateKey(ClusterRequest.RotateKey request) throws InterruptedException {
+    if (!request.node().equals(identity.join().self())) {
+      return caller.call(request.node(), request, ClusterRequest.RotateKey.TIME_MAX);
+    }
+    Supplier<ClusterReply> rotation = keyRotation;
+    return rotation == null
+        ? new ClusterReply.Refused("the node is not encrypted")
+        : rotation.get();
   }
 
   private ClusterReply diagnose(NodeId node) throws InterruptedException {
@@ -436,6 +456,18 @@ public final class Membership {
     if (!(found instanceof ClusterReply.Identified(var clusterId, _, var founders, boolean awaited))
         || clusterId.isEmpty()) {
       return found;
+    }
+    if (keyRotation != null && !awaited) {
+      // The previous release could not take over this node's directory.
+      ClusterReply versions = caller.call(address, new ClusterRequest.Versions(), CALL);
+      if (!(versions instanceof ClusterReply.Versions(int active, _))) {
+        return versions;
+      }
+      if (active < FormatFeature.ENCRYPTED_STORES.version()) {
+        return new ClusterReply.Refused(
+            "an encrypted node joins only when the upgrade is finalized: run `massif node"
+                + " finalize`");
+      }
     }
     ClusterReply reply = caller.call(address, new ClusterRequest.Join(self), CALL);
     if (reply instanceof ClusterReply.Joined joined) {

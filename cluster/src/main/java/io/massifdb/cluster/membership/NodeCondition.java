@@ -1,6 +1,7 @@
 package io.massifdb.cluster.membership;
 
 import io.massifdb.kvapi.seam.Disk;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The reasons why this node should get no replicas or leases, set by its components. Thread-safe.
@@ -9,6 +10,7 @@ public final class NodeCondition {
   private volatile boolean full;
   private volatile boolean damaged;
   private volatile boolean rebuilding;
+  private volatile Supplier<@Nullable NodeEncryption> encryption = () -> null;
 
   /// The node gets nothing new and loses its leases. It keeps its replicas.
   public void setDraining(boolean now) {
@@ -30,7 +32,12 @@ public final class NodeCondition {
     rebuilding = now;
   }
 
+  /// Sets where reports get the state of encryption, which only informs the operator.
+  public void setEncryption(Supplier<@Nullable NodeEncryption> state) {
+    encryption = state;
+  }
+
   public NodeReport report(Disk.@Nullable Space disk) {
-    return new NodeReport(draining, full, damaged, rebuilding, disk);
+    return new NodeReport(draining, full, damaged, rebuilding, disk, encryption.get());
   }
 }

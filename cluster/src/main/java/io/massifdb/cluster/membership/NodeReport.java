@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 /// @param damaged it has found corrupt data
 /// @param rebuilding it waits for replicas that it has lost with a corrupt file
 /// @param disk null when it does not know
+/// @param encryption null if it has no store key
 public record NodeReport(
     boolean draining,
     boolean full,
     boolean damaged,
     boolean rebuilding,
-    Disk.@Nullable Space disk) {
+    Disk.@Nullable Space disk,
+    @Nullable NodeEncryption encryption) {
   /// Also used for nodes whose release sends no report.
-  public static final NodeReport WELL = new NodeReport(false, false, false, false, null);
+  public static final NodeReport WELL = new NodeReport(false, false, false, false, null, null);
 }

@@ -7,7 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /// The file `format` of a data directory: its format version as a decimal number. Version 1 has no
-/// such file.
+/// such file. In an encrypted directory a word follows the number. No earlier release can parse
+/// that, so each refuses the directory, also while no version is active in it yet.
 public final class StoreFormat {
   /// The newest version that this build writes; it reads all earlier ones.
   public static final int CURRENT = VersionRange.THIS_BUILD.newest();
@@ -16,6 +17,21 @@ public final class StoreFormat {
   public static final int LEAST_WRITTEN = 4;
 
   private static final String NAME = "format";
+
+  /// Whether a directory needs a store key. `ENCRYPTING` means that its Raft log is partly plain.
+  public enum Protection {
+    PLAIN(""),
+    ENCRYPTING(" encrypting"),
+    ENCRYPTED(" encrypted");
+
+    private final String suffix;
+
+    Protection(String suffix) {
+      this.suffix = suffix;
+    }
+  }
+
+  private record Content(int version, Protection protection) {}
 
   private final Disk disk;
   private final String directory;
@@ -30,10 +46,23 @@ public final class StoreFormat {
   ///
   /// @throws IllegalStateException if this build cannot read the directory
   public int check() throws IOException {
+    return read().version();
+  }
+
+  public Protection protection() throws IOException {
+    return read().protection();
+  }
+
+  private Content read() throws IOException {
     if (!disk.exists(NAME)) {
-      return 1;
+      return new Content(1, Protection.PLAIN);
     }
-    String text = new String(disk.read(NAME), US_ASCII).strip();
+    String line = new String(disk.read(NAME), US_ASCII).strip();
+    Protection protection = Protection.PLAIN;
+    for (Protection each : Protection.values()) {
+      protection = line.endsWith(each.suffix) ? each : protection;
+    }
+    String text = line.substring(0, line.length() - protection.suffix.length());
     if (!text.matches("[1-9][0-9]{0,8}")) {
       throw new IllegalStateException(
           "the file 'format' in %s holds no format version; nothing was changed"
@@ -46,17 +75,26 @@ public final class StoreFormat {
                   + " MassifDB; nothing was changed")
               .formatted(directory, version, CURRENT));
     }
-    return version;
+    return new Content(version, protection);
   }
 
   /// Raises the directory's version, durably. Must precede every write in that format.
   public void mark(int version) throws IOException {
-    if (check() >= version) {
-      return;
+    Content found = read();
+    if (found.version() < version) {
+      write(version, found.protection());
     }
+  }
+
+  /// Durably records how far the directory is encrypted.
+  public void mark(Protection protection) throws IOException {
+    write(check(), protection);
+  }
+
+  private void write(int version, Protection protection) throws IOException {
     String temporary = NAME + ".new";
     try (Disk.AppendFile file = disk.create(temporary, 0)) {
-      file.write(0, ByteBuffer.wrap((version + "\n").getBytes(US_ASCII)));
+      file.write(0, ByteBuffer.wrap((version + protection.suffix + "\n").getBytes(US_ASCII)));
       file.sync();
     }
     disk.rename(temporary, NAME);

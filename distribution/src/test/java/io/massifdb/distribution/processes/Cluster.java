@@ -81,18 +81,23 @@ public final class Cluster implements AutoCloseable {
   }
 
   /// Starts and initialises nodes from the class path of the tests, so they need no package.
-  public static Cluster founded(Path directory, int count) throws Exception {
-    return foundedBy(null, directory, count);
+  ///
+  /// @param wrapper as for [#launch]
+  public static Cluster founded(Path directory, int count, String... wrapper) throws Exception {
+    return foundedBy(null, directory, count, wrapper);
   }
 
   /// As [#founded], but the nodes first run the build of another launcher.
-  public static Cluster foundedBy(@Nullable String script, Path directory, int count)
-      throws Exception {
+  public static Cluster foundedBy(
+      @Nullable String script, Path directory, int count, String... wrapper) throws Exception {
     List<Integer> nodes = IntStream.rangeClosed(1, count).boxed().toList();
     Cluster cluster =
         new Cluster(directory, Map.of(), List.of("--insecure"), CLASS_PATH_COMMAND, nodes);
     try {
       cluster.useLauncher(script);
+      for (int node : nodes) {
+        cluster.launch(node, wrapper);
+      }
       cluster.found();
       return cluster;
     } catch (Exception | Error e) {

@@ -13,8 +13,16 @@ public interface Disk {
   /// Creates (or truncates) a file for appending, with `preallocateBytes` of zeroes reserved.
   AppendFile create(String name, long preallocateBytes) throws IOException;
 
-  /// Opens an existing file for positional writes; keeps its content.
+  /// Opens an existing file for positional writes; keeps its content. A write may drop what lies
+  /// behind it.
   AppendFile open(String name) throws IOException;
+
+  /// Opens a file whose content is not needed any more under a new name. The caller must not rely
+  /// on what it holds, but its blocks stay allocated.
+  default AppendFile recycle(String from, String to) throws IOException {
+    rename(from, to);
+    return open(to);
+  }
 
   boolean exists(String name) throws IOException;
 

@@ -74,7 +74,7 @@ public final class Folders {
     return Objects.requireNonNull(path.toAbsolutePath().getParent());
   }
 
-  private static void sync(Path path) throws IOException {
+  public static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);
     }

@@ -1,5 +1,6 @@
 package io.massifdb.rangestore.log;
 
+import io.massifdb.kvapi.encryption.EncryptionException;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.raft.Entry;
 import java.io.IOException;
@@ -44,14 +45,20 @@ public final class LogInspection {
     }
     try {
       new LogRecovery(disk, directory, 0).run();
-    } catch (LogCorruption found) {
+    } catch (LogCorruption | EncryptionException found) {
       damage.add(String.valueOf(found.getMessage()));
     }
     return damage;
   }
 
   private void segment(Segment segment, Listener listener) throws IOException {
-    byte[] bytes = disk.read(segment.name);
+    byte[] bytes;
+    try {
+      bytes = disk.read(segment.name);
+    } catch (EncryptionException _) {
+      // The recovery that follows reports the damaged header.
+      bytes = new byte[0];
+    }
     listener.segment(segment.name, segment.number, bytes.length);
     if (!SegmentHeader.isSound(bytes, segment.number)) {
       return;

@@ -89,8 +89,7 @@ final class LogWriter {
     if (spare == null) {
       file = disk.create(segment.name, settings.segmentBytes());
     } else {
-      disk.rename(spare, segment.name);
-      file = disk.open(segment.name);
+      file = disk.recycle(spare, segment.name);
     }
     segments.addLast(segment);
     buffer.clear();

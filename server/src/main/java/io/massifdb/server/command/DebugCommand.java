@@ -1,8 +1,12 @@
 package io.massifdb.server.command;
 
-import io.massifdb.cluster.version.StoreFormat;
+import io.massifdb.kvapi.encryption.EncryptedDisk;
+import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.log.LogInspection;
+import io.massifdb.server.seam.SecureRandomSource;
+import io.massifdb.server.security.encryption.KeySource;
+import io.massifdb.server.security.encryption.StoreEncryption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -58,7 +62,7 @@ public final class DebugCommand {
       name = "raft-log",
       description = {
         "Print the Raft log of a stopped node.",
-        "Exit code 0: sound; 1: damaged; 2: there is no log."
+        "Exit code 0: sound; 1: damaged; 2: there is no log, or its key is missing or wrong."
       },
       mixinStandardHelpOptions = true)
   int raftLog(
@@ -69,7 +73,8 @@ public final class DebugCommand {
       @Option(names = "--range", paramLabel = "ID", description = "Records of this range alone.")
           @Nullable Long range,
       @Option(names = "--summary", description = "Segments and sums per range, no records.")
-          boolean summary) {
+          boolean summary,
+      @Mixin StoreKeyOptions storeKey) {
     CommandLine line = Objects.requireNonNull(spec).commandLine();
     PrintWriter out = line.getOut();
     PrintWriter err = line.getErr();
@@ -81,8 +86,10 @@ public final class DebugCommand {
     }
     RaftLogPrinter printer = new RaftLogPrinter(out, range, summary);
     try {
-      FileDisk disk = new FileDisk(parent);
-      new StoreFormat(disk, parent.toString()).check();
+      KeySource keys = storeKey.resolve(Invocation.environmentOf(line.getCommandSpec()));
+      Disk disk =
+          EncryptedDisk.over(
+              new FileDisk(parent), StoreEncryption.ringOf(parent, keys, new SecureRandomSource()));
       List<String> damage = new LogInspection(disk, String.valueOf(log.getFileName())).run(printer);
       if (!printer.end()) {
         err.println("massif debug raft-log: no Raft log in " + directory);

@@ -12,7 +12,11 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.server.command.config.DurationConverter;
+import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
+import io.massifdb.server.security.encryption.KeySource;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +25,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// `massif node status|list|drain|finalize|decommission|recommission`.
+/// `massif node status|list|drain|finalize|decommission|recommission`, and the commands for store
+/// keys.
 @Command(
     name = "node",
     description = "Nodes of the cluster.",
@@ -39,8 +44,9 @@ public final class NodeCommand {
         instanceof ClusterReply.Versions versions)) {
       throw new IllegalStateException("unexpected answer to Versions");
     }
+    StoreKeyStatus keys = new StoreKeyStatus(report);
     System.out.printf(
-        "%-5s %-16s %8s %7s %-22s %-22s %-22s %-8s %-8s %-6s %s%n",
+        "%-5s %-16s %8s %7s %-22s %-22s %-22s %-8s %-8s %-6s %s%s%n",
         "node",
         "state",
         "replicas",
@@ -51,11 +57,12 @@ public final class NodeCommand {
         "version",
         "formats",
         "active",
+        keys.heading(),
         "locality");
     for (NodeDescriptor node : report.members()) {
       VersionRange spoken = versions.spoken().get(node.id());
       System.out.printf(
-          "%-5d %-16s %8d %7d %-22s %-22s %-22s %-8s %-8s %-6d %s%n",
+          "%-5d %-16s %8d %7d %-22s %-22s %-22s %-8s %-8s %-6d %s%s%n",
           node.id().value(),
           NodeStates.of(node.id(), report),
           report.replicasOn(node.id()),
@@ -66,8 +73,10 @@ public final class NodeCommand {
           node.version(),
           spoken == null ? "unknown" : spoken,
           versions.active(),
+          keys.cell(node.id()),
           node.locality().equals(Locality.NONE) ? "-" : node.locality());
     }
+    keys.notices().forEach(notice -> System.out.printf("%n%s%n", notice));
     MaintenanceCalls.printPendingUpgrade(versions);
     return 0;
   }
@@ -118,6 +127,41 @@ public final class NodeCommand {
       mixinStandardHelpOptions = true)
   int finalizeUpgrade(@Mixin AdminConnection connection) throws InterruptedException {
     MaintenanceCalls.finalizeUpgrade(connection);
+    return 0;
+  }
+
+  @Command(
+      name = "generate-key",
+      description = "Write a random store key, for --store-key-file, to a new file.",
+      mixinStandardHelpOptions = true)
+  int generateKey(@Parameters(paramLabel = "FILE", description = "A new file.") Path file)
+      throws IOException {
+    System.out.printf(
+        "wrote store key %s to %s; keep a copy, because nothing else opens the data%n",
+        KeySource.generate(file, new SecureRandomSource()), file);
+    return 0;
+  }
+
+  @Command(
+      name = "rotate-key",
+      description = {
+        "Let a running node read its key file or command again, and move to the first key.",
+        "Exit code 0: the node does not need its old key any more; 1: keep that key; 2: bad usage."
+      },
+      mixinStandardHelpOptions = true)
+  int rotateKey(
+      @Parameters(paramLabel = "NODE", description = "Its number.") int node,
+      @Mixin AdminConnection connection)
+      throws InterruptedException {
+    NodeId rotated = new NodeId(node);
+    StatusReport before = report(connection);
+    requireMember(rotated, before);
+    String old = new StoreKeyStatus(before).require(rotated);
+    requireDone(
+        connection.call(new ClusterRequest.RotateKey(rotated), ClusterRequest.RotateKey.TIME_MAX));
+    System.out.printf(
+        "node %d uses store key %s and does not need %s any more%n",
+        node, new StoreKeyStatus(report(connection)).require(rotated), old);
     return 0;
   }
 

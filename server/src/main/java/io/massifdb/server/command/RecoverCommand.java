@@ -5,6 +5,7 @@ import io.massifdb.cluster.recovery.Survey;
 import io.massifdb.cluster.recovery.SurveyFile;
 import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.LossReport;
+import io.massifdb.server.security.encryption.KeySource;
 import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -18,6 +19,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -47,15 +49,18 @@ public final class RecoverCommand implements Callable<Integer> {
   @Option(names = "--yes", description = YES)
   private boolean confirmed;
 
+  @Mixin private StoreKeyOptions storeKeys = new StoreKeyOptions();
+
   @Override
   public Integer call() throws IOException {
     if (directories.isEmpty()) {
       throw new ParameterException(commandLine(), "--data DIR is required, once for each survivor");
     }
+    KeySource keys = resolve(storeKeys);
     List<StoppedNode> nodes = new ArrayList<>();
     try {
       for (Path directory : directories) {
-        nodes.add(new StoppedNode(directory));
+        nodes.add(new StoppedNode(directory, keys));
       }
       return carryOut(planFor(nodes), nodes, confirmed);
     } finally {
@@ -90,9 +95,10 @@ public final class RecoverCommand implements Callable<Integer> {
               description = "its data directory")
           Path data,
       @Option(names = "--out", required = true, paramLabel = "FILE", description = "a new file")
-          Path file)
+          Path file,
+      @Mixin StoreKeyOptions storeKey)
       throws IOException {
-    try (StoppedNode node = new StoppedNode(data)) {
+    try (StoppedNode node = new StoppedNode(data, resolve(storeKey))) {
       Survey survey = node.survey();
       Files.write(file, SurveyFile.encode(List.of(survey)), StandardOpenOption.CREATE_NEW);
       out()
@@ -140,12 +146,17 @@ public final class RecoverCommand implements Callable<Integer> {
               paramLabel = "DIR",
               description = "its data directory")
           Path data,
-      @Option(names = "--yes", description = YES) boolean yes)
+      @Option(names = "--yes", description = YES) boolean yes,
+      @Mixin StoreKeyOptions storeKey)
       throws IOException {
     RecoveryPlan plan = CatalogRecovery.plan(read(file));
-    try (StoppedNode node = new StoppedNode(data)) {
+    try (StoppedNode node = new StoppedNode(data, resolve(storeKey))) {
       return carryOut(plan, List.of(node), yes);
     }
+  }
+
+  private @Nullable KeySource resolve(StoreKeyOptions options) {
+    return options.resolve(Invocation.environmentOf(commandLine().getCommandSpec()));
   }
 
   private static List<Survey> read(Path file) throws IOException {

@@ -72,6 +72,8 @@ public final class StartCommand implements Callable<Integer> {
 
   @Mixin private SecurityOptions security = new SecurityOptions();
 
+  @Mixin private StoreKeyOptions storeKey = new StoreKeyOptions();
+
   @Option(
       names = "--range-split-bytes",
       paramLabel = "SIZE",
@@ -318,7 +320,8 @@ public final class StartCommand implements Callable<Integer> {
                     auditDirectory == null ? null : auditDirectory.toAbsolutePath(), auditBytes)),
         resolved.advertised().in(locality.resolve()),
         telemetry.resolve(environment(), this::warn),
-        checked("--backup-dir", () -> DirectoryRules.parse(backupDirectory)));
+        checked("--backup-dir", () -> DirectoryRules.parse(backupDirectory)),
+        storeKey.resolve());
   }
 
   private LeaseSettings leases() {

@@ -2,10 +2,13 @@ package io.massifdb.server.command;
 
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.security.encryption.StoreEncryption;
 
 /// A node that listens, with the lock on its directory.
 record StartedNode(NodeProcess process, DataDirectory directory) implements AutoCloseable {
   static StartedNode start(NodeConfiguration configuration) {
+    // Taking the lock writes to the directory, which a refusal must leave as it is.
+    StoreEncryption.check(configuration.data(), configuration.storeKey());
     DataDirectory directory = DataDirectory.lock(configuration.data());
     try {
       if (StoppedNode.hasPlan(configuration.data())) {

@@ -8,6 +8,9 @@ import io.massifdb.cluster.recovery.RecoveryPlan;
 import io.massifdb.cluster.recovery.Survey;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.encryption.EncryptedDisk;
+import io.massifdb.kvapi.encryption.KeyRing;
+import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.rangestore.Store;
 import io.massifdb.rangestore.engine.EngineFolder;
@@ -20,8 +23,11 @@ import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.recovery.StoppedStore;
 import io.massifdb.server.recovery.CatalogRecovery;
 import io.massifdb.server.recovery.SystemRangeRepair;
+import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import io.massifdb.server.seam.VirtualThreadScheduler;
+import io.massifdb.server.security.encryption.KeySource;
+import io.massifdb.server.security.encryption.StoreEncryption;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -49,9 +55,10 @@ final class StoppedNode implements AutoCloseable {
   private final Path data;
   private final Path copy;
   private final DataDirectory lock;
-  private final FileDisk disk;
+  private final Disk disk;
+  private final @Nullable KeyRing ring;
 
-  StoppedNode(Path directory) throws IOException {
+  StoppedNode(Path directory, @Nullable KeySource storeKey) throws IOException {
     this.data = directory.toAbsolutePath();
     if (!DataDirectory.isMember(data)
         || (!Files.isDirectory(data.resolve(Store.LOG_DIRECTORY)) && !hasPlan(data))) {
@@ -59,7 +66,8 @@ final class StoppedNode implements AutoCloseable {
           directory + " is not the data directory of a node that has run");
     }
     this.copy = data.resolve("recovery");
-    this.disk = new FileDisk(data);
+    this.ring = StoreEncryption.ringOf(data, storeKey, new SecureRandomSource());
+    this.disk = EncryptedDisk.over(new FileDisk(data), ring);
     this.lock = DataDirectory.lock(data);
   }
 
@@ -99,10 +107,10 @@ final class StoppedNode implements AutoCloseable {
     AtomicReference<@Nullable String> failure = new AtomicReference<>();
     T result;
     try (SystemClock clock = new SystemClock();
-        RocksEngine engine = RocksEngine.open(copy.resolve(ENGINE), RocksSettings.DEFAULT);
+        RocksEngine engine = RocksEngine.open(copy.resolve(ENGINE), RocksSettings.DEFAULT, ring);
         RaftLogStore log =
             RaftLogStore.open(
-                new FileDisk(copy),
+                EncryptedDisk.over(new FileDisk(copy), ring),
                 Store.LOG_DIRECTORY,
                 LogSettings.DEFAULT,
                 new VirtualThreadScheduler(),
@@ -164,7 +172,10 @@ final class StoppedNode implements AutoCloseable {
         Folders.write(before.resolve(name), Files.readAllBytes(data.resolve(name)));
       }
     }
-    Folders.write(before.resolve("report.txt"), report.getBytes(StandardCharsets.UTF_8));
+    // The report quotes the bounds of ranges, which are keys of rows.
+    if (ring == null) {
+      Folders.write(before.resolve("report.txt"), report.getBytes(StandardCharsets.UTF_8));
+    }
     // The damaged engines may hold the last copy of a range that now starts empty.
     new EngineFolder(data).moveKeptTo(before);
     for (String name : List.of(ENGINE, Store.LOG_DIRECTORY)) {

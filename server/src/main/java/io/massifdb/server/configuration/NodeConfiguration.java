@@ -8,6 +8,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.server.security.Certificates;
+import io.massifdb.server.security.encryption.KeySource;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// @param memory this node's share of the memory of its process
 /// @param advertised the addresses that the node registers
 /// @param backups where SQL may keep backups on this node's file system
+/// @param storeKey where the key of the data directory comes from; null for a plain directory
 public record NodeConfiguration(
     Path data,
     String sql,
@@ -49,7 +51,8 @@ public record NodeConfiguration(
     AuditSettings audit,
     Advertised advertised,
     TelemetrySettings telemetry,
-    DirectoryRules backups) {
+    DirectoryRules backups,
+    @Nullable KeySource storeKey) {
   public static final long RANGE_SPLIT_BYTES = StoreSettings.SPLIT_SIZE.defaultValue();
   public static final Duration GC_TTL = MvccSettings.DEFAULT.gcTtl();
   public static final Duration DEAD_AFTER = AllocatorSettings.DEFAULT.deadAfter();
@@ -62,6 +65,48 @@ public record NodeConfiguration(
     if (deadAfter.isNegative() || deadAfter.isZero()) {
       throw new IllegalArgumentException("the silence of dead nodes must be positive");
     }
+  }
+
+  /// Does not encrypt.
+  public NodeConfiguration(
+      Path data,
+      String sql,
+      String rpc,
+      String http,
+      List<String> join,
+      boolean trust,
+      @Nullable Certificates certificates,
+      long rangeSplitBytes,
+      Duration gcTtl,
+      Duration deadAfter,
+      LeaseSettings leases,
+      boolean acceptsClock,
+      NodeMemory memory,
+      LoginSettings logins,
+      AuditSettings audit,
+      Advertised advertised,
+      TelemetrySettings telemetry,
+      DirectoryRules backups) {
+    this(
+        data,
+        sql,
+        rpc,
+        http,
+        join,
+        trust,
+        certificates,
+        rangeSplitBytes,
+        gcTtl,
+        deadAfter,
+        leases,
+        acceptsClock,
+        memory,
+        logins,
+        audit,
+        advertised,
+        telemetry,
+        backups,
+        null);
   }
 
   /// Advertises the listening addresses.
@@ -100,6 +145,29 @@ public record NodeConfiguration(
         Advertised.AS_LISTENING,
         TelemetrySettings.OFF,
         DirectoryRules.ANYWHERE);
+  }
+
+  public NodeConfiguration withStoreKey(@Nullable KeySource source) {
+    return new NodeConfiguration(
+        data,
+        sql,
+        rpc,
+        http,
+        join,
+        trust,
+        certificates,
+        rangeSplitBytes,
+        gcTtl,
+        deadAfter,
+        leases,
+        acceptsClock,
+        memory,
+        logins,
+        audit,
+        advertised,
+        telemetry,
+        backups,
+        source);
   }
 
   /// Returns [#backups], restricted to exclude the node's own directories.

@@ -123,6 +123,7 @@ public final class NodeDiagnostics {
     advertised: %s
     join: %s
     secure: %s
+    encrypted: %s
     range-split-bytes: %d
     gc-ttl: %s
     dead-after: %s
@@ -143,6 +144,7 @@ public final class NodeDiagnostics {
             configuration.advertised(),
             configuration.join(),
             configuration.certificates() != null,
+            configuration.storeKey() != null,
             configuration.rangeSplitBytes(),
             configuration.gcTtl(),
             configuration.deadAfter(),

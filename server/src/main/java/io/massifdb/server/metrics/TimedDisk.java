@@ -40,6 +40,11 @@ public final class TimedDisk implements Disk {
     return timedIfLog(name, disk.open(name));
   }
 
+  @Override
+  public AppendFile recycle(String from, String to) throws IOException {
+    return timedIfLog(to, disk.recycle(from, to));
+  }
+
   private AppendFile timedIfLog(String name, AppendFile file) {
     return name.startsWith(Store.LOG_DIRECTORY + "/") ? new TimedFile(file) : file;
   }

@@ -7,6 +7,7 @@ import io.massifdb.cluster.membership.IdentityFile;
 import io.massifdb.cluster.membership.KnownClusterFile;
 import io.massifdb.cluster.membership.Membership;
 import io.massifdb.cluster.membership.NodeAddresses;
+import io.massifdb.cluster.membership.NodeEncryption;
 import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.cluster.repair.StoreRepair;
 import io.massifdb.cluster.rpc.AddressBook;
@@ -18,6 +19,8 @@ import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.encryption.EncryptedDisk;
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.task.PeriodicTask;
 import io.massifdb.kvapi.trace.Tracer;
@@ -54,6 +57,8 @@ import io.massifdb.server.security.Certificates;
 import io.massifdb.server.security.NodeTls;
 import io.massifdb.server.security.PrivateDirectory;
 import io.massifdb.server.security.RpcAccess;
+import io.massifdb.server.security.encryption.EngineRewrite;
+import io.massifdb.server.security.encryption.StoreEncryption;
 import io.massifdb.sqlengine.session.resources.Version;
 import io.massifdb.sqlengine.state.audit.AuditLog;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
@@ -92,6 +97,7 @@ public final class NodeProcess implements AutoCloseable {
   private final AuditLog audit;
   private final FileDisk disk;
   private final StoreFormat format;
+  private final @Nullable StoreEncryption encryption;
   private final StoreRepair repair;
   private final @Nullable CertificateWatch certificates;
   private final @Nullable PeriodicTask renewal;
@@ -110,6 +116,7 @@ public final class NodeProcess implements AutoCloseable {
   private Duration drainTimeout = MemberSettings.DRAIN_TIMEOUT.defaultValue();
   private Tracer tracer = Tracer.OFF;
   private @Nullable RocksEngine engine;
+  private volatile @Nullable EngineRewrite rewrite;
   private long diskQuota;
   private boolean closed;
   private final ReentrantLock life = new ReentrantLock();
@@ -128,6 +135,10 @@ public final class NodeProcess implements AutoCloseable {
     format.check();
     this.certificates = killed == null ? watchOf(configuration) : killed.certificates;
     NodeTls tls = certificates == null ? null : certificates.tls();
+    this.encryption =
+        killed == null
+            ? StoreEncryption.open(configuration.data(), configuration.storeKey(), random)
+            : killed.encryption;
     Optional<String> obstacle = InlineScheduler.obstacle();
     if (obstacle.isPresent()) {
       LOG.info("short statements take a slower path: {}", obstacle.get());
@@ -140,7 +151,7 @@ public final class NodeProcess implements AutoCloseable {
     }
     this.failure = scheduler.failure();
     this.clock = new SystemClock(failure);
-    this.repair = new StoreRepair(configuration.data(), disk, clock);
+    this.repair = new StoreRepair(configuration.data(), EncryptedDisk.over(disk, ring()), clock);
     this.audit = openAuditLog(configuration, clock, metrics);
     this.transport =
         Listeners.open(
@@ -204,6 +215,23 @@ public final class NodeProcess implements AutoCloseable {
             self,
             configuration.join(),
             new NodeDiagnostics(configuration, metrics, this::node)::collect);
+    StoreEncryption keys = encryption;
+    if (keys != null) {
+      membership.encrypted(() -> rotate(keys));
+    }
+  }
+
+  private @Nullable KeyRing ring() {
+    return encryption == null ? null : encryption.ring();
+  }
+
+  private static ClusterReply rotate(StoreEncryption keys) {
+    try {
+      keys.rotate();
+      return new ClusterReply.Done();
+    } catch (IOException e) {
+      return new ClusterReply.Refused("the key was not rotated: " + FileFailures.reason(e));
+    }
   }
 
   private static @Nullable CertificateWatch watchOf(NodeConfiguration configuration) {
@@ -373,7 +401,7 @@ public final class NodeProcess implements AutoCloseable {
     addresses.learn(identity.founders());
     addresses.learn(List.of(numbered(identity.self())));
     transport.becomeMember(identity.clusterId(), identity.self());
-    RocksEngine opened = repair.open(configuration.memory().engine());
+    RocksEngine opened = repair.open(configuration.memory().engine(), ring());
     engine = opened;
     tracer = configuration.telemetry().traces().open(identity);
     Node member =
@@ -383,7 +411,7 @@ public final class NodeProcess implements AutoCloseable {
                 random,
                 scheduler,
                 cable == null ? transport : cable.around(transport),
-                disk,
+                EncryptedDisk.over(disk, ring()),
                 opened,
                 tracer,
                 new NodeDestinations(configuration.backupDirectories()),
@@ -401,6 +429,9 @@ public final class NodeProcess implements AutoCloseable {
               }
             });
     member.version().keepIn(format);
+    if (encryption != null) {
+      startRewrite(encryption, opened, member);
+    }
     // Without a mark the directory is new, or of a cluster that has no active version yet.
     if (found > 1 && found < StoreFormat.LEAST_WRITTEN) {
       member.version().finalizeByItself();
@@ -418,11 +449,30 @@ public final class NodeProcess implements AutoCloseable {
     return member;
   }
 
+  private void startRewrite(StoreEncryption keys, RocksEngine opened, Node member)
+      throws IOException {
+    EngineRewrite files = new EngineRewrite(opened, configuration.data(), keys.ring(), clock);
+    rewrite = files;
+    member
+        .condition()
+        .setEncryption(() -> new NodeEncryption(keys.storeKeyId(), files.plainBytes()));
+    files.start(scheduler);
+  }
+
+  private boolean isEncrypted() {
+    EngineRewrite files = rewrite;
+    return files != null && files.plainBytes() == 0;
+  }
+
   private void reportLimits() {
     metrics.gauge(
         "massif_sql_connections_max",
         "SQL sessions that the node admits",
         configuration.logins()::maxConnections);
+    metrics.gauge(
+        "massif_store_encrypted",
+        "1 if the node has a store key and no plain files are left, else 0",
+        () -> isEncrypted() ? 1 : 0);
   }
 
   public void diskQuota(long bytes) {
@@ -601,6 +651,9 @@ public final class NodeProcess implements AutoCloseable {
     }
     transport.close();
     loops.close();
+    if (rewrite != null) {
+      rewrite.close();
+    }
     if (engine != null) {
       repair.awaitReaders(engine);
       close(engine);

@@ -71,6 +71,7 @@ public final class RpcAccess implements CallerPolicy {
               .formatted(range, from.value(), to.value());
       case ClusterRequest.Drain(var node, boolean undo) ->
           (undo ? "undo drain of node " : "drain node ") + node.value();
+      case ClusterRequest.RotateKey(var node) -> "rotate store key of node " + node.value();
       case ClusterRequest.Finalize _ -> "finalize upgrade";
       case ClusterRequest.CheckRange(long range, var trusted) ->
           "check range " + range + (trusted == null ? "" : " trusting node " + trusted.value());

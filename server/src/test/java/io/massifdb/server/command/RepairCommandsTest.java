@@ -29,10 +29,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Corrupt files and a lost majority, with real files under three nodes of this process.
 @Tag("long")
@@ -45,14 +46,20 @@ class RepairCommandsTest {
 
   private final Map<Integer, StartedNode> nodes = new TreeMap<>();
   private List<String> rpc;
+  private Map<String, String> environment = Map.of();
 
   @AfterEach
   void stop() {
     nodes.values().parallelStream().forEach(StartedNode::close);
   }
 
-  @Test
-  void aCorruptFileCostsAReplicaAndALostMajorityIsRecovered() throws Throwable {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCorruptFileCostsAReplicaAndALostMajorityIsRecovered(boolean encrypted) throws Throwable {
+    if (encrypted) {
+      massif("node generate-key @key").succeeds();
+      environment = Map.of("MASSIF_STORE_KEY_FILE", folder.resolve("key").toString());
+    }
     rpc = FreePorts.addresses(3);
     IntStream.rangeClosed(1, 3).forEach(this::start);
     nodes.get(1).process().initialise("");
@@ -128,7 +135,8 @@ class RepairCommandsTest {
     RecoveryPlan plan =
         CatalogRecovery.plan(
             SurveyFile.decode(Files.readAllBytes(folder.resolve("plan"))).orElseThrow());
-    try (StoppedNode node = new StoppedNode(folder.resolve("3"))) {
+    try (StoppedNode node =
+        new StoppedNode(folder.resolve("3"), new StoreKeyOptions().resolve(environment))) {
       node.prepare(plan);
     }
     Path before =
@@ -143,7 +151,7 @@ class RepairCommandsTest {
   }
 
   private Massif massif(String line) {
-    return new Massif(folder, line);
+    return new Massif(folder, environment, line);
   }
 
   private void start(int node) {

@@ -31,7 +31,11 @@ public final class FolderStorage implements NodeStorage {
     this.data = data;
     PrivateDirectory.prepare(data);
     this.disk = new FileDisk(data.toAbsolutePath());
-    new StoreFormat(disk, data.toString()).mark(StoreFormat.CURRENT);
+    StoreFormat format = new StoreFormat(disk, data.toString());
+    if (format.protection() != StoreFormat.Protection.PLAIN) {
+      throw new IOException(data + " is encrypted, and an embedded database takes no store key");
+    }
+    format.mark(StoreFormat.CURRENT);
     new IdentityFile(disk).upgrade();
     this.engine = RocksEngine.open(data.resolve("engine"), settings);
   }
