@@ -176,7 +176,7 @@ public interface EvaluationContext {
   }
 
   default String version() {
-    return "PostgreSQL 15.20 (MassifDB 0.1)";
+    throw gatewayOnly("version");
   }
 
   /// Called now and then by long evaluations; throws 57014 when the statement is cancelled.
