@@ -103,6 +103,17 @@ class DocumentsTest {
     assertThat(wrong).isEmpty();
   }
 
+  @Test
+  void everyDecisionHasAStatus() {
+    Pattern status = Pattern.compile("\\A# .*\\n\\n\\*\\*Status\\.\\*\\* (Accepted|Superseded)\\b");
+    assertThat(Repository.files(".md"))
+        .filteredOn(file -> Repository.name(file).startsWith("docs/adr/0"))
+        .isNotEmpty()
+        .filteredOn(file -> !status.matcher(Repository.read(file)).find())
+        .as("decisions without the line '**Status.** Accepted.' below their title")
+        .isEmpty();
+  }
+
   /// As GitHub derives them from the headings.
   private static List<String> anchors(Path document) {
     return HEADING
