@@ -7,9 +7,13 @@
   <description>The released class path, the demo, and the tests over processes and over the repository.</description>
   <properties>
     <tidy.fix>false</tidy.fix>
-    <!-- The launcher's class path and start-up cache, which the profiles "quick" and "processes" make. -->
+    <!-- The installation that the profiles "quick", "release" and "processes" make. The archive is a copy of it. -->
     <massif.home>${project.basedir}/target/massif</massif.home>
     <massif.assemble.skip>true</massif.assemble.skip>
+    <!-- These jars go into tools/, which no node has on its class path. LayerTest checks that none needs them. -->
+    <massif.tools>benchmarks,simulation,sqllogictest,testkit,HdrHistogram,HikariCP,jmh-core,jopt-simple,tpch</massif.tools>
+    <!-- Where Maven runs on an older JDK, the toolchain resolves this name. -->
+    <massif.java>java</massif.java>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
   <dependencies>
@@ -59,7 +63,6 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- The released class path: target/massif/lib, from which the script starts everything. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -70,8 +73,43 @@
             <configuration>
               <skip>${massif.assemble.skip}</skip>
               <includeScope>runtime</includeScope>
-              <overWriteSnapshots>true</overWriteSnapshots>
+              <excludeArtifactIds>${massif.tools}</excludeArtifactIds>
               <outputDirectory>${massif.home}/lib</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <id>assemble-tools</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <skip>${massif.assemble.skip}</skip>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>${massif.tools}</includeArtifactIds>
+              <outputDirectory>${massif.home}/tools</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Writes NOTICE and THIRD-PARTY-LICENSES for the jars on its class path, and fails if it does not know a licence. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>collect-licenses</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${massif.assemble.skip}</skip>
+              <executable>${massif.java}</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>io.massifdb.distribution.licenses.CollectLicenses</argument>
+                <argument>${project.basedir}/..</argument>
+                <argument>${massif.home}</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -90,6 +128,7 @@
               <target>
                 <delete file="${massif.home}/built"/>
                 <delete dir="${massif.home}/lib"/>
+                <delete dir="${massif.home}/tools"/>
               </target>
             </configuration>
           </execution>
@@ -101,7 +140,8 @@
               <skip>${massif.assemble.skip}</skip>
               <target>
                 <copy file="${project.build.directory}/${project.build.finalName}.jar" todir="${massif.home}/lib" overwrite="true"/>
-                <copy file="${project.basedir}/../massif" todir="${massif.home}"/>
+                <copy file="${project.basedir}/../LICENSE" todir="${massif.home}" overwrite="true"/>
+                <copy file="${project.basedir}/src/main/launcher/massif" todir="${massif.home}" overwrite="true"/>
                 <chmod file="${massif.home}/massif" perm="755"/>
                 <!-- The start-up cache; MASSIF_NO_CACHE=1 goes without. -->
                 <exec executable="bash" osfamily="unix">
@@ -109,7 +149,7 @@
                   <arg value="train"/>
                   <arg value="--short"/>
                 </exec>
-                <!-- Tells the script that nothing needs to be built. -->
+                <!-- Tells the checkout's ./massif that nothing needs to be built. -->
                 <touch file="${massif.home}/built"/>
               </target>
             </configuration>
@@ -120,6 +160,12 @@
   </build>
   <profiles>
     <profile>
+      <!-- Maven selects no toolchain on this JDK, and the java on the PATH may be an older one. -->
+      <id>maven-on-jdk-25</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties><massif.java>${java.home}/bin/java</massif.java></properties>
+    </profile>
+    <profile>
       <id>quick</id>
       <properties><massif.assemble.skip>false</massif.assemble.skip></properties>
     </profile>
@@ -127,6 +173,7 @@
       <!-- The archive; the parent's profile of this name makes the Maven repository. -->
       <id>release</id>
       <activation><property><name>massif.processes</name></property></activation>
+      <properties><massif.assemble.skip>false</massif.assemble.skip></properties>
       <build>
         <plugins>
           <plugin>

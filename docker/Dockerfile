@@ -11,9 +11,8 @@ FROM eclipse-temurin:25-jre
 RUN groupadd --system massif \
  && useradd --system --gid massif --home-dir /var/lib/massif --create-home massif
 
-COPY --from=build /src/distribution/target/massif/lib /opt/massif/lib
-COPY --from=build /src/massif /opt/massif/massif
-RUN ln -s /opt/massif/massif /usr/local/bin/massif && chmod 755 /opt/massif/massif
+COPY --from=build /src/distribution/target/massif /opt/massif
+RUN ln -s /opt/massif/massif /usr/local/bin/massif
 # The start-up cache fits one JVM and one path, so it is made here.
 RUN massif train
 

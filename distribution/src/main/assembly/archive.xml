@@ -4,13 +4,11 @@
   <id>archive</id>
   <formats><format>tar.gz</format></formats>
   <files>
-    <file><source>${project.basedir}/../massif</source><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
-    <file><source>${project.basedir}/../LICENSE</source><fileMode>0644</fileMode></file>
-    <file><source>${project.basedir}/../README.md</source><fileMode>0644</fileMode></file>
-    <file><source>${project.basedir}/../CHANGELOG.md</source><fileMode>0644</fileMode></file>
+    <file><source>${massif.home}/massif</source><fileMode>0755</fileMode><lineEnding>unix</lineEnding></file>
+    <file><source>${project.basedir}/../kubernetes/create-secrets.sh</source><outputDirectory>kubernetes</outputDirectory><fileMode>0755</fileMode></file>
   </files>
   <fileSets>
-    <!-- Entries for the folders themselves, or tar would make them with the umask of who unpacks. -->
+    <!-- An entry for the top folder itself, or tar would make it with the umask of who unpacks. -->
     <fileSet>
       <directory>${project.basedir}</directory>
       <outputDirectory>.</outputDirectory>
@@ -18,30 +16,36 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}</directory>
-      <outputDirectory>lib</outputDirectory>
-      <excludes><exclude>*/**</exclude></excludes>
-      <directoryMode>0755</directoryMode>
-    </fileSet>
-    <fileSet>
-      <directory>${project.basedir}/../docs</directory>
-      <outputDirectory>docs</outputDirectory>
+      <directory>${massif.home}</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>LICENSE</include>
+        <include>NOTICE</include>
+        <include>THIRD-PARTY-LICENSES</include>
+        <include>lib/**</include>
+        <include>tools/**</include>
+      </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
+    <!-- The manual and all that it links to. DocumentsTest reads these patterns. -->
     <fileSet>
-      <directory>${project.basedir}/../monitoring</directory>
-      <outputDirectory>monitoring</outputDirectory>
+      <directory>${project.basedir}/..</directory>
+      <outputDirectory>.</outputDirectory>
+      <includes>
+        <include>*.md</include>
+        <include>deploy/**</include>
+        <include>docs/**</include>
+        <include>examples/**</include>
+        <include>kubernetes/**</include>
+        <include>monitoring/**</include>
+      </includes>
+      <excludes>
+        <exclude>**/target/**</exclude>
+        <exclude>kubernetes/create-secrets.sh</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>
-  <dependencySets>
-    <dependencySet>
-      <outputDirectory>lib</outputDirectory>
-      <scope>runtime</scope>
-      <fileMode>0644</fileMode>
-      <directoryMode>0755</directoryMode>
-    </dependencySet>
-  </dependencySets>
 </assembly>

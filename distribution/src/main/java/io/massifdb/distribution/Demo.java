@@ -1,6 +1,5 @@
 package io.massifdb.distribution;
 
-import io.massifdb.benchmarks.comparison.MeasureCommand;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.command.IsolationOption;
@@ -11,7 +10,6 @@ import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.seam.ProcessExit;
 import io.massifdb.shell.Shell;
 import io.massifdb.sqlengine.state.DefaultIsolation;
-import io.massifdb.sqllogictest.fuzz.Fuzz;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -38,8 +36,6 @@ import picocli.CommandLine.Option;
     description = "A local cluster in one process, with sample data and a shell.",
     mixinStandardHelpOptions = true)
 public final class Demo implements Callable<Integer> {
-  private static final int EXERCISE_MILLIS_PER_QUERY = 13;
-
   @Option(names = "--nodes", description = "number of nodes (default ${DEFAULT-VALUE})")
   private int nodes = 3;
 
@@ -112,40 +108,13 @@ public final class Demo implements Callable<Integer> {
       loadSample(url);
       if (!statements.isEmpty()) {
         int outcome = Shell.run(shellArguments(url));
-        return outcome == 0 && exerciseMillis > 0 ? exercise(url) : outcome;
+        return outcome == 0 && exerciseMillis > 0 ? TrainingLoads.run(url, exerciseMillis) : outcome;
       }
       if (noShell) {
         return waitForTermination(demo, url);
       }
       return new Shell().interactive(url, banner(demo.cluster(), url));
     }
-  }
-
-  /// Generated queries for the planner, then reads, updates, commits in one range and in several,
-  /// and batches, each for some seconds.
-  private int exercise(String url) {
-    Fuzz.run(
-        System.out,
-        "--url",
-        url,
-        "--queries",
-        Integer.toString(exerciseMillis / EXERCISE_MILLIS_PER_QUERY));
-    return new CommandLine(new MeasureCommand())
-        .execute(
-            "--url",
-            url,
-            "--loads",
-            "read,update,teller,teller-split,batch",
-            "--connections",
-            "8",
-            "--rows",
-            "5000",
-            "--warm-up-millis",
-            Integer.toString(exerciseMillis),
-            "--windows",
-            "1",
-            "--window-millis",
-            "500");
   }
 
   private List<String> shellArguments(String url) {

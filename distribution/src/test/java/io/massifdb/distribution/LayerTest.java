@@ -60,6 +60,31 @@ class LayerTest {
     assertThat(found).as("all modules were read").containsAll(Arrows.modules());
   }
 
+  /// The launcher keeps the jars that `massif.tools` lists in this module's pom off the class path
+  /// of nodes and of the operator's commands, although the compiler sees them.
+  @Test
+  void onlyToolsUseTheJarsOfTools() {
+    String[] tools = {
+      "io.massifdb.benchmarks..",
+      "io.massifdb.distribution.append..",
+      "io.massifdb.simulation..",
+      "io.massifdb.sqllogictest..",
+      "io.massifdb.testkit..",
+      "com.zaxxer.hikari..",
+      "io.trino.tpch..",
+      "joptsimple..",
+      "org.HdrHistogram..",
+      "org.openjdk.jmh.."
+    };
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(tools)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(tools)
+        .check(ProductionClasses.all());
+  }
+
   @ParameterizedTest
   @MethodSource("modules")
   void moduleImportsOnlyAlongTheArrows(String module) {

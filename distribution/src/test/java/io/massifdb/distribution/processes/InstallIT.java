@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -46,6 +48,8 @@ class InstallIT {
     Installation installation = install(CHECKOUT);
     runsANode(installation);
     runsTheDemo(installation);
+    runsTheTools(installation);
+    hasTheLicenses(installation.folder());
     assertThat(installation.massif(Map.of("HOME", "/nonexistent"), "train").failed(1))
         .contains("cannot write to /nonexistent/.cache/massif", "MASSIF_CACHE_DIR");
     assertThat(installation.massif("package").failed(1)).contains("in a checkout only");
@@ -53,6 +57,18 @@ class InstallIT {
       hasSourcesAndJavadoc(CHECKOUT);
     }
     buildsTheExamples(CHECKOUT);
+  }
+
+  /// A JVM that cannot use its start-up cache says nothing, unless `AOTMode` is on.
+  @Test
+  void theStartUpCacheServesNodesAndTools() throws Exception {
+    assumeTrue(System.getenv("MASSIF_NO_CACHE") == null, "SKIPPED: MASSIF_NO_CACHE is set");
+    Map<String, String> strict = Map.of("MASSIF_JAVA_OPTS", "-Xmx256m -XX:AOTMode=on");
+    for (String command : List.of("start", "workload")) {
+      assertThat(Program.run(directory, strict, Program.MASSIF, command, "--help").succeeded())
+          .contains("Usage: massif " + command);
+    }
+    assertThat(CHECKOUT.resolve("distribution/target/massif/massif.aot")).isRegularFile();
   }
 
   /// What is committed is enough, and one command builds it.
@@ -75,8 +91,40 @@ class InstallIT {
     assertThat(installation.massif("--version").succeeded()).isEqualTo("MassifDB " + VERSION);
     assertThat(installation.folder().resolve("LICENSE")).isRegularFile();
     assertThat(installation.folder().resolve("lib"))
-        .isDirectoryNotContaining("glob:**/{sql-logic-test,junit,jqwik,assertj}*");
+        .isDirectoryNotContaining("glob:**/{sql-logic-test,junit,jqwik,assertj}*")
+        .isDirectoryNotContaining("glob:**/{jmh,simulation,benchmarks,testkit,sqllogictest}*");
     return installation;
+  }
+
+  private static void runsTheTools(Installation installation) throws Exception {
+    assertThat(installation.massif("jmh", "-l").succeeded()).contains("io.massifdb.benchmarks");
+    assertThat(installation.massif("workload", "--help").succeeded()).contains("tpcc", "append");
+    assertThat(installation.massif("simulate", "--seed=7", "--seconds=1").succeeded())
+        .contains("passed");
+  }
+
+  private static void hasTheLicenses(Path folder) throws IOException {
+    String licenses = Files.readString(folder.resolve("THIRD-PARTY-LICENSES"));
+    assertThat(licenses).contains("GNU General Public License", "UNICODE LICENSE V3", "Snappy");
+    assertThat(folder.resolve("NOTICE")).content().contains("MassifGrammar.jj", "Apache Lucene");
+    for (String part : List.of("lib", "tools")) {
+      try (Stream<Path> jars = Files.list(folder.resolve(part))) {
+        for (Path jar : jars.toList()) {
+          if (!licenses.contains("\n" + jar.getFileName() + " (")) {
+            isOurs(jar);
+          }
+        }
+      }
+    }
+  }
+
+  private static void isOurs(Path jar) throws IOException {
+    assertThat(entries(jar)).as("%s", jar).contains("META-INF/LICENSE", "META-INF/NOTICE");
+    try (JarFile file = new JarFile(jar.toFile())) {
+      assertThat(file.getManifest().getMainAttributes().getValue("Implementation-Version"))
+          .as("%s", jar)
+          .isEqualTo(VERSION);
+    }
   }
 
   private static void runsTheDemo(Installation installation) throws Exception {
