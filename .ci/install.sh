@@ -14,11 +14,11 @@ if ! command -v wirefilter >/dev/null && command -v apt-get >/dev/null && [ "$(i
   (apt-get update && apt-get install -y iproute2 vde-switch vde-wirefilter) >/dev/null 2>&1
 fi
 
-# Prometheus checks the metrics, alert rules and dashboard; Chromium shows the console. The tests start
-# their own servers. Without the recommended packages no exporter comes along.
-if ! { command -v promtool && command -v chromium && command -v chromedriver; } >/dev/null &&
+# Prometheus checks the metrics, alert rules and dashboard; Chromium shows the console; HAProxy runs the file in deploy.
+# The tests start their own servers. Without the recommended packages no exporter comes along.
+if ! { command -v promtool && command -v chromium && command -v chromedriver && command -v haproxy; } >/dev/null &&
   command -v apt-get >/dev/null && [ "$(id -u)" = 0 ]; then
-  # The package would start a Prometheus of its own; Debian's installers ask this file first.
+  # The packages would start servers of their own; Debian's installers ask this file first.
   policy=/usr/sbin/policy-rc.d
   if [ ! -e $policy ]; then
     printf '#!/bin/sh\nexit 101\n' >$policy && chmod 755 $policy
@@ -26,9 +26,11 @@ if ! { command -v promtool && command -v chromium && command -v chromedriver; } 
     policy=
   fi
   had_prometheus=$(command -v prometheus)
-  (apt-get update && apt-get install -y --no-install-recommends prometheus chromium chromium-driver) >/dev/null 2>&1 ||
-    echo "SKIPPED: tests with Prometheus and Chromium (their packages cannot be installed)"
+  had_haproxy=$(command -v haproxy)
+  (apt-get update && apt-get install -y --no-install-recommends prometheus chromium chromium-driver haproxy) >/dev/null 2>&1 ||
+    echo "SKIPPED: tests with Prometheus, Chromium and HAProxy (their packages cannot be installed)"
   [ -n "$had_prometheus" ] || systemctl disable prometheus >/dev/null 2>&1
+  [ -n "$had_haproxy" ] || systemctl disable haproxy >/dev/null 2>&1
   [ -z "$policy" ] || rm -f "$policy"
 fi
 
@@ -41,9 +43,10 @@ if [ -z "${MASSIF_WEED:-}" ] && ! command -v weed >/dev/null && command -v micro
 fi
 
 # The linters have fixed versions, so that a new rule fails no old commit. .ci/lint says when it goes without them.
-linters=$cache/shellcheck-0.11.0-biome-2.4.10
+linters=$cache/shellcheck-0.11.0-biome-2.4.10-actionlint-1.7.12
 if [ ! -x "$linters/bin/biome" ] && command -v micromamba >/dev/null; then
-  micromamba create -y -q -p "$linters" --override-channels -c conda-forge shellcheck=0.11.0 biome=2.4.10 >/dev/null 2>&1
+  micromamba create -y -q -p "$linters" --override-channels -c conda-forge \
+    shellcheck=0.11.0 biome=2.4.10 actionlint=1.7.12 >/dev/null 2>&1
 fi
 export PATH=$linters/bin:$PATH
 

@@ -108,7 +108,9 @@ public final class Demo implements Callable<Integer> {
       loadSample(url);
       if (!statements.isEmpty()) {
         int outcome = Shell.run(shellArguments(url));
-        return outcome == 0 && exerciseMillis > 0 ? TrainingLoads.run(url, exerciseMillis) : outcome;
+        return outcome == 0 && exerciseMillis > 0
+            ? TrainingLoads.run(url, exerciseMillis)
+            : outcome;
       }
       if (noShell) {
         return waitForTermination(demo, url);

@@ -42,7 +42,8 @@ class VersionTest {
   @Test
   void theManualUsesIt() {
     allState(".md", "(?:massif-|massifdb:)(\\d+\\.\\d+\\.\\d+(?:-SNAPSHOT)?)");
-    allState(".md", "io\\.massifdb</groupId>\\s*<artifactId>[^<]*</artifactId>\\s*<version>(\\d.*?)<");
+    allState(
+        ".md", "io\\.massifdb</groupId>\\s*<artifactId>[^<]*</artifactId>\\s*<version>(\\d.*?)<");
   }
 
   private static void allState(String suffix, String pattern) {

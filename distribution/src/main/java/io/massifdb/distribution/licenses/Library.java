@@ -15,7 +15,7 @@ import java.util.zip.ZipFile;
 /// A jar of another project, with the licence texts and the notices that it carries.
 ///
 /// @param embedsOtherCode whether it has native libraries or shaded classes, whose licences its pom
-///     need not declare
+///   need not declare
 record Library(
     String file, Pom pom, List<String> licenses, List<String> notices, boolean embedsOtherCode) {
   private static final Pattern LICENSE = fileName("LICEN[CS]E|COPYING");
