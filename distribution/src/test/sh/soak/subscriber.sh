@@ -6,7 +6,8 @@ subscriber() { # OPTIONS of psql
 }
 
 subscribe() {
-  local as=(setpriv --reuid postgres --regid postgres --init-groups) folder=$work/subscriber
+  local folder=$work/subscriber
+  local as=(env -i "PATH=$PATH" "HOME=$folder" setpriv --reuid postgres --regid postgres --init-groups)
   chmod 711 "$work"
   install -d -o postgres "$folder"
   install -o postgres -m 600 "$PGSSLROOTCERT" "$folder/ca.crt"
