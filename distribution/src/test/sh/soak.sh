@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Five secure nodes under TPC-C and a checked history, beside migrations, backups and a PostgreSQL subscriber. They begin
-# as the last release, are upgraded one by one, and are then killed, paused and cut off. docs/benchmarks/soak.md has more.
+# as the last release, are upgraded and encrypted one by one, and are then killed, paused and cut off.
 #
 #   soak.sh LAST-RELEASE [SECONDS]   the launcher of the last release; how long the loads run (3600)
 #
@@ -33,6 +33,7 @@ recovery_seconds=10
 disk_node=
 heap_mib=768
 security=(--certs "$work/certs")
+encryption=()
 export MASSIF_PASSWORD=soak PGPASSWORD=soak PGUSER=massif PGDATABASE=massif PGCONNECT_TIMEOUT=3
 export PGSSLMODE=verify-full PGSSLROOTCERT=$work/certs/ca.crt
 
@@ -41,7 +42,8 @@ start_node() { # NUMBER
   local jvm="-Xms${heap_mib}m -Xmx${heap_mib}m -XX:+AlwaysPreTouch"
   jvm+=" -Xlog:gc,safepoint:file=$work/gc$1.$((${runs[$1]:-0} + 1)).txt:utctime:filecount=0"
   # History expires within the run, so that its collection is part of the load.
-  MASSIF_JAVA_OPTS="$jvm ${SOAK_JAVA_OPTS:-}" launch_node "$1" --cache 96MiB --gc-ttl 10m --range-split-bytes 32MiB --log-level info
+  MASSIF_JAVA_OPTS="$jvm ${SOAK_JAVA_OPTS:-}" launch_node "$1" "${encryption[@]}" \
+    --cache 96MiB --gc-ttl 10m --range-split-bytes 32MiB --log-level info
 }
 
 admin() { # COMMAND...
@@ -84,6 +86,15 @@ fault_halves() { # NODE
     done
     [ "$action" = del ] || sleep "$fault_seconds"
   done
+}
+
+rotate_key() {
+  local node
+  "$massif" node generate-key "$work/new.key" >/dev/null
+  cat "$work/new.key" "$work/store.key" >"$work/both.key"
+  cp "$work/both.key" "$work/store.key"
+  for node in $(sql -c 'SELECT node_id FROM massif_internal.massif_nodes'); do admin node rotate-key "$node"; done
+  mv "$work/new.key" "$work/store.key"
 }
 
 event() { # NAME NODE COMMAND
@@ -134,12 +145,17 @@ done
 event finalize all admin node finalize
 passed "five nodes, with faults while the releases were mixed"
 
+step "encryption"
+"$massif" node generate-key "$work/store.key" >/dev/null
+encryption=(--store-key-file "$work/store.key")
+for i in "${nodes[@]}"; do event encryption "$i" replace_node "$i"; done
+passed "five nodes"
+
 step "faults"
 watch_levels $((end - SECONDS))
-while [ "$SECONDS" -lt "$end" ]; do
-  for fault in kill pause isolate link halves; do
-    [ "$SECONDS" -ge "$end" ] || inflict "$fault"
-  done
+for ((round = 0; round == 0 || SECONDS < end; round++)); do
+  [ $((round % 10)) != 0 ] || event rotation all rotate_key
+  for fault in kill pause isolate link halves; do inflict "$fault"; done
 done
 for i in "${nodes[@]}"; do await_health "$i"; done
 stop_watching_levels

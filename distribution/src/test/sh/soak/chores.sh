@@ -4,14 +4,15 @@
 # A deployment tool repeats a statement after a lost connection, a conflict, or while the job of its last attempt goes on.
 # Any other error ends the soak.
 repeat() { # SQL
-  local attempt error
+  local attempt output
   for attempt in {1..60}; do
-    if error=$(sql -c "$1" 2>&1 >/dev/null); then
-      echo "$(date -u +%T) done: $1"
+    if output=$(sql -c "$1" 2>&1); then
+      echo "$(date -u +%T) done: $1 $output"
+      [[ $1 != CHECK* || -z $output ]]
       return
     fi
-    echo "$(date -u +%T) attempt $attempt: $1: $error"
-    [[ $error =~ (ERROR|FATAL):\ +(08...|57P0[123]|40...|55006|55P03): || $error != *ERROR:* ]] || return 1
+    echo "$(date -u +%T) attempt $attempt: $1: $output"
+    [[ $output =~ (ERROR|FATAL):\ +(08...|57P0[123]|40...|55006|55P03): || $output != *ERROR:* ]] || return 1
     sleep 2
   done
   return 1

@@ -14,6 +14,7 @@ sample() { # NODE
 
 watch_levels() { # SECONDS
   local pause=$(($1 / samples_per_node / ${#steady_nodes[@]})) node
+  : >"$work/levels"
   while :; do
     for node in "${steady_nodes[@]}"; do
       sleep $((pause > 10 ? pause : 10))
