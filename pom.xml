@@ -38,6 +38,7 @@
     <module>sql-tests</module>
     <module>embedded</module>
     <module>embedded-junit</module>
+    <module>embedded-light</module>
     <module>shell</module>
     <module>importer</module>
     <module>sqllogictest</module>
@@ -146,7 +147,22 @@
       <dependency><groupId>io.massifdb</groupId><artifactId>simulation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.massifdb</groupId><artifactId>benchmarks</artifactId><version>${project.version}</version></dependency>
       <!-- Libraries -->
-      <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>${calcite.version}</version></dependency>
+      <dependency><groupId>org.apache.calcite</groupId><artifactId>calcite-core</artifactId><version>${calcite.version}</version>
+        <!-- The planner cannot reach these, which LibrariesTest checks; see ADR 0120. -->
+        <exclusions>
+          <exclusion><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></exclusion>
+          <exclusion><groupId>com.google.uzaygezen</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>com.yahoo.datasketches</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>commons-io</groupId><artifactId>commons-io</artifactId></exclusion>
+          <exclusion><groupId>net.hydromatic</groupId><artifactId>aggdesigner-algorithm</artifactId></exclusion>
+          <exclusion><groupId>org.apache.calcite.avatica</groupId><artifactId>avatica-metrics</artifactId></exclusion>
+          <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-dbcp2</artifactId></exclusion>
+          <exclusion><groupId>org.apache.httpcomponents.client5</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.apache.httpcomponents.core5</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.locationtech.jts.io</groupId><artifactId>*</artifactId></exclusion>
+          <exclusion><groupId>org.locationtech.proj4j</groupId><artifactId>*</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-lang3</artifactId><version>${commons-lang3.version}</version></dependency>
       <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId><version>2.52.0</version></dependency>
       <!-- google-java-format's; Calcite brings an older one. -->
@@ -159,7 +175,12 @@
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
       <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>${commons-codec.version}</version></dependency>
-      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version></dependency>
+      <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-analysis-common</artifactId><version>${lucene.version}</version>
+        <!-- Snowball's stemmers and the lists of stop words need no class of Lucene. -->
+        <exclusions>
+          <exclusion><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId></exclusion>
+        </exclusions>
+      </dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpg-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

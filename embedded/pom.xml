@@ -11,7 +11,20 @@
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
   </properties>
   <dependencies>
-    <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId></dependency>
-    <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>jdbc-driver</artifactId>
+      <exclusions>
+        <exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency><groupId>io.massifdb</groupId><artifactId>server</artifactId><scope>runtime</scope>
+      <!-- The parser of the command line, and annotations that only compilers read. -->
+      <exclusions>
+        <exclusion><groupId>info.picocli</groupId><artifactId>picocli</artifactId></exclusion>
+        <exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion>
+        <exclusion><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId></exclusion>
+        <exclusion><groupId>org.apiguardian</groupId><artifactId>apiguardian-api</artifactId></exclusion>
+        <exclusion><groupId>org.checkerframework</groupId><artifactId>checker-qual</artifactId></exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

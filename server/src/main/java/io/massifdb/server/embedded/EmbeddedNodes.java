@@ -43,6 +43,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   @Override
   public EmbeddedServer open(String kind, String location, Properties properties)
       throws SQLException {
+    Libraries.require();
     CompletableFuture<Void> warm = WarmUp.begin();
     List<NodeStorage> storages = new ArrayList<>();
     try {
@@ -59,6 +60,9 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
     } catch (IOException | RuntimeException e) {
       storages.forEach(NodeStorage::close);
       throw new SQLException("cannot start an embedded server: " + reason(e), "08001", e);
+    } catch (LinkageError e) {
+      storages.forEach(NodeStorage::close);
+      throw Libraries.misfit(e);
     }
   }
 

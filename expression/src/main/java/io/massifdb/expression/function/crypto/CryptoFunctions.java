@@ -65,31 +65,43 @@ public final class CryptoFunctions {
           registerRandom(
               registry,
               name + "encrypt" + suffix + data + "," + key + options + ") bytea",
-              (a, site) ->
+              pgp((a, site) ->
                   new PgpEncryption(optional(a, 2), site.context())
-                      .encrypt(Arguments.value(a, 0), Arguments.value(a, 1)));
+                      .encrypt(Arguments.value(a, 0), Arguments.value(a, 1))));
         }
         registry.strict(
             "pgp_sym_decrypt" + suffix + "bytea,text" + options + ") " + data,
-            (a, _) ->
+            pgp((a, _) ->
                 PgpDecryption.decrypt(
-                    bytes(a, 0), null, text(a, 1), optional(a, 2), data.equals("text")));
+                    bytes(a, 0), null, text(a, 1), optional(a, 2), data.equals("text"))));
       }
       for (String more : List.of("", ",text", ",text,text")) {
         registry.strict(
             "pgp_pub_decrypt" + suffix + "bytea,bytea" + more + ") " + data,
-            (a, _) ->
+            pgp((a, _) ->
                 PgpDecryption.decrypt(
-                    bytes(a, 0), bytes(a, 1), optional(a, 2), optional(a, 3), data.equals("text")));
+                    bytes(a, 0), bytes(a, 1), optional(a, 2), optional(a, 3), data.equals("text"))));
       }
     }
-    registry.strict("pgp_key_id(bytea) text", (a, _) -> PgpDecryption.keyId(bytes(a, 0)));
-    registry.strict("armor(bytea) text", (a, _) -> Armor.wrap(bytes(a, 0), List.of(), List.of()));
+    registry.strict("pgp_key_id(bytea) text", pgp((a, _) -> PgpDecryption.keyId(bytes(a, 0))));
+    registry.strict("armor(bytea) text", pgp((a, _) -> Armor.wrap(bytes(a, 0), List.of(), List.of())));
     registry.strict(
         "armor(bytea,text[],text[]) text",
-        (a, _) -> Armor.wrap(bytes(a, 0), array(a, 1).values(), array(a, 2).values()));
-    registry.strict("dearmor(text) bytea", (a, _) -> Armor.unwrap(text(a, 0)));
-    registry.rows("pgp_armor_headers(text) record", (a, _) -> Armor.headers(text(a, 0)).iterator());
+        pgp((a, _) -> Armor.wrap(bytes(a, 0), array(a, 1).values(), array(a, 2).values())));
+    registry.strict("dearmor(text) bytea", pgp((a, _) -> Armor.unwrap(text(a, 0))));
+    registry.rows(
+        "pgp_armor_headers(text) record",
+        (a, _) -> {
+          BouncyCastle.requirePgp();
+          return Armor.headers(text(a, 0)).iterator();
+        });
+  }
+
+  private static Function.Scalar pgp(Function.Scalar code) {
+    return (a, site) -> {
+      BouncyCastle.requirePgp();
+      return code.call(a, site);
+    };
   }
 
   private static String optional(@Nullable Object[] a, int index) {

@@ -59,6 +59,7 @@ final class PasswordHashes {
           SqlState.PROGRAM_LIMIT_EXCEEDED,
           "the cost of a Blowfish hash can be at most " + COST_MAX);
     }
+    BouncyCastle.requireBcrypt();
     return OpenBSDBCrypt.generate(
         parts.group(1),
         password,
