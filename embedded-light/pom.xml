@@ -4,12 +4,15 @@
   <parent><groupId>io.massifdb</groupId><artifactId>massifdb</artifactId><version>0.2.0</version></parent>
   <artifactId>embedded-light</artifactId>
   <name>MassifDB embedded-light</name>
-  <description>Embedded mode without Bouncy Castle, and with RocksDB for the one platform that the classifier names.</description>
+  <description>Embedded mode without Bouncy Castle and the console, and with RocksDB for the one platform that the classifier names.</description>
   <dependencies>
     <dependency><groupId>io.massifdb</groupId><artifactId>embedded</artifactId>
       <exclusions>
         <exclusion><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId></exclusion>
         <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
+        <!-- The console. -->
+        <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></exclusion>
+        <exclusion><groupId>org.webjars.npm</groupId><artifactId>*</artifactId></exclusion>
       </exclusions>
     </dependency>
   </dependencies>

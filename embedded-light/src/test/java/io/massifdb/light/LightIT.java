@@ -6,12 +6,14 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,6 +36,8 @@ class LightIT {
     private Application() {}
 
     static void main(String[] arguments) {
+      // This throws if a driver of Calcite lacks a library, which DriverManager would hide.
+      ServiceLoader.load(Driver.class).forEach(_ -> {});
       try (Connection connection = DriverManager.getConnection(arguments[0]);
           Statement statement = connection.createStatement()) {
         for (String sql : List.of(arguments).subList(1, arguments.length)) {
@@ -78,7 +82,7 @@ class LightIT {
 
     long bytes = jars.stream().mapToLong(jar -> jar.toFile().length()).sum();
     System.out.printf("embedded-light has %d jars of %.1f MB%n", jars.size(), bytes / 1e6);
-    assertThat(jars).allMatch(Files::isRegularFile).hasSizeLessThanOrEqualTo(72);
+    assertThat(jars).allMatch(Files::isRegularFile).hasSizeLessThanOrEqualTo(70);
     assertThat(bytes).isLessThan(70_000_000);
   }
 
@@ -90,6 +94,14 @@ class LightIT {
         .singleElement()
         .asString()
         .contains("08001", "io.massifdb:embedded-light", "with the classifier " + own);
+  }
+
+  @Test
+  void theConsoleNamesWhatItLacks() throws Exception {
+    assertThat(run(classPath(jar("-" + advisedClassifier())), MEMORY + "?massif.httpPort=0"))
+        .singleElement()
+        .asString()
+        .contains("08001", "massif.httpPort needs", "jackson-databind", "org.webjars.npm:uplot");
   }
 
   @Test

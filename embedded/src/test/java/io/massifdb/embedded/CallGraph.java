@@ -61,6 +61,7 @@ final class CallGraph {
   private final Predicate<String> neverRuns;
   private final Map<String, Optional<Type>> types = new HashMap<>();
   private final Map<String, Method> users = new LinkedHashMap<>();
+  private final Map<String, Set<String>> usesOfClass = new HashMap<>();
   private final Set<String> reached = new HashSet<>();
   private final Set<String> initialised = new HashSet<>();
   private final Set<String> instantiated = new HashSet<>();
@@ -94,6 +95,15 @@ final class CallGraph {
     return users.keySet();
   }
 
+  /// Returns the classes outside a package whose reachable code names a class in it.
+  List<String> usersOf(String folder) {
+    return usesOfClass.entrySet().stream()
+        .filter(it -> !it.getKey().startsWith(folder))
+        .filter(it -> it.getValue().stream().anyMatch(used -> used.startsWith(folder)))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
   /// Returns one chain of calls that leads to the class, the last call first.
   String wayTo(String name) {
     StringBuilder way = new StringBuilder(name);
@@ -110,9 +120,16 @@ final class CallGraph {
               it.method(),
               it.opcode() == Opcode.INVOKEVIRTUAL || it.opcode() == Opcode.INVOKEINTERFACE,
               from);
-      case InvokeDynamicInstruction it ->
-          it.invokedynamic().bootstrap().arguments().forEach(each -> load(each, from));
+      case InvokeDynamicInstruction it -> {
+        // A lambda is an instance of its interface.
+        if (it.typeSymbol().returnType().isClassOrInterface()) {
+          String result = it.typeSymbol().returnType().descriptorString();
+          instantiate(result.substring(1, result.length() - 1), from);
+        }
+        it.invokedynamic().bootstrap().arguments().forEach(each -> load(each, from));
+      }
       case LoadConstantInstruction it -> load(it.constantEntry(), from);
+      case FieldInstruction it when it.opcode() == Opcode.GETFIELD -> load(it.owner(), from);
       case FieldInstruction it -> initialise(it.owner().asInternalName(), from);
       case NewObjectInstruction it -> instantiate(it.className().asInternalName(), from);
       case TypeCheckInstruction it -> load(it.type(), from);
@@ -145,10 +162,15 @@ final class CallGraph {
   private void call(MemberRefEntry target, boolean virtual, Method from) {
     String owner = target.owner().asInternalName();
     String signature = target.name().stringValue() + target.type().stringValue();
-    initialise(owner, from);
-    use(owner, from).ifPresent(type -> dispatch(type, signature, from));
-    if (virtual
-        && virtualCalls.computeIfAbsent(owner, _ -> new HashMap<>()).putIfAbsent(signature, from)
+    Type type = use(owner, from).orElse(null);
+    if (type == null) {
+      return;
+    }
+    MethodModel declared = type.methods().get(signature);
+    if (!virtual || (declared != null && declared.flags().has(AccessFlag.PRIVATE))) {
+      initialise(owner, from);
+      dispatch(type, signature, from);
+    } else if (virtualCalls.computeIfAbsent(owner, _ -> new HashMap<>()).putIfAbsent(signature, from)
             == null) {
       instancesOf.getOrDefault(owner, List.of()).forEach(it -> dispatch(it, signature, from));
     }
@@ -186,8 +208,9 @@ final class CallGraph {
   }
 
   private void initialise(String name, Method from) {
+    Set<String> ancestors = use(name, from).map(Type::ancestors).orElse(Set.of());
     if (initialised.add(name)) {
-      for (String ancestor : use(name, from).map(Type::ancestors).orElse(Set.of())) {
+      for (String ancestor : ancestors) {
         use(ancestor, from).ifPresent(type -> reach(type, "<clinit>()V", from));
       }
     }
@@ -211,8 +234,13 @@ final class CallGraph {
           : Optional.empty();
     }
     Optional<Type> type = type(name);
-    if (!type.map(Type::ofJdk).orElse(false) && !users.containsKey(name)) {
-      users.put(name, from);
+    if (!type.map(Type::ofJdk).orElse(false)) {
+      if (!users.containsKey(name)) {
+        users.put(name, from);
+      }
+      if (from != null) {
+        usesOfClass.computeIfAbsent(from.owner().name(), _ -> new HashSet<>()).add(name);
+      }
     }
     return type;
   }

@@ -65,7 +65,7 @@ class LibrariesTest {
     assertThat(libraries)
         .extracting(File::getName)
         .noneMatch(DROPPED.asMatchPredicate())
-        .hasSizeBetween(40, 55);
+        .hasSizeBetween(40, 57);
     assertThat(libraries.stream().mapToLong(File::length).sum()).isLessThan(150_000_000);
   }
 
@@ -116,6 +116,14 @@ class LibrariesTest {
       }
     }
     assertThat(wrong).isEmpty();
+
+    // The artifact embedded-light lacks these two, so each of their users must be guarded.
+    assertThat(graph.usersOf("com/fasterxml/jackson/databind/"))
+        .isNotEmpty()
+        .allMatch(user -> user.startsWith("io/massifdb/server/console/"));
+    assertThat(graph.usersOf("org/bouncycastle/"))
+        .isNotEmpty()
+        .allMatch(user -> user.matches("io/netty/.*|.*/function/crypto/(Armor|Pgp|PasswordHashes).*"));
   }
 
   /// A module is a folder of classes or a jar, in the checkout or in Maven's repository.

@@ -43,7 +43,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
   @Override
   public EmbeddedServer open(String kind, String location, Properties properties)
       throws SQLException {
-    Libraries.require();
+    Libraries.require(!properties.getProperty("massif.httpPort", "").isEmpty());
     CompletableFuture<Void> warm = WarmUp.begin();
     List<NodeStorage> storages = new ArrayList<>();
     try {

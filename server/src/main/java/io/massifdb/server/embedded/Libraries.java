@@ -4,6 +4,7 @@ import io.massifdb.rangestore.engine.BundledLibrary;
 import io.massifdb.sqlengine.session.resources.Version;
 import java.sql.SQLException;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /// The application's build chooses the libraries of an embedded database. A choice that cannot work
 /// is refused before anything starts, because it would fail later on a thread of the nodes.
@@ -13,8 +14,15 @@ final class Libraries {
 
   private Libraries() {}
 
-  static void require() throws SQLException {
+  /// @param console whether the nodes are to serve HTTP
+  static void require(boolean console) throws SQLException {
     requireRocksDb();
+    if (console && has(LIGHT) && !Stream.of(
+        "/com/fasterxml/jackson/databind/ObjectMapper.class", "/META-INF/resources/webjars/preact/", "/META-INF/resources/webjars/uplot/").allMatch(Libraries::has)) {
+      throw refusal(
+          "massif.httpPort needs com.fasterxml.jackson.core:jackson-databind, org.webjars.npm:preact"
+              + " and org.webjars.npm:uplot on the class path: depend on io.massifdb:embedded");
+    }
     if (!has("/io/netty/channel/IoHandler.class")) {
       throw refusal("it needs Netty 4.2 or later on the class path; with Spring Boot, set the property netty.version");
     }
