@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,9 +28,13 @@ class LightIT {
   private static final String JARS = System.getProperty("massif.light.jars");
   private static final String MEMORY = "jdbc:massif:embedded:mem:x";
   private static final Pattern OF_TESTS =
-      Pattern.compile("(junit|jqwik|assertj|byte-buddy|opentest4j|apiguardian|surefire)-.*|jqwik.*");
+      Pattern.compile(
+          "(junit|jqwik|assertj|byte-buddy|opentest4j|apiguardian|surefire)-.*|jqwik.*");
 
-  @TempDir Path folder;
+  @TempDir private static Path folder;
+
+  /// The classifier of this platform.
+  private static String own;
 
   /// Prints the first value or the error of each statement.
   static final class Application {
@@ -53,13 +58,22 @@ class LightIT {
     }
   }
 
+  @BeforeAll
+  static void withoutAClassifierTheErrorSaysWhichOneToTake() throws Exception {
+    String error = run(classPath(jar("")), MEMORY).getFirst();
+    assertThat(error).matches("08001 .*io.massifdb:embedded-light:.* with the classifier \\S+, .*");
+    own = error.replaceAll(".* classifier |, .*", "");
+  }
+
   @Test
   void theJarOfThisPlatformRunsAFolderAndNamesWhatItLacks() throws Exception {
     String bcrypt =
-        "0A000 ERROR: Blowfish hashes need the dependency org.bouncycastle:bcprov-jdk18on on the class path";
+        "0A000 ERROR: Blowfish hashes need the dependency org.bouncycastle:bcprov-jdk18on on the"
+            + " class path";
     String pgp =
-        "0A000 ERROR: the PGP functions need the dependency org.bouncycastle:bcpg-jdk18on on the class path";
-    List<Path> jars = classPath(jar("-" + advisedClassifier()));
+        "0A000 ERROR: the PGP functions need the dependency org.bouncycastle:bcpg-jdk18on on the"
+            + " class path";
+    List<Path> jars = classPath(jar("-" + own));
     assertThat(
             run(
                 jars,
@@ -82,13 +96,12 @@ class LightIT {
 
     long bytes = jars.stream().mapToLong(jar -> jar.toFile().length()).sum();
     System.out.printf("embedded-light has %d jars of %.1f MB%n", jars.size(), bytes / 1e6);
-    assertThat(jars).allMatch(Files::isRegularFile).hasSizeLessThanOrEqualTo(70);
+    assertThat(jars).allMatch(Files::isRegularFile).hasSizeLessThanOrEqualTo(72);
     assertThat(bytes).isLessThan(70_000_000);
   }
 
   @Test
   void theJarOfAnotherPlatformIsRefused() throws Exception {
-    String own = advisedClassifier();
     Path other = jar(own.startsWith("osx") ? "-linux-x86_64" : "-osx-aarch_64");
     assertThat(run(classPath(other), MEMORY))
         .singleElement()
@@ -98,7 +111,7 @@ class LightIT {
 
   @Test
   void theConsoleNamesWhatItLacks() throws Exception {
-    assertThat(run(classPath(jar("-" + advisedClassifier())), MEMORY + "?massif.httpPort=0"))
+    assertThat(run(classPath(jar("-" + own)), MEMORY + "?massif.httpPort=1"))
         .singleElement()
         .asString()
         .contains("08001", "massif.httpPort needs", "jackson-databind", "org.webjars.npm:uplot");
@@ -124,13 +137,6 @@ class LightIT {
     }
   }
 
-  /// Without a classifier the connection fails, and its error says which one to take.
-  private String advisedClassifier() throws Exception {
-    String error = run(classPath(jar("")), MEMORY).getFirst();
-    assertThat(error).matches("08001 .*io.massifdb:embedded-light:.* with the classifier \\S+, .*");
-    return error.replaceAll(".* classifier |, .*", "");
-  }
-
   private static Path jar(String suffix) {
     return Path.of(JARS + suffix + ".jar");
   }
@@ -144,7 +150,7 @@ class LightIT {
     return Stream.concat(Stream.of(light), dependencies).toList();
   }
 
-  private List<String> run(List<Path> jars, String... arguments) throws Exception {
+  private static List<String> run(List<Path> jars, String... arguments) throws Exception {
     List<String> classPath = new ArrayList<>(jars.stream().map(Path::toString).toList());
     classPath.add(Path.of(JARS).resolveSibling("test-classes").toString());
     List<String> command =

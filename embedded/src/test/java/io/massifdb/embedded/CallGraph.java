@@ -170,8 +170,10 @@ final class CallGraph {
     if (!virtual || (declared != null && declared.flags().has(AccessFlag.PRIVATE))) {
       initialise(owner, from);
       dispatch(type, signature, from);
-    } else if (virtualCalls.computeIfAbsent(owner, _ -> new HashMap<>()).putIfAbsent(signature, from)
-            == null) {
+    } else if (virtualCalls
+            .computeIfAbsent(owner, _ -> new HashMap<>())
+            .putIfAbsent(signature, from)
+        == null) {
       instancesOf.getOrDefault(owner, List.of()).forEach(it -> dispatch(it, signature, from));
     }
   }

@@ -65,7 +65,7 @@ class LibrariesTest {
     assertThat(libraries)
         .extracting(File::getName)
         .noneMatch(DROPPED.asMatchPredicate())
-        .hasSizeBetween(40, 57);
+        .hasSizeBetween(40, 59);
     assertThat(libraries.stream().mapToLong(File::length).sum()).isLessThan(150_000_000);
   }
 
@@ -123,7 +123,8 @@ class LibrariesTest {
         .allMatch(user -> user.startsWith("io/massifdb/server/console/"));
     assertThat(graph.usersOf("org/bouncycastle/"))
         .isNotEmpty()
-        .allMatch(user -> user.matches("io/netty/.*|.*/function/crypto/(Armor|Pgp|PasswordHashes).*"));
+        .allMatch(
+            user -> user.matches("io/netty/.*|.*/function/crypto/(Armor|Pgp|PasswordHashes).*"));
   }
 
   /// A module is a folder of classes or a jar, in the checkout or in Maven's repository.

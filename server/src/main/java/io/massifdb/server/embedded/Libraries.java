@@ -17,14 +17,22 @@ final class Libraries {
   /// @param console whether the nodes are to serve HTTP
   static void require(boolean console) throws SQLException {
     requireRocksDb();
-    if (console && has(LIGHT) && !Stream.of(
-        "/com/fasterxml/jackson/databind/ObjectMapper.class", "/META-INF/resources/webjars/preact/", "/META-INF/resources/webjars/uplot/").allMatch(Libraries::has)) {
+    if (console
+        && has(LIGHT)
+        && !Stream.of(
+                "/com/fasterxml/jackson/databind/ObjectMapper.class",
+                "/META-INF/resources/webjars/preact/",
+                "/META-INF/resources/webjars/uplot/")
+            .allMatch(Libraries::has)) {
       throw refusal(
-          "massif.httpPort needs com.fasterxml.jackson.core:jackson-databind, org.webjars.npm:preact"
-              + " and org.webjars.npm:uplot on the class path: depend on io.massifdb:embedded");
+          "massif.httpPort needs com.fasterxml.jackson.core:jackson-databind,"
+              + " org.webjars.npm:preact and org.webjars.npm:uplot on the class path: depend on"
+              + " io.massifdb:embedded");
     }
     if (!has("/io/netty/channel/IoHandler.class")) {
-      throw refusal("it needs Netty 4.2 or later on the class path; with Spring Boot, set the property netty.version");
+      throw refusal(
+          "it needs Netty 4.2 or later on the class path; with Spring Boot, set the property"
+              + " netty.version");
     }
   }
 
@@ -42,8 +50,7 @@ final class Libraries {
   /// The classifier of this platform, as the plugins of Maven and Gradle that detect it spell it.
   private static String platform() {
     String name = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    String system =
-        name.startsWith("mac") ? "osx" : name.startsWith("windows") ? "windows" : name;
+    String system = name.startsWith("mac") ? "osx" : name.startsWith("windows") ? "windows" : name;
     String processor = System.getProperty("os.arch");
     return system + "-" + processor.replace("amd64", "x86_64").replace("aarch64", "aarch_64");
   }

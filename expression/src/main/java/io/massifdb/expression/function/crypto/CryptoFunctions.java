@@ -80,11 +80,16 @@ public final class CryptoFunctions {
             "pgp_pub_decrypt" + suffix + "bytea,bytea" + more + ") " + data,
             pgp((a, _) ->
                 PgpDecryption.decrypt(
-                    bytes(a, 0), bytes(a, 1), optional(a, 2), optional(a, 3), data.equals("text"))));
+                    bytes(a, 0),
+                    bytes(a, 1),
+                    optional(a, 2),
+                    optional(a, 3),
+                    data.equals("text"))));
       }
     }
     registry.strict("pgp_key_id(bytea) text", pgp((a, _) -> PgpDecryption.keyId(bytes(a, 0))));
-    registry.strict("armor(bytea) text", pgp((a, _) -> Armor.wrap(bytes(a, 0), List.of(), List.of())));
+    registry.strict(
+        "armor(bytea) text", pgp((a, _) -> Armor.wrap(bytes(a, 0), List.of(), List.of())));
     registry.strict(
         "armor(bytea,text[],text[]) text",
         pgp((a, _) -> Armor.wrap(bytes(a, 0), array(a, 1).values(), array(a, 2).values())));
