@@ -107,9 +107,6 @@ public enum FormatFeature {
   /// A node encrypts the files of its data directory.
   ENCRYPTED_STORES(14),
 
-  /// Nodes tell each other their addresses without a quorum.
-  ADDRESS_EXCHANGE(14),
-
   /// The catalog records the version of ICU under which each collated key was built.
   COLLATION_VERSIONS(14);
 

@@ -115,6 +115,8 @@ final class Nemesis {
         machines.forEach(SimulatedMachine::crash);
         machines.forEach(machine -> repairLater(next, () -> restart(machine)));
       }
+      case NEW_ADDRESSES ->
+          cluster.readdress(victim, next.choice()).forEach(machine -> repairLater(next, () -> restart(machine)));
       case PAUSE, ORACLE_PAUSE -> {
         victim.pause();
         repairLater(next, victim::resume);
@@ -239,6 +241,7 @@ final class Nemesis {
           TRANSFER,
           MOVE,
           DECOMMISSION,
+          NEW_ADDRESSES,
           DAMAGE,
           NOTHING ->
           throw new AssertionError(next);

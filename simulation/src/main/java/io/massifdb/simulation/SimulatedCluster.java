@@ -28,10 +28,14 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedCluster {
   private static final Duration QUICK_SYNC = Duration.ofNanos(200_000);
 
+  /// The whole join list: a name that leads to the first machine, wherever that is.
+  private static final String JOIN = "first:1";
+
   private final SimulatedNetwork network;
   private final List<SimulatedMachine> machines = new ArrayList<>();
   private final SimulatedDestinations destinations = new SimulatedDestinations();
   private int transfers;
+  private int newAddresses;
 
   SimulatedCluster(
       Timeline timeline, SeededRandom random, FaultPlan plan, InjectedBug bug, Focus focus) {
@@ -108,6 +112,36 @@ final class SimulatedCluster {
   /// Encrypts the disks of all machines. Before [#boot].
   void encrypt() {
     machines.forEach(SimulatedMachine::encrypt);
+  }
+
+  /// Makes nodes depend on knowing each other's addresses, and exchange them. Before [#boot].
+  void routeByAddresses() {
+    network.listen(JOIN, machines.getFirst().id());
+    for (SimulatedMachine machine : machines) {
+      machine.setJoin(List.of(JOIN));
+      network.listen(machine.rpcAddress(), machine.id());
+    }
+  }
+
+  /// Crashes the victim and some or all others, and gives each a new address or the former one of
+  /// another. Returns those machines.
+  List<SimulatedMachine> readdress(SimulatedMachine victim, SeededRandom choice) {
+    double share = choice.chance(0.5) ? 1 : 0.5;
+    List<SimulatedMachine> moved =
+        machines.stream().filter(it -> it.equals(victim) || choice.chance(share)).toList();
+    List<String> free = new ArrayList<>();
+    for (SimulatedMachine machine : moved) {
+      machine.crash();
+      network.release(machine.rpcAddress());
+      free.add(machine.rpcAddress());
+    }
+    for (SimulatedMachine machine : moved) {
+      String address =
+          choice.chance(0.5) ? free.remove(choice.nextInt(free.size())) : "m" + ++newAddresses + ":1";
+      machine.setRpcAddress(address);
+      network.listen(address, machine.id());
+    }
+    return moved;
   }
 
   void boot() {

@@ -1,5 +1,8 @@
 package io.massifdb.simulation;
 
+import io.massifdb.cluster.membership.AddressExchange;
+import io.massifdb.cluster.membership.ClusterMessageCodec;
+import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.membership.NodeStanding;
@@ -14,6 +17,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.encryption.EncryptedDisk;
 import io.massifdb.kvapi.encryption.KeyRing;
+import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.kvapi.settings.ClusterSettings;
 import io.massifdb.rangestore.ReplicaStatus;
 import io.massifdb.server.node.Node;
@@ -26,6 +30,7 @@ import io.massifdb.testkit.SimulatedDestinations;
 import io.massifdb.testkit.SimulatedDisk;
 import io.massifdb.testkit.SimulatedNetwork;
 import io.massifdb.testkit.SimulatedScheduler;
+import io.massifdb.testkit.SimulatedTransport;
 import io.massifdb.testkit.Timeline;
 import io.massifdb.testkit.VirtualClock;
 import java.io.IOException;
@@ -42,7 +47,7 @@ final class SimulatedMachine {
   private static final long MERGE_MILLIS = 5_000;
   private static final long CHANGE_MILLIS = 5_000;
 
-  private final NodeDescriptor descriptor;
+  private NodeDescriptor descriptor;
   private final RecordingTracer tracer;
   private final Identity identity;
   private final Timeline timeline;
@@ -55,6 +60,7 @@ final class SimulatedMachine {
   private final MemoryEngine engine = new MemoryEngine();
   private SimulatedDestinations destinations = new SimulatedDestinations();
   private List<SimulatedMachine> peers = List.of();
+  private List<String> join = List.of();
   private Duration syncMax = Duration.ofNanos(100_000);
   private double stall;
   private Duration wallOffset = Duration.ZERO;
@@ -104,6 +110,21 @@ final class SimulatedMachine {
 
   Locality locality() {
     return descriptor.locality();
+  }
+
+  String rpcAddress() {
+    return descriptor.rpcAddress();
+  }
+
+  /// Takes effect at the next start.
+  void setRpcAddress(String address) {
+    descriptor =
+        new NodeDescriptor(id(), address, descriptor.sqlAddress(), descriptor.httpAddress(), descriptor.version(), locality());
+  }
+
+  /// Without a join list the node reaches the others by their numbers alone.
+  void setJoin(List<String> addresses) {
+    join = addresses;
   }
 
   boolean isRunning() {
@@ -296,13 +317,14 @@ final class SimulatedMachine {
     Life started = new Life(scheduler, clock, sql, publishers);
     life = started;
     disk.beforeSync(new SyncTime(clock, lifeRandom.split("disk")));
+    SimulatedTransport transport = network.join(descriptor.id(), scheduler, clock);
     NodeSeams seams =
         new NodeSeams(
                 clock,
                 lifeRandom.split("node"),
                 scheduler,
-                network.join(descriptor.id(), scheduler, clock),
-                EncryptedDisk.over(disk, ring),
+transport,
+EncryptedDisk.over(disk, ring),
                 new TracedEngine(
                     engine,
                     timeline,
@@ -312,12 +334,12 @@ final class SimulatedMachine {
                 tracer)
             .with(destinations.through(clock, lifeRandom.split("destinations")))
             .with(publishers);
-    scheduler.spawn("start", () -> run(started, seams, initialise));
+    scheduler.spawn("start", () -> run(started, seams, transport, initialise));
   }
 
-  private void run(Life started, NodeSeams seams, boolean initialise) {
+  private void run(Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
     try {
-      Node node = open(seams);
+      Node node = join.isEmpty() ? open(seams) : openWithExchange(seams, transport);
       node.start();
       if (node.settings().source(RepairSettings.CHECK_INTERVAL) != ClusterSettings.Source.DEFAULT) {
         repairs.add(node.repairs());
@@ -339,10 +361,39 @@ final class SimulatedMachine {
   private Node open(NodeSeams seams) throws IOException {
     NodeAddresses addresses = new NodeAddresses();
     addresses.learn(identity.founders());
+    return open(seams, descriptor, addresses);
+  }
+
+  /// Takes the steps of a node of production.
+  private Node openWithExchange(NodeSeams seams, SimulatedTransport transport)
+      throws IOException, InterruptedException {
+    NodeAddresses addresses = new NodeAddresses();
+    transport.routeBy(addresses::rpcAddress);
+    AddressExchange exchange =
+        new AddressExchange(
+            transport,
+            (address, _, payload, timeout) -> transport.probe(address, payload, timeout),
+            addresses,
+            disk,
+            seams.clock(),
+            join);
+    transport.register(
+        Channel.CLUSTER,
+        (_, payload, reply) -> {
+          var request = (ClusterRequest.Exchange) ClusterMessageCodec.decodeRequest(payload);
+          reply.ok(ClusterMessageCodec.encode(exchange.answer(request)));
+        });
+    exchange.prepare(identity, descriptor);
+    Node node = open(seams, exchange.claim(seams.random()), addresses);
+    exchange.start(seams.scheduler(), node::standings, reason -> brokenBecause = reason);
+    return node;
+  }
+
+  private Node open(NodeSeams seams, NodeDescriptor self, NodeAddresses addresses) throws IOException {
     return new Node(
         seams,
         identity,
-        descriptor,
+        self,
         addresses,
         settings,
         new Metrics(),

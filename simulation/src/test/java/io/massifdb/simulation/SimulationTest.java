@@ -2,11 +2,13 @@ package io.massifdb.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.simulation.fault.Fault;
 import io.massifdb.simulation.fault.Focus;
 import io.massifdb.simulation.workload.WorkloadKind;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -44,6 +46,16 @@ class SimulationTest {
     assertThat(outcome.failure()).as(outcome.report()).isEmpty();
     assertThat(outcome.statistics().committed()).isPositive();
     assertThat(outcome.faults()).isNotEmpty();
+  }
+
+  @Test
+  void aClusterGoesOnWhileItsAddressesChange() {
+    Outcome outcome =
+        Simulation.run(
+            new SimulationSettings(
+                8, WorkloadKind.BANK, FAULTS, InjectedBug.NONE, Set.of(), Focus.on(Fault.NEW_ADDRESSES), null));
+    assertThat(outcome.failure()).as(outcome.report()).isEmpty();
+    assertThat(outcome.faults()).anyMatch(fault -> fault.contains("NEW_ADDRESSES"));
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The network between simulated nodes. Each directed link has its delay, loss and duplication, and
 /// may be cut in one direction alone. Within a link and lane messages keep their order, as on one
@@ -34,6 +35,7 @@ public final class SimulatedNetwork {
   private final Timeline timeline;
   private final SeededRandom random;
   private final Map<NodeId, SimulatedTransport> nodes = new TreeMap<>();
+  private final Map<String, NodeId> listeners = new HashMap<>();
   private final Map<Direction, Link> links = new LinkedHashMap<>();
   private final Set<Direction> cut = new HashSet<>();
   private final Map<NodeId, Channel> silenced = new HashMap<>();
@@ -53,6 +55,20 @@ public final class SimulatedNetwork {
     SimulatedTransport transport = new SimulatedTransport(node, this, scheduler, clock);
     nodes.put(node, transport);
     return transport;
+  }
+
+  /// Makes an address lead to a node, in place of any other.
+  public void listen(String address, NodeId node) {
+    listeners.put(address, node);
+  }
+
+  /// Makes an address lead nowhere.
+  public void release(String address) {
+    listeners.remove(address);
+  }
+
+  @Nullable NodeId listenerAt(String address) {
+    return listeners.get(address);
   }
 
   /// Is told of each message that a node receives.

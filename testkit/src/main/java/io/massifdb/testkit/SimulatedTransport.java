@@ -7,8 +7,11 @@ import io.massifdb.kvapi.seam.TransportException;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /// One node's end of the [SimulatedNetwork].
 public final class SimulatedTransport implements Transport {
@@ -17,6 +20,7 @@ public final class SimulatedTransport implements Transport {
   private final SimulatedScheduler scheduler;
   private final VirtualClock clock;
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
+  private Predicate<NodeId> knowsAddress = _ -> true;
   private boolean closed;
 
   SimulatedTransport(
@@ -25,6 +29,24 @@ public final class SimulatedTransport implements Transport {
     this.network = network;
     this.scheduler = scheduler;
     this.clock = clock;
+  }
+
+  /// From now on a message arrives only if its node listens at the address that `book` has for it.
+  /// Another node at that address refuses it, as the greeting of a real connection makes it do.
+  public void routeBy(Function<NodeId, Optional<String>> book) {
+    knowsAddress = node -> book.apply(node).map(network::listenerAt).equals(Optional.of(node));
+  }
+
+  /// Calls whoever listens at an address, on the channel CLUSTER.
+  public CompletableFuture<byte[]> probe(String address, byte[] payload, Duration timeout) {
+    NodeId listener = network.listenerAt(address);
+    return listener == null
+        ? refused(address + " cannot be reached")
+        : carry(listener, Channel.CLUSTER, payload, timeout);
+  }
+
+  private static CompletableFuture<byte[]> refused(String message) {
+    return CompletableFuture.failedFuture(new TransportException(message, false));
   }
 
   @Override
@@ -39,7 +61,7 @@ public final class SimulatedTransport implements Transport {
 
   @Override
   public void send(NodeId to, Channel channel, byte[] payload) {
-    if (!closed) {
+    if (!closed && knowsAddress.test(to)) {
       network.carry(
           self,
           to,
@@ -52,11 +74,16 @@ public final class SimulatedTransport implements Transport {
   @Override
   public CompletableFuture<byte[]> call(
       NodeId to, Channel channel, byte[] payload, Duration timeout) {
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
+    return knowsAddress.test(to)
+        ? carry(to, channel, payload, timeout)
+        : refused(to + " is not at its known address");
+  }
+
+  private CompletableFuture<byte[]> carry(NodeId to, Channel channel, byte[] payload, Duration timeout) {
     if (closed) {
-      answer.completeExceptionally(new TransportException("transport closed", false));
-      return answer;
+      return refused("transport closed");
     }
+    CompletableFuture<byte[]> answer = new CompletableFuture<>();
     Call call = new Call(to, channel, answer);
     call.timer =
         clock.schedule(

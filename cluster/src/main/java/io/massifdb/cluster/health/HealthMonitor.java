@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -35,6 +36,7 @@ public final class HealthMonitor implements AutoCloseable {
   private static final int FAILURES_MIN = 2;
 
   private final Clock clock;
+  private final NodeId self;
   private final Store store;
   private final SqlProbe probe;
   private final NodeAddresses members;
@@ -45,6 +47,10 @@ public final class HealthMonitor implements AutoCloseable {
   private final TroubleLog unavailable =
       new TroubleLog("this node can serve SQL again", Duration.ZERO);
   private final TroubleLog overload = new TroubleLog("this node is no longer overloaded", CALM);
+  private final TroubleLog timeZones =
+      new TroubleLog("the live nodes have the same time zone rules again", CALM);
+  private final TroubleLog icu =
+      new TroubleLog("the live nodes have the same version of ICU again", CALM);
   private final AtomicInteger failures = new AtomicInteger();
   private final PeriodicTask probes;
   private final PeriodicTask watches;
@@ -67,6 +73,7 @@ public final class HealthMonitor implements AutoCloseable {
       Supplier<SpanPlacements> placements) {
     this.replication = new Replication(replicas, placements);
     this.clock = clock;
+    this.self = self;
     this.store = store;
     this.probe = probe;
     this.members = members;
@@ -103,6 +110,15 @@ public final class HealthMonitor implements AutoCloseable {
 
   public Liveness liveness() {
     return liveness;
+  }
+
+  /// Compares this node with the members that are not down.
+  public RuleDifferences rules() {
+    Set<NodeId> down = liveness.down();
+    List<NodeDescriptor> all = members.all();
+    return RuleDifferences.of(
+        all.stream().filter(it -> it.id().equals(self)).findFirst().orElseThrow(),
+        all.stream().filter(it -> !down.contains(it.id())).toList());
   }
 
   private Optional<String> probeFailure() {
@@ -148,6 +164,9 @@ public final class HealthMonitor implements AutoCloseable {
             .filter(it -> standing.getOrDefault(it, NodeStanding.ACTIVE) == NodeStanding.ACTIVE)
             .count();
     liveness = new Liveness(down, (int) lost, replication.wantedVoters(active));
+    RuleDifferences rules = rules();
+    timeZones.update(rules.timeZoneWarning(), now);
+    icu.update(rules.icuWarning(), now);
     Load present = load.get();
     boolean refuses = present.overloaded() || present.refusals() > refusals;
     refusals = present.refusals();

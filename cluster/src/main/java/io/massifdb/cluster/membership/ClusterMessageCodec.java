@@ -3,6 +3,7 @@ package io.massifdb.cluster.membership;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
+import io.massifdb.cluster.proto.Addresses;
 import io.massifdb.cluster.proto.Bootstrap;
 import io.massifdb.cluster.proto.Bootstrapped;
 import io.massifdb.cluster.proto.CheckInit;
@@ -34,6 +35,7 @@ import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeDescriptor;
+import io.massifdb.kvapi.RuleVersions;
 import io.massifdb.kvapi.codec.DescriptorCodec;
 import io.massifdb.kvapi.seam.Disk;
 import io.massifdb.rangestore.load.RangeLoad;
@@ -51,6 +53,8 @@ public final class ClusterMessageCodec {
     switch (request) {
       case ClusterRequest.Identify(String address) ->
           message.setIdentify(Identify.newBuilder().setRpcAddress(address));
+      case ClusterRequest.Exchange(AddressList list) ->
+          message.setIdentify(Identify.newBuilder().setAddresses(addresses(list)));
       case ClusterRequest.Bootstrap(String clusterId, var founders) ->
           message.setBootstrap(bootstrap(clusterId, founders));
       case ClusterRequest.Initialise(String password, String isolation) ->
@@ -93,7 +97,8 @@ public final class ClusterMessageCodec {
     try {
       var message = io.massifdb.cluster.proto.ClusterRequest.parseFrom(bytes);
       return switch (message.getRequestCase()) {
-        case IDENTIFY -> new ClusterRequest.Identify(message.getIdentify().getRpcAddress());
+        case IDENTIFY -> message.getIdentify().hasAddresses()
+ ? new ClusterRequest.Exchange(addresses(message.getIdentify().getAddresses())) : new ClusterRequest.Identify(message.getIdentify().getRpcAddress());
         case BOOTSTRAP ->
             new ClusterRequest.Bootstrap(
                 message.getBootstrap().getClusterId(),
@@ -156,6 +161,7 @@ public final class ClusterMessageCodec {
                   .setVersion(node.version())
                   .setBootstrap(bootstrap(clusterId, founders))
                   .setAwaited(awaited));
+      case ClusterReply.Exchanged(AddressList list) -> message.setAddresses(addresses(list));
       case ClusterReply.Bootstrapped _ ->
           message.setBootstrapped(Bootstrapped.getDefaultInstance());
       case ClusterReply.Initialised(String clusterId, boolean already, String isolation) ->
@@ -186,6 +192,7 @@ public final class ClusterMessageCodec {
       var message = io.massifdb.cluster.proto.ClusterReply.parseFrom(bytes);
       return switch (message.getReplyCase()) {
         case IDENTITY -> identified(message.getIdentity());
+        case ADDRESSES -> new ClusterReply.Exchanged(addresses(message.getAddresses()));
         case BOOTSTRAPPED -> new ClusterReply.Bootstrapped();
         case INITIALISED ->
             new ClusterReply.Initialised(
@@ -422,20 +429,37 @@ public final class ClusterMessageCodec {
         .setVersion(node.version())
         .setRegion(node.locality().region())
         .setZone(node.locality().zone())
+        .setGeneration(node.generation())
+        .setTimeZoneVersion(node.rules().timeZones())
+        .setTimeZoneFingerprint(node.rules().timeZoneFingerprint())
+        .setIcuVersion(node.rules().icu())
         .build();
   }
 
   private static List<NodeDescriptor> members(List<Member> members) {
-    return members.stream()
-        .map(member ->
-            new NodeDescriptor(
-                new NodeId(member.getNode()),
-                member.getRpcAddress(),
-                member.getSqlAddress(),
-                member.getHttpAddress(),
-                member.getVersion(),
-                new Locality(member.getRegion(), member.getZone())))
-        .toList();
+    return members.stream().map(ClusterMessageCodec::member).toList();
+  }
+
+  private static NodeDescriptor member(Member member) {
+    return new NodeDescriptor(
+        new NodeId(member.getNode()),
+        member.getRpcAddress(),
+        member.getSqlAddress(),
+        member.getHttpAddress(),
+        member.getVersion(),
+        new Locality(member.getRegion(), member.getZone()), new RuleVersions(member.getTimeZoneVersion(), member.getTimeZoneFingerprint(), member.getIcuVersion()), member.getGeneration());
+  }
+
+  private static Addresses addresses(AddressList list) {
+    return Addresses.newBuilder()
+        .setClusterId(list.clusterId())
+        .setNode(member(list.node()))
+        .addAllOthers(list.others().stream().map(ClusterMessageCodec::member).toList())
+        .build();
+  }
+
+  private static AddressList addresses(Addresses list) {
+    return new AddressList(list.getClusterId(), member(list.getNode()), members(list.getOthersList()));
   }
 
   private static NodeDescriptor candidate(Join join) {

@@ -19,6 +19,8 @@ public sealed interface ClusterReply {
       String clusterId, NodeDescriptor node, List<NodeDescriptor> founders, boolean awaited)
       implements ClusterReply {}
 
+  record Exchanged(AddressList list) implements ClusterReply {}
+
   record Bootstrapped() implements ClusterReply {}
 
   /// @param already an earlier request initialised the cluster, so this one's password was ignored

@@ -29,7 +29,7 @@ final class FounderCheck {
               ? new ClusterReply.InitState(false, List.of())
               : new ClusterReply.Refused(address + " belongs to cluster " + cluster + " already");
         }
-        // The founders' addresses are stored permanently, so each must be reachable.
+        // The founders call each other at the addresses that they advertise.
         if (!join.contains(node.rpcAddress())
             && identify(node.rpcAddress()) instanceof ClusterReply.Refused(String reason)) {
           missing.add(badlyAdvertised(address, reason));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Lets a starting node find the others, even if no founder is left.
 ///
-/// @param members as the registry listed them
+/// @param members as the registry listed them, or as they have told since
 /// @param systemRange null if it is still in its initial place
 public record KnownCluster(List<NodeDescriptor> members, @Nullable RangeDescriptor systemRange) {
   public static final KnownCluster NOTHING = new KnownCluster(List.of(), null);

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +50,7 @@ public final class Membership {
   private final ClusterCaller caller;
   private final IdentityFile file;
   private final KnownClusterFile knownFile;
+  private final AddressExchange exchange;
   private final Clock clock;
   private final Scheduler scheduler;
   private final RandomSource random;
@@ -75,6 +75,7 @@ public final class Membership {
       NettyTransport transport,
       IdentityFile file,
       KnownClusterFile knownFile,
+      AddressExchange exchange,
       Clock clock,
       Scheduler scheduler,
       RandomSource random,
@@ -86,6 +87,7 @@ public final class Membership {
     this.caller = new ClusterCaller(transport, clock);
     this.file = file;
     this.knownFile = knownFile;
+    this.exchange = exchange;
     this.clock = clock;
     this.scheduler = scheduler;
     this.random = random;
@@ -124,20 +126,6 @@ public final class Membership {
   public void serve(ClusterService running, Drainer ofNode) {
     drainer = ofNode;
     service.complete(running);
-    Identity own = identity.join();
-    List<String> members =
-        Stream.concat(own.founders().stream(), running.known().members().stream())
-            .map(NodeDescriptor::rpcAddress)
-            .toList();
-    join.stream()
-        .filter(address -> !members.contains(address) && !address.equals(self.rpcAddress()))
-        .forEach(this::greet);
-  }
-
-  /// A member never joins again. If the address is of another cluster, the greeting logs that.
-  private void greet(String address) {
-    byte[] identify = ClusterMessageCodec.encode(new ClusterRequest.Identify(self.rpcAddress()));
-    var _ = transport.call(address, Channel.CLUSTER, identify, CALL);
   }
 
   /// Reports a failed start to all callers that wait for the node.
@@ -160,6 +148,7 @@ public final class Membership {
   private ClusterReply answer(ClusterRequest request) throws InterruptedException {
     return switch (request) {
       case ClusterRequest.Identify(String address) -> identify(address);
+      case ClusterRequest.Exchange it -> exchange.answer(it);
       case ClusterRequest.Bootstrap(var clusterId, var founders) -> bootstrap(clusterId, founders);
       case ClusterRequest.Initialise(var password, var isolation) ->
           initialise(password, isolation);
@@ -346,6 +335,7 @@ public final class Membership {
           return refused;
         }
         case ClusterReply.Bootstrapped _,
+            ClusterReply.Exchanged _,
             ClusterReply.Initialised _,
             ClusterReply.InitState _,
             ClusterReply.Joined _,

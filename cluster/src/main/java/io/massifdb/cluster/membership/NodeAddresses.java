@@ -5,19 +5,30 @@ import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// The members known to this node: first from its identity file, then from the registry.
-/// Thread-safe.
+/// The members known to this node, from its files, the registry and the [AddressExchange]. No
+/// descriptor replaces one of a later generation, whatever its source. Thread-safe.
 public final class NodeAddresses implements AddressBook {
   private final ConcurrentSkipListMap<NodeId, NodeDescriptor> members =
       new ConcurrentSkipListMap<>();
+
+  /// Entries of the registry that have no generation, of members whose descriptors have one. Either
+  /// the entry is outdated, or the member has gone back to an older release.
+  private final Map<NodeId, NodeDescriptor> doubtful = new ConcurrentSkipListMap<>();
+
+  /// The member that answered last at each address.
+  private final Map<String, NodeId> occupants = new HashMap<>();
+
   private final ReentrantLock learning = new ReentrantLock();
+  private @Nullable NodeId self;
   private volatile int hosts;
 
   /// Precomputed, because every message needs it.
@@ -28,10 +39,10 @@ public final class NodeAddresses implements AddressBook {
     return Optional.ofNullable(rpcAddresses.get(node));
   }
 
-  /// If two nodes registered one address, the newer node owns it.
-  private boolean isLatest(NodeId node, String address) {
-    return members.tailMap(node, false).values().stream()
-        .noneMatch(later -> later.rpcAddress().equals(address));
+  @Override
+  public long generation(NodeId node) {
+    NodeDescriptor member = members.get(node);
+    return member == null ? 0 : member.generation();
   }
 
   public Locality locality(NodeId node) {
@@ -39,18 +50,81 @@ public final class NodeAddresses implements AddressBook {
     return member == null ? Locality.NONE : member.locality();
   }
 
+  /// Sets this node's descriptor, which nothing replaces afterwards.
+  public void setOwn(NodeDescriptor own) {
+    change(() -> {
+      self = own.id();
+      members.put(own.id(), own);
+    });
+  }
+
+  /// Takes descriptors from the registry, from a file, or from the nodes that they describe.
   public void learn(Collection<NodeDescriptor> nodes) {
+    change(() -> {
+      for (NodeDescriptor node : nodes) {
+        if (node.generation() >= generation(node.id())) {
+          put(node);
+          doubtful.remove(node.id());
+        } else if (node.generation() == 0 && !node.id().equals(self)) {
+          doubtful.put(node.id(), node);
+        }
+      }
+    });
+  }
+
+  /// Takes descriptors that another node passes on.
+  void learnSecondHand(Collection<NodeDescriptor> nodes) {
+    change(() ->
+        nodes.stream().filter(node -> node.generation() > generation(node.id())).forEach(this::put));
+  }
+
+  /// Takes what a node of an older release says of itself, which lacks its locality. The generation
+  /// stays, so that what others still pass on of the node does not come back.
+  void learnOfOlderRelease(NodeDescriptor node) {
+    change(() -> {
+      NodeDescriptor registered = doubtful.get(node.id());
+      Locality place = registered == null ? locality(node.id()) : registered.locality();
+      put(node.in(place).inGeneration(generation(node.id())));
+    });
+  }
+
+  /// Notes that a member has answered at an address.
+  void found(NodeId node, String address) {
+    change(() -> occupants.put(address, node));
+  }
+
+  /// Returns further addresses at which members may listen.
+  List<String> doubtfulAddresses() {
+    return doubtful.values().stream().map(NodeDescriptor::rpcAddress).toList();
+  }
+
+  private void put(NodeDescriptor node) {
+    if (!node.id().equals(self) && !node.equals(members.put(node.id(), node))) {
+      occupants.remove(node.rpcAddress());
+    }
+  }
+
+  private void change(Runnable step) {
     learning.lock();
     try {
-      nodes.forEach(node -> members.put(node.id(), node));
+      step.run();
       hosts = (int) members.values().stream().map(NodeAddresses::hostOf).distinct().count();
+      Map<String, NodeId> owners = new HashMap<>();
+      members.forEach((id, node) ->
+          owners.merge(node.rpcAddress(), id, (earlier, _) -> owner(node.rpcAddress(), earlier, id)));
+      occupants.keySet().retainAll(owners.keySet());
       rpcAddresses =
-          members.values().stream()
-              .filter(node -> isLatest(node.id(), node.rpcAddress()))
-              .collect(Collectors.toMap(NodeDescriptor::id, NodeDescriptor::rpcAddress));
+          owners.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
     } finally {
       learning.unlock();
     }
+  }
+
+  /// Of two members with one address, the one that is known to be there owns it. Otherwise the later
+  /// one does, which has usually replaced the other.
+  private NodeId owner(String address, NodeId earlier, NodeId later) {
+    boolean isThere = earlier.equals(self) || earlier.equals(occupants.get(address));
+    return isThere && !later.equals(self) ? earlier : later;
   }
 
   /// Counts the distinct hosts of the members; all loopback addresses count as one.

@@ -7,8 +7,15 @@ import io.massifdb.kvapi.seam.Transport.Channel;
 sealed interface Frame {
   /// First on each connection: who is calling; node 0 and an empty cluster id before
   /// initialisation.
-  record Greeting(String clusterId, int node, VersionRange versions, int activeVersion)
-      implements Frame {}
+  ///
+  /// @param called the member that the caller means to reach; 0 for whoever listens
+  /// @param generation of the caller's descriptor; 0 if it does not tell
+  record Greeting(String clusterId, int node, VersionRange versions, int activeVersion, int called, long generation)
+      implements Frame {
+    Greeting(String clusterId, int node, VersionRange versions, int activeVersion) {
+      this(clusterId, node, versions, activeVersion, 0, 0);
+    }
+  }
 
   record Call(long id, Channel channel, byte[] payload) implements Frame {}
 

@@ -1,6 +1,7 @@
 package io.massifdb.cluster.rpc;
 
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.NodeId;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,13 +26,15 @@ final class Handshake {
   private record Member(String clusterId, int node) {}
 
   private final VersionRange spoken;
+  private final AddressBook members;
   private final Set<String> warnings = ConcurrentHashMap.newKeySet();
   private volatile Member self = new Member("", 0);
   private volatile IntSupplier active;
   private final AtomicInteger newestHeard = new AtomicInteger();
   private volatile IntConsumer listener = _ -> {};
 
-  Handshake(VersionRange spoken) {
+  Handshake(VersionRange spoken, AddressBook members) {
+    this.members = members;
     this.spoken = spoken;
     this.active = spoken::oldest;
   }
@@ -67,8 +70,16 @@ final class Handshake {
   }
 
   Frame.Greeting greeting() {
+    return greeting(0);
+  }
+
+  /// Greets one member. A call to whoever listens (0) tells no generation, so that an outdated copy
+  /// of a node can still learn that it is one.
+  Frame.Greeting greeting(int called) {
     Member member = self;
-    return new Frame.Greeting(member.clusterId(), member.node(), spoken, active.getAsInt());
+    long generation = called == 0 ? 0 : members.generation(new NodeId(member.node()));
+    return new Frame.Greeting(
+        member.clusterId(), member.node(), spoken, active.getAsInt(), called, generation);
   }
 
   /// Why the caller is refused, in words that are clear in the logs of both; null to accept it.
@@ -83,6 +94,14 @@ final class Handshake {
     }
     String callerName = caller.node() == 0 ? "the caller" : "node " + caller.node();
     String ownName = own.node() == 0 ? "the called node" : "node " + own.node();
+    if (caller.called() != 0 && own.node() != 0 && caller.called() != own.node()) {
+      return "%s listens at the address at which %s expects node %d"
+          .formatted(ownName, callerName, caller.called());
+    }
+    if (caller.generation() != 0
+        && caller.generation() < members.generation(new NodeId(caller.node()))) {
+      return callerName + " runs on an outdated copy of its data directory";
+    }
     if (!caller.versions().overlaps(spoken)) {
       return "%s speaks format version %s and %s speaks %s: upgrade the older one"
           .formatted(callerName, caller.versions(), ownName, spoken);

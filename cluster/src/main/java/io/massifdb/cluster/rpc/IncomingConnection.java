@@ -33,7 +33,10 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
   private @Nullable Caller peer;
   private @Nullable String refusal;
 
-  private record Caller(NodeId node, CallerPolicy.Granted access, int newestVersion) {}
+  /// The number that this node had when it last judged the caller's greeting.
+  private int judgedAs;
+
+  private record Caller(NodeId node, CallerPolicy.Granted access, Frame.Greeting greeting) {}
 
   IncomingConnection(NettyTransport transport, FrameOutput output) {
     this.transport = transport;
@@ -54,7 +57,7 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
       greet(context, body);
       return;
     }
-    if (from.newestVersion() < transport.handshake().activeVersion()) {
+    if (isNoLongerWelcome(from.greeting())) {
       context.close(); // The caller is told the reason when it reconnects.
       return;
     }
@@ -72,6 +75,19 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     }
   }
 
+  /// A node accepts every caller until it is a member, so it judges them again then.
+  private boolean isNoLongerWelcome(Frame.Greeting greeting) {
+    Handshake handshake = transport.handshake();
+    int self = handshake.node();
+    if (self != judgedAs) {
+      if (handshake.refusal(greeting) != null) {
+        return true;
+      }
+      judgedAs = self;
+    }
+    return greeting.versions().newest() < handshake.activeVersion();
+  }
+
   private void greet(ChannelHandlerContext context, ByteBuf body) {
     if (body.readableBytes() > GREETING_BYTES_MAX
         || !(FrameCodec.decode(body) instanceof Frame.Greeting greeting)) {
@@ -84,10 +100,11 @@ final class IncomingConnection extends SimpleChannelInboundHandler<ByteBuf> {
     switch (transport.configuration().callers().decide(certificates(context), address)) {
       case CallerPolicy.Refused(String reason) -> refuse(context, reply, reason);
       case CallerPolicy.Granted access -> {
+        judgedAs = transport.handshake().node();
         String reason = transport.handshake().refusal(greeting);
         if (reason == null) {
           transport.handshake().accepted(greeting);
-          peer = new Caller(new NodeId(greeting.node()), access, greeting.versions().newest());
+          peer = new Caller(new NodeId(greeting.node()), access, greeting);
           PendingSockets.loggedIn(context.channel());
           reply.ok(new byte[0]);
         } else {

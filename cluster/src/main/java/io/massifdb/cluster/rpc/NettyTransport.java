@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// The production twin of [Transport]: one outgoing TCP connection per peer and lane, opened on
 /// demand and again after a failure; calls and sends travel on it as frames of [FrameCodec],
 /// answers come back on the same connection. Incoming connections are greeted first; a peer of
-/// another cluster or of unfit format versions is refused ([Handshake]).
+/// another cluster or of unfit format versions is refused, as is one that means another node ([Handshake]).
 ///
 /// Thread-safe. Handlers run on Netty's event loops and must not block.
 @SuppressWarnings(
@@ -42,15 +43,25 @@ public final class NettyTransport implements Transport {
   private final boolean ownsLoops;
   private final Map<Lane, EventLoop> loops = new EnumMap<>(Lane.class);
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
-  private final Map<String, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<Route, Peer> peers = new ConcurrentHashMap<>();
+  private final AtomicLong probes = new AtomicLong();
 
   /// Accepted connections. One that is added after the group is closed is closed at once.
   private final ChannelGroup incoming = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
 
   private final io.netty.channel.@Nullable Channel listener;
-  private final Handshake handshake = new Handshake(VersionRange.THIS_BUILD);
+  private final Handshake handshake;
   private final SelfCalls selfCalls = new SelfCalls();
   private volatile boolean closed;
+
+  /// Calls with the same route share a connection.
+  private sealed interface Route {}
+
+  private record ToMember(int node, Lane lane) implements Route {}
+
+  private record ToAddress(String address, Lane lane) implements Route {}
+
+  private record Probe(long number) implements Route {}
 
   /// Binds the listening socket; traffic is handled once [#register] was called for the channels.
   public NettyTransport(TransportConfiguration configuration, Clock clock, AddressBook addresses) {
@@ -72,6 +83,7 @@ public final class NettyTransport implements Transport {
     this.configuration = configuration;
     this.clock = clock;
     this.addresses = addresses;
+    this.handshake = new Handshake(VersionRange.THIS_BUILD, addresses);
     this.eventLoops = eventLoops;
     this.ownsLoops = ownsLoops;
     for (Lane lane : Lane.values()) {
@@ -159,9 +171,12 @@ public final class NettyTransport implements Transport {
     if (isSelfWithoutListener(to)) {
       return selfCalls.call(loop(channel.lane()), to, handler(channel), payload, timeout);
     }
+    if (closed) {
+      return failed("transport is closed");
+    }
     return addresses
         .rpcAddress(to)
-        .map(address -> call(address, channel, payload, timeout))
+        .map(address -> peer(to, address, channel.lane()).call(channel, payload, timeout))
         .orElseGet(() -> failed("address of " + to + " is unknown"));
   }
 
@@ -171,6 +186,24 @@ public final class NettyTransport implements Transport {
     return closed
         ? failed("transport is closed")
         : peer(address, channel.lane()).call(channel, payload, timeout);
+  }
+
+  /// Calls whoever listens at an address on the channel CLUSTER, over a connection of its own.
+  ///
+  /// @param turn chooses among the IP addresses of a host name
+  public CompletableFuture<byte[]> probe(String address, int turn, byte[] payload, Duration timeout) {
+    if (closed) {
+      return failed("transport is closed");
+    }
+    Route route = new Probe(probes.incrementAndGet());
+    Peer peer = new Peer(this, address, 0, turn, loop(Channel.CLUSTER.lane()));
+    peers.put(route, peer);
+    CompletableFuture<byte[]> answer = peer.call(Channel.CLUSTER, payload, timeout);
+    answer.whenComplete((_, _) -> {
+      peers.remove(route);
+      peer.close();
+    });
+    return answer;
   }
 
   private static CompletableFuture<byte[]> failed(String message) {
@@ -184,7 +217,7 @@ public final class NettyTransport implements Transport {
     } else if (!closed) {
       addresses
           .rpcAddress(to)
-          .ifPresent(address -> peer(address, channel.lane()).send(channel, payload));
+          .ifPresent(address -> peer(to, address, channel.lane()).send(channel, payload));
     }
   }
 
@@ -193,7 +226,28 @@ public final class NettyTransport implements Transport {
   }
 
   private Peer peer(String address, Lane lane) {
-    return peers.computeIfAbsent(address + "/" + lane, _ -> new Peer(this, address, loop(lane)));
+    return peers.computeIfAbsent(
+        new ToAddress(address, lane), _ -> new Peer(this, address, 0, 0, loop(lane)));
+  }
+
+  /// Gives up the connection to the member's former address.
+  private Peer peer(NodeId member, String address, Lane lane) {
+    Route route = new ToMember(member.value(), lane);
+    Peer present = peers.get(route);
+    if (present != null && present.address().equals(address)) {
+      return present;
+    }
+    return peers.compute(
+        route,
+        (_, former) -> {
+          if (former != null) {
+            if (former.address().equals(address)) {
+              return former;
+            }
+            former.close();
+          }
+          return new Peer(this, address, member.value(), 0, loop(lane));
+        });
   }
 
   private EventLoop loop(Lane lane) {

@@ -45,6 +45,8 @@ final class Peer {
 
   private final NettyTransport transport;
   private final String address;
+  private final int called;
+  private final int turn;
   private final EventLoop loop;
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final AtomicLong lastId = new AtomicLong();
@@ -72,9 +74,10 @@ final class Peer {
       io.netty.channel.Channel channel,
       FrameOutput output,
       Handshake handshake,
+      int called,
       AtomicInteger toldVersion) {
     void greet() {
-      Frame.Greeting greeting = handshake.greeting();
+      Frame.Greeting greeting = handshake.greeting(called);
       output.write(greeting);
       toldVersion.accumulateAndGet(greeting.activeVersion(), Math::max);
     }
@@ -90,11 +93,19 @@ final class Peer {
 
   private record Pending(CompletableFuture<byte[]> answer, long deadlineNanos) {}
 
-  Peer(NettyTransport transport, String address, EventLoop loop) {
+  /// @param called the member that must answer; 0 for whoever listens
+  /// @param turn chooses among the IP addresses of a host name
+  Peer(NettyTransport transport, String address, int called, int turn, EventLoop loop) {
+    this.called = called;
+    this.turn = turn;
     this.transport = transport;
     this.address = address;
     this.loop = loop;
     this.retryAtNanos = transport.clock().monotonicNanos();
+  }
+
+  String address() {
+    return address;
   }
 
   CompletableFuture<byte[]> call(Channel channel, byte[] payload, Duration timeout) {
@@ -241,7 +252,7 @@ final class Peer {
                 pipeline.addLast(new Answers());
               }
             })
-        .connect(target.resolve())
+        .connect(target.resolve(turn))
         .addListener((ChannelFuture done) -> connected(done));
   }
 
@@ -250,6 +261,9 @@ final class Peer {
     if (!done.isSuccess() || closed) {
       retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
       waiting.clear();
+      if (done.isSuccess()) {
+        done.channel().close();
+      }
       if (done.cause() != null) {
         diagnose(ConnectionFailures.ofConnect(done.cause()));
       }
@@ -261,6 +275,7 @@ final class Peer {
             done.channel(),
             new FrameOutput(done.channel()),
             transport.handshake(),
+            called,
             new AtomicInteger());
     unansweredGreetings++;
     opened.greet();

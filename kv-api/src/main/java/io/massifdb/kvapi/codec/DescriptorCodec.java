@@ -9,6 +9,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.RuleVersions;
 import io.massifdb.kvapi.proto.KvProto;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,10 @@ public final class DescriptorCodec {
         .setVersion(descriptor.version())
         .setRegion(descriptor.locality().region())
         .setZone(descriptor.locality().zone())
+        .setGeneration(descriptor.generation())
+        .setTimeZoneVersion(descriptor.rules().timeZones())
+        .setTimeZoneFingerprint(descriptor.rules().timeZoneFingerprint())
+        .setIcuVersion(descriptor.rules().icu())
         .build()
         .toByteArray();
   }
@@ -51,7 +56,7 @@ public final class DescriptorCodec {
           node.getSqlAddress(),
           node.getHttpAddress(),
           node.getVersion(),
-          new Locality(node.getRegion(), node.getZone()));
+          new Locality(node.getRegion(), node.getZone()), new RuleVersions(node.getTimeZoneVersion(), node.getTimeZoneFingerprint(), node.getIcuVersion()), node.getGeneration());
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedMessageException("not a node descriptor", e);
     }

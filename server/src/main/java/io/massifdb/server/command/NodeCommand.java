@@ -1,5 +1,6 @@
 package io.massifdb.server.command;
 
+import io.massifdb.cluster.health.RuleDifferences;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterReply.RangeReport;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
@@ -10,6 +11,7 @@ import io.massifdb.cluster.version.VersionRange;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RuleVersions;
 import io.massifdb.kvapi.task.Backoff;
 import io.massifdb.server.command.config.DurationConverter;
 import io.massifdb.server.seam.SecureRandomSource;
@@ -77,8 +79,19 @@ public final class NodeCommand {
           node.locality().equals(Locality.NONE) ? "-" : node.locality());
     }
     keys.notices().forEach(notice -> System.out.printf("%n%s%n", notice));
+    ruleWarnings(report).forEach(warning -> System.out.println("warning: " + warning));
     MaintenanceCalls.printPendingUpgrade(versions);
     return 0;
+  }
+
+  /// Compares the nodes that answer with the first of them that tells its rules.
+  static List<String> ruleWarnings(StatusReport report) {
+    List<NodeDescriptor> live =
+        report.members().stream()
+            .filter(node -> !report.unreachable().contains(node.id()))
+            .filter(node -> !node.rules().equals(RuleVersions.UNKNOWN))
+            .toList();
+    return live.isEmpty() ? List.of() : RuleDifferences.of(live.getFirst(), live).warnings();
   }
 
   @Command(

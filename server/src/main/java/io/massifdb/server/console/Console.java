@@ -280,7 +280,7 @@ public final class Console implements AutoCloseable {
                 view.self().id().value(),
                 view.node().identity().clusterId(),
                 view.self().version(),
-                warnings(view.node().repairs().warnings()));
+                warnings(view.node().warnings()));
     return new Response(200, Response.JSON, body);
   }
 

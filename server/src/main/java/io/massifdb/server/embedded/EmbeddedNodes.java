@@ -14,6 +14,7 @@ import io.massifdb.server.embedded.storage.NodeStorage;
 import io.massifdb.server.embedded.storage.ScratchStorage;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.memory.ProcessMemory;
+import io.massifdb.server.node.LocalRules;
 import io.massifdb.sqlengine.session.resources.Version;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import java.io.IOException;
@@ -148,7 +149,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
         "",
         address(properties.getProperty("massif.sqlPort", ""), number),
         address(properties.getProperty("massif.httpPort", ""), number),
-        Version.NUMBER);
+        Version.NUMBER).with(LocalRules.versions());
   }
 
   /// The first node has the given port, the next one the next.

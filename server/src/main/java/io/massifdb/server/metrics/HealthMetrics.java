@@ -2,6 +2,7 @@ package io.massifdb.server.metrics;
 
 import io.massifdb.cluster.health.HealthMonitor;
 import io.massifdb.cluster.health.Liveness;
+import io.massifdb.cluster.health.RuleDifferences;
 import io.massifdb.cluster.metrics.MetricSource;
 import io.massifdb.cluster.metrics.Scrape;
 import io.massifdb.kvapi.NodeId;
@@ -23,6 +24,15 @@ public record HealthMetrics(
         store.stall().isPresent());
     scrape.gauge(
         "massif_peers_down", "Active members that do not answer this node", liveness.lostPeers());
+    RuleDifferences rules = health.rules();
+    scrape.gauge(
+        "massif_peers_with_other_time_zone_rules",
+        "Live members whose time zone rules differ from this node's",
+        rules.inTimeZones().size());
+    scrape.gauge(
+        "massif_peers_with_other_icu",
+        "Live members whose version of ICU differs from this node's",
+        rules.inIcu().size());
     if (scrape.wants("massif_ranges")) {
       Liveness.RangeCounts counts =
           liveness.count(self, store.descriptors(), placements.currentOrDefault());

@@ -42,8 +42,11 @@ import io.massifdb.sqlengine.state.monitor.ClusterBackends;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -231,6 +234,16 @@ public final class Node implements ClusterService, AutoCloseable {
 
   public NodeDirectory directory() {
     return storage.directory;
+  }
+
+  /// The standings of the members as this node read them last.
+  public Map<NodeId, NodeStanding> standings() {
+    return storage.registry.standings();
+  }
+
+  /// What `/health` reports of a node that serves all the same.
+  public List<String> warnings() {
+    return Stream.concat(health.repairs.warnings().stream(), health.monitor.rules().warnings().stream()).toList();
   }
 
   public HealthMonitor health() {

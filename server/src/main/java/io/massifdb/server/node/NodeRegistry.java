@@ -114,7 +114,8 @@ final class NodeRegistry {
     List<NodeDescriptor> members = read();
     standings = read;
     addresses.learn(members);
-    known = new KnownCluster(members, systemRange.get());
+    // An older release reads only this file, so it must not lag behind what the members have told.
+    known = new KnownCluster(newest(members), systemRange.get());
     store();
   }
 
@@ -172,11 +173,11 @@ final class NodeRegistry {
       Map<NodeId, NodeStanding> present = readStandings();
       int last = 0;
       List<NodeDescriptor> former = new ArrayList<>();
-      List<NodeDescriptor> members = read();
+      List<NodeDescriptor> members = newest(read());
       for (NodeDescriptor node : members) {
         last = Math.max(last, node.id().value());
         boolean sameAddress = node.rpcAddress().equals(candidate.rpcAddress());
-        if (sameAddress && !present.containsKey(node.id())) {
+        if (sameAddress && !present.containsKey(node.id()) && node.generation() == 0) {
           return Optional.of(node);
         }
         if (sameAddress && present.get(node.id()) != NodeStanding.RETIRED) {
@@ -201,6 +202,16 @@ final class NodeRegistry {
         return Optional.of(numbered);
       }
     }
+  }
+
+  /// Adds what nodes have told this one, and may not have registered yet.
+  private List<NodeDescriptor> newest(List<NodeDescriptor> registered) {
+    Map<NodeId, NodeDescriptor> members = new TreeMap<>();
+    registered.forEach(node -> members.put(node.id(), node));
+    addresses.all().stream()
+        .filter(node -> node.generation() > 0)
+        .forEach(node -> members.merge(node.id(), node, NodeDescriptor::newer));
+    return List.copyOf(members.values());
   }
 
   /// Sets the standing unconditionally. This node sees it at once, the others within seconds.

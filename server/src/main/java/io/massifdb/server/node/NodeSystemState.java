@@ -101,7 +101,7 @@ final class NodeSystemState implements SystemState {
                 locality(member),
                 member.version(),
                 state(member.id(), report),
-                member.id().equals(node.id())))
+                member.id().equals(node.id()), member.rules()))
         .toList();
   }
 

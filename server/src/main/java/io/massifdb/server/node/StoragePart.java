@@ -1,5 +1,6 @@
 package io.massifdb.server.node;
 
+import io.massifdb.cluster.health.RuleDifferences;
 import io.massifdb.cluster.holds.Holds;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.InitialRanges;
@@ -170,7 +171,7 @@ final class StoragePart {
             clock,
             new KnownClusterFile(seams.disk()),
             () -> ranges.system().descriptor());
-    recall();
+    recall(self);
     this.changes =
         new ChangeReader(sender, transactions, clock, clusterSettings, this::requireHistory);
     this.holds = new Holds(sender, changes, this::requireHistory);
@@ -251,8 +252,10 @@ final class StoragePart {
   }
 
   /// Restores the last known members and system range, since none of the founders may be left.
-  private void recall() {
+  private void recall(NodeDescriptor self) {
     KnownCluster known = registry.known();
+    RuleDifferences.warnOfChange(self, known.members());
+    addresses.setOwn(self);
     addresses.learn(known.members());
     RangeDescriptor systemRange = known.systemRange();
     if (systemRange != null) {

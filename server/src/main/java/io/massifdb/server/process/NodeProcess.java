@@ -1,6 +1,7 @@
 package io.massifdb.server.process;
 
 import io.massifdb.cluster.allocator.AllocatorSettings;
+import io.massifdb.cluster.membership.AddressExchange;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.Identity;
 import io.massifdb.cluster.membership.IdentityFile;
@@ -40,6 +41,7 @@ import io.massifdb.server.lifecycle.Drain;
 import io.massifdb.server.lifecycle.Readiness;
 import io.massifdb.server.memory.NodeMemory;
 import io.massifdb.server.metrics.CertificateMetrics;
+import io.massifdb.server.node.LocalRules;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.node.NodeGauges;
 import io.massifdb.server.node.NodeSeams;
@@ -69,7 +71,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -105,6 +106,8 @@ public final class NodeProcess implements AutoCloseable {
   private final SqlServer sql;
   private final Console console;
   private final @Nullable NodeNetworkFaults cable;
+  private final AddressExchange exchange;
+  private final boolean hasFixedRoutes;
   private final Membership membership;
   private final NodeDescriptor self;
   private final CompletableFuture<NodeId> ready = new CompletableFuture<>();
@@ -204,11 +207,15 @@ public final class NodeProcess implements AutoCloseable {
             Listeners.advertised(configuration.http(), told.http(), console::port),
             Version.NUMBER);
     this.renewal = certificates == null ? null : follow(certificates);
+    this.hasFixedRoutes = routes != null;
+    this.exchange =
+        new AddressExchange(transport, transport::probe, addresses, disk, clock, configuration.join());
     this.membership =
         new Membership(
             transport,
             new IdentityFile(disk),
             new KnownClusterFile(disk),
+            exchange,
             clock,
             scheduler,
             random,
@@ -272,8 +279,8 @@ public final class NodeProcess implements AutoCloseable {
     return start(configuration, null);
   }
 
-  /// @param routes where the other nodes listen, if not at the addresses that the cluster has
-  ///   stored
+  /// @param routes where the other nodes listen, for a node that must not look for them at the
+  ///   addresses that the cluster has stored
   public static NodeProcess start(NodeConfiguration configuration, @Nullable AddressBook routes) {
     return start(configuration, routes, null, null);
   }
@@ -308,6 +315,9 @@ public final class NodeProcess implements AutoCloseable {
     try {
       sql.setStartingReason(() -> "the node is starting");
       console.watch(this::trouble);
+      if (!hasFixedRoutes) {
+        exchange.prepare(identity, numbered(identity.self()));
+      }
       Node member = open(identity);
       Readiness start = Objects.requireNonNull(readiness);
       sql.setStartingReason(start::starting);
@@ -398,8 +408,10 @@ public final class NodeProcess implements AutoCloseable {
     int found = format.check();
     format.mark(StoreFormat.LEAST_WRITTEN);
     new IdentityFile(disk).upgrade();
-    addresses.learn(identity.founders());
-    addresses.learn(List.of(numbered(identity.self())));
+    if (hasFixedRoutes) {
+      addresses.learn(identity.founders());
+    }
+    NodeDescriptor own = hasFixedRoutes ? numbered(identity.self()) : exchange.claim(random);
     transport.becomeMember(identity.clusterId(), identity.self());
     RocksEngine opened = repair.open(configuration.memory().engine(), ring());
     engine = opened;
@@ -417,7 +429,7 @@ public final class NodeProcess implements AutoCloseable {
                 new NodeDestinations(configuration.backupDirectories()),
                 new JdbcPublishers()),
             identity,
-            numbered(identity.self()),
+            own,
             addresses,
             settings(configuration),
             metrics,
@@ -437,6 +449,9 @@ public final class NodeProcess implements AutoCloseable {
       member.version().finalizeByItself();
     }
     transport.followActiveVersion(member.version()::active, member.version()::learn);
+    if (!hasFixedRoutes) {
+      exchange.start(scheduler, member::standings, this::stopAsCopy);
+    }
     NodeGauges.register(metrics, member, sql::connections);
     reportLimits();
     member.diskWatch().quota(diskQuota);
@@ -506,7 +521,14 @@ public final class NodeProcess implements AutoCloseable {
         self.sqlAddress(),
         self.httpAddress(),
         self.version(),
-        configuration.advertised().locality());
+        configuration.advertised().locality()).with(LocalRules.withFingerprint());
+  }
+
+  /// Cuts the node off at once, since the process may take seconds to end.
+  private void stopAsCopy(String reason) {
+    LOG.error("the node stops: {}", reason);
+    fail(reason);
+    transport.close();
   }
 
   private void fail(String message) {
@@ -641,6 +663,7 @@ public final class NodeProcess implements AutoCloseable {
     if (renewal != null) {
       renewal.close();
     }
+    exchange.close();
     repair.close();
     if (drain != null && readiness != null) {
       drain.close();

@@ -2,9 +2,11 @@ package io.massifdb.cluster.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.massifdb.cluster.membership.NodeAddresses;
 import io.massifdb.cluster.proto.Envelope;
 import io.massifdb.cluster.proto.Hello;
 import io.massifdb.cluster.version.VersionRange;
+import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Transport.Channel;
 import io.massifdb.server.seam.SystemClock;
@@ -15,6 +17,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +30,7 @@ class HandshakeTest {
   @AutoClose private final SystemClock clock = new SystemClock();
 
   private static Handshake node(int number, int oldest, int newest, int active) {
-    Handshake handshake = new Handshake(new VersionRange(oldest, newest));
+    Handshake handshake = new Handshake(new VersionRange(oldest, newest), _ -> Optional.empty());
     handshake.becomeMember("cluster", number);
     handshake.followActiveVersion(() -> active);
     return handshake;
@@ -59,6 +62,46 @@ class HandshakeTest {
       server.followActiveVersion(() -> 99, _ -> {});
       assertFails(call(client, server.port()), "the cluster's active version is 99");
     }
+  }
+
+  @Test
+  void aMessageForOneNodeIsNotServedByAnother() {
+    AtomicInteger served = new AtomicInteger();
+    try (NettyTransport server = transport("127.0.0.1:0");
+        NettyTransport client = transport("", _ -> Optional.of("127.0.0.1:" + server.port()))) {
+      server.register(Channel.KV, (_, _, reply) -> reply.ok(new byte[] {(byte) served.incrementAndGet()}));
+      client.becomeMember("cluster", new NodeId(1));
+      // This connection is opened before the server has a number.
+      assertFails(client.call(new NodeId(4), Channel.STATUS, new byte[0], LONG), "is starting");
+      server.becomeMember("cluster", new NodeId(3));
+
+      assertFails(client.call(new NodeId(4), Channel.KV, new byte[0], LONG), "was lost");
+      client.send(new NodeId(2), Channel.KV, new byte[0]);
+      assertFails(
+          client.call(new NodeId(2), Channel.KV, new byte[0], LONG),
+          "node 3 listens at the address at which node 1 expects node 2");
+      assertThat(client.call(new NodeId(3), Channel.KV, new byte[0], LONG).join()).containsExactly(1);
+    }
+  }
+
+  @Test
+  void anOutdatedCopyOfANodeIsRefusedButMayAskForAddresses() {
+    Handshake copy = knowing(2, 5);
+    Handshake other = knowing(1, 6);
+    assertThat(other.refusal(copy.greeting(1)))
+        .isEqualTo("node 2 runs on an outdated copy of its data directory");
+    assertThat(other.refusal(copy.greeting(0))).isNull();
+    assertThat(other.refusal(knowing(2, 6).greeting(1))).isNull();
+    assertThat(other.refusal(knowing(2, 7).greeting(1))).isNull();
+  }
+
+  private static Handshake knowing(int number, long generationOfNode2) {
+    NodeAddresses members = new NodeAddresses();
+    members.learn(
+        List.of(new NodeDescriptor(new NodeId(2), "a:1", "", "", "").inGeneration(generationOfNode2)));
+    Handshake handshake = new Handshake(VersionRange.THIS_BUILD, members);
+    handshake.becomeMember("cluster", number);
+    return handshake;
   }
 
   @Test
@@ -120,8 +163,11 @@ class HandshakeTest {
   }
 
   private NettyTransport transport(String listen) {
-    return new NettyTransport(
-        new TransportConfiguration(listen, LONG, null, null), clock, _ -> Optional.empty());
+    return transport(listen, _ -> Optional.empty());
+  }
+
+  private NettyTransport transport(String listen, AddressBook members) {
+    return new NettyTransport(new TransportConfiguration(listen, LONG, null, null), clock, members);
   }
 
   private static CompletableFuture<byte[]> call(NettyTransport client, int port) {

@@ -105,6 +105,22 @@ class NodeRegistryTest {
   }
 
   @Test
+  void aNodeThatHasMovedAndNotRegisteredItIsNotRetiredForItsFormerAddress() {
+    FOUNDERS.forEach(this::start);
+    addresses.learn(List.of(node(3, "elsewhere:1").inGeneration(1)));
+    assertThat(admit("host3:1")).isEqualTo(4);
+    assertThat(registry.standings()).containsEntry(new NodeId(3), NodeStanding.ACTIVE);
+    assertThat(addresses.rpcAddress(new NodeId(3))).contains("elsewhere:1");
+  }
+
+  @Test
+  void aFounderThatHasOnlyToldItsAddressHasStartedToo() {
+    start(node(1));
+    addresses.learn(List.of(node(3).inGeneration(1)));
+    assertThat(admit("host3:1")).isEqualTo(4);
+  }
+
+  @Test
   void whatWasReadIsThereAtTheNextStart() {
     FOUNDERS.forEach(this::start);
     admit("new:1");

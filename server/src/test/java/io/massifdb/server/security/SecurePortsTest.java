@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.cluster.membership.AddressList;
 import io.massifdb.cluster.membership.ClusterReply;
 import io.massifdb.cluster.membership.ClusterRequest;
 import io.massifdb.cluster.rpc.HostAndPort;
@@ -81,7 +82,7 @@ class SecurePortsTest {
   void anAdministratorIsNoNode() {
     NodeDescriptor node = new NodeDescriptor(new NodeId(0), "127.0.0.1:0", "", "", "");
     for (ClusterRequest request :
-        List.of(new ClusterRequest.Join(node), new ClusterRequest.Bootstrap("x", List.of(node)))) {
+        List.of(new ClusterRequest.Join(node), new ClusterRequest.Bootstrap("x", List.of(node)), new ClusterRequest.Exchange(new AddressList("x", node, List.of())))) {
       assertThatThrownBy(() -> nodes.ask(nodes.adminCerts, request))
           .hasMessageContaining("is not a node's");
     }

@@ -55,6 +55,8 @@ public enum Fault {
   MOVE,
   /// One node is to lose all its replicas; later it is taken back.
   DECOMMISSION,
+  /// Some or all machines lose their power and come back at other addresses, often each other's.
+  NEW_ADDRESSES,
   /// One replica comes to differ from the others. Only in runs with [Focus#DAMAGE].
   DAMAGE,
   NOTHING

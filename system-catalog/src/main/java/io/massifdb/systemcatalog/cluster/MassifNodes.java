@@ -7,6 +7,7 @@ import io.massifdb.systemcatalog.state.SystemState.NodeStatus;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// `massif_internal.massif_nodes`: the members of the cluster.
 public final class MassifNodes extends ListedTable {
@@ -32,7 +33,14 @@ public final class MassifNodes extends ListedTable {
           .set("version", node.version())
           .set("status", node.status())
           .set("connections", sessions.get(node.nodeId()))
-          .set("is_current", node.current());
+          .set("is_current", node.current())
+          .set("time_zone_version", known(node.rules().timeZones()))
+          .set("time_zone_fingerprint", known(node.rules().timeZoneFingerprint()))
+          .set("icu_version", known(node.rules().icu()));
     }
+  }
+
+  private static @Nullable String known(String text) {
+    return text.isEmpty() ? null : text;
   }
 }

@@ -10,6 +10,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.Locality;
+import io.massifdb.kvapi.RuleVersions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -158,7 +159,8 @@ public interface SystemState {
       Locality locality,
       String version,
       String status,
-      boolean current) {}
+      boolean current,
+      RuleVersions rules) {}
 
   /// One row of `massif_internal.massif_ranges`.
   ///
