@@ -50,7 +50,8 @@ class NewAddressesTest {
     // With fixed routes, nodes number no descriptors, and so leave what the last release leaves.
     List<String> old = FreePorts.addresses(3);
     for (int i = 0; i < 3; i++) {
-      nodes.add(launch("node" + i, old.get(i), old, node -> Optional.of(old.get(node.value() - 1))));
+      nodes.add(
+          launch("node" + i, old.get(i), old, node -> Optional.of(old.get(node.value() - 1))));
     }
     nodes.getFirst().initialise("");
     awaitReady();
@@ -72,15 +73,18 @@ class NewAddressesTest {
       assertThat(
               ask(
                   connection,
-                  "SELECT string_agg(DISTINCT time_zone_version || ' ' || time_zone_fingerprint, ',')"
-                      + " FROM massif_internal.massif_nodes WHERE icu_version IS NOT NULL"))
+                  "SELECT string_agg(DISTINCT time_zone_version || ' ' || time_zone_fingerprint,"
+                      + " ',') FROM massif_internal.massif_nodes WHERE icu_version IS NOT NULL"))
           .isEqualTo(ZoneDatabase.version() + " " + ZoneDatabase.fingerprint());
     }
   }
 
   private void assertCopyIsRefused(String address, String reason) {
     try (NodeProcess copy = launch("copy", address, List.of(), null)) {
-      assertThat(copy.ready()).failsWithin(Duration.ofSeconds(60)).withThrowableThat().withMessageContaining(reason);
+      assertThat(copy.ready())
+          .failsWithin(Duration.ofSeconds(60))
+          .withThrowableThat()
+          .withMessageContaining(reason);
     }
   }
 
@@ -110,8 +114,8 @@ class NewAddressesTest {
           assertThat(
                   ask(
                       connection,
-                      "SELECT string_agg(concat_ws(' ', rpc_address, sql_address, http_address, status),"
-                          + " ',' ORDER BY node_id) FROM massif_internal.massif_nodes"))
+                      "SELECT string_agg(concat_ws(' ', rpc_address, sql_address, http_address,"
+                          + " status), ',' ORDER BY node_id) FROM massif_internal.massif_nodes"))
               .isEqualTo(addresses);
           assertThat(node.node().directory().text()).isEqualTo(discovered);
         });
@@ -126,10 +130,12 @@ class NewAddressesTest {
   }
 
   private Connection connect(int node) throws SQLException {
-    return DriverManager.getConnection("jdbc:postgresql://" + nodes.get(node).sqlAddress() + "/massif?user=massif");
+    return DriverManager.getConnection(
+        "jdbc:postgresql://" + nodes.get(node).sqlAddress() + "/massif?user=massif");
   }
 
-  private NodeProcess launch(String name, String rpc, List<String> join, @Nullable AddressBook routes) {
+  private NodeProcess launch(
+      String name, String rpc, List<String> join, @Nullable AddressBook routes) {
     return NodeProcess.start(
         new NodeConfiguration(
             directory.resolve(name),

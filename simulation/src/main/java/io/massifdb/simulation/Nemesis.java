@@ -116,7 +116,9 @@ final class Nemesis {
         machines.forEach(machine -> repairLater(next, () -> restart(machine)));
       }
       case NEW_ADDRESSES ->
-          cluster.readdress(victim, next.choice()).forEach(machine -> repairLater(next, () -> restart(machine)));
+          cluster
+              .readdress(victim, next.choice())
+              .forEach(machine -> repairLater(next, () -> restart(machine)));
       case PAUSE, ORACLE_PAUSE -> {
         victim.pause();
         repairLater(next, victim::resume);

@@ -137,7 +137,9 @@ final class SimulatedCluster {
     }
     for (SimulatedMachine machine : moved) {
       String address =
-          choice.chance(0.5) ? free.remove(choice.nextInt(free.size())) : "m" + ++newAddresses + ":1";
+          choice.chance(0.5)
+              ? free.remove(choice.nextInt(free.size()))
+              : "m" + ++newAddresses + ":1";
       machine.setRpcAddress(address);
       network.listen(address, machine.id());
     }

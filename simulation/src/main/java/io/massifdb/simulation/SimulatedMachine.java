@@ -119,7 +119,13 @@ final class SimulatedMachine {
   /// Takes effect at the next start.
   void setRpcAddress(String address) {
     descriptor =
-        new NodeDescriptor(id(), address, descriptor.sqlAddress(), descriptor.httpAddress(), descriptor.version(), locality());
+        new NodeDescriptor(
+            id(),
+            address,
+            descriptor.sqlAddress(),
+            descriptor.httpAddress(),
+            descriptor.version(),
+            locality());
   }
 
   /// Without a join list the node reaches the others by their numbers alone.
@@ -323,8 +329,8 @@ final class SimulatedMachine {
                 clock,
                 lifeRandom.split("node"),
                 scheduler,
-transport,
-EncryptedDisk.over(disk, ring),
+                transport,
+                EncryptedDisk.over(disk, ring),
                 new TracedEngine(
                     engine,
                     timeline,
@@ -337,7 +343,8 @@ EncryptedDisk.over(disk, ring),
     scheduler.spawn("start", () -> run(started, seams, transport, initialise));
   }
 
-  private void run(Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
+  private void run(
+      Life started, NodeSeams seams, SimulatedTransport transport, boolean initialise) {
     try {
       Node node = join.isEmpty() ? open(seams) : openWithExchange(seams, transport);
       node.start();
@@ -389,7 +396,8 @@ EncryptedDisk.over(disk, ring),
     return node;
   }
 
-  private Node open(NodeSeams seams, NodeDescriptor self, NodeAddresses addresses) throws IOException {
+  private Node open(NodeSeams seams, NodeDescriptor self, NodeAddresses addresses)
+      throws IOException {
     return new Node(
         seams,
         identity,

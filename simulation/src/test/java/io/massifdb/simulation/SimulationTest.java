@@ -53,7 +53,13 @@ class SimulationTest {
     Outcome outcome =
         Simulation.run(
             new SimulationSettings(
-                8, WorkloadKind.BANK, FAULTS, InjectedBug.NONE, Set.of(), Focus.on(Fault.NEW_ADDRESSES), null));
+                8,
+                WorkloadKind.BANK,
+                FAULTS,
+                InjectedBug.NONE,
+                Set.of(),
+                Focus.on(Fault.NEW_ADDRESSES),
+                null));
     assertThat(outcome.failure()).as(outcome.report()).isEmpty();
     assertThat(outcome.faults()).anyMatch(fault -> fault.contains("NEW_ADDRESSES"));
   }

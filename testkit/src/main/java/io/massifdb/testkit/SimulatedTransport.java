@@ -79,7 +79,8 @@ public final class SimulatedTransport implements Transport {
         : refused(to + " is not at its known address");
   }
 
-  private CompletableFuture<byte[]> carry(NodeId to, Channel channel, byte[] payload, Duration timeout) {
+  private CompletableFuture<byte[]> carry(
+      NodeId to, Channel channel, byte[] payload, Duration timeout) {
     if (closed) {
       return refused("transport closed");
     }

@@ -43,7 +43,9 @@ record AddressClaim(String clusterId, NodeDescriptor last, NodeDescriptor wanted
   Optional<String> objection(ClusterReply answer) {
     NodeId self = wanted.id();
     if (answer instanceof ClusterReply.Identified(var cluster, var node, _, _)) {
-      return Optional.of(node).filter(_ -> cluster.equals(clusterId) && node.id().equals(self)).map(AddressClaim::runs);
+      return Optional.of(node)
+          .filter(_ -> cluster.equals(clusterId) && node.id().equals(self))
+          .map(AddressClaim::runs);
     }
     if (answer instanceof ClusterReply.Exchanged(var list) && list.clusterId().equals(clusterId)) {
       // An outdated copy that still runs does not keep the node from starting: it will stop.
@@ -56,8 +58,8 @@ record AddressClaim(String clusterId, NodeDescriptor last, NodeDescriptor wanted
   }
 
   private static String runs(NodeDescriptor node) {
-    return ("node %d of this cluster already runs at %s, so this data directory is a copy: stop that"
-            + " node first, or start with an empty directory")
+    return ("node %d of this cluster already runs at %s, so this data directory is a copy: stop"
+                + " that node first, or start with an empty directory")
         .formatted(node.id().value(), node.rpcAddress());
   }
 

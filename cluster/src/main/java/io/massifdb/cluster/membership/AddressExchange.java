@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Lets members find each other without a quorum. Each node trades its [AddressList] with every
-/// member, and also with the addresses of its join list while a member does not answer. It keeps the
-/// list in the file `addresses`.
+/// member, and also with the addresses of its join list while a member does not answer. It keeps
+/// the list in the file `addresses`.
 ///
 /// A starting node calls [#prepare], [#claim] and [#start] in this order. Thread-safe.
 public final class AddressExchange implements AutoCloseable {
@@ -125,7 +125,10 @@ public final class AddressExchange implements AutoCloseable {
     addresses.all().forEach(member -> places.add(member.rpcAddress()));
     byte[] question = ClusterMessageCodec.encode(new ClusterRequest.Exchange(list()));
     List<CompletableFuture<byte[]>> calls =
-        places.stream().filter(this::isElsewhere).map(it -> prober.probe(it, 0, question, CALL)).toList();
+        places.stream()
+            .filter(this::isElsewhere)
+            .map(it -> prober.probe(it, 0, question, CALL))
+            .toList();
     var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), CALL);
     for (CompletableFuture<byte[]> call : calls) {
       if (call.isDone() && !call.isCompletedExceptionally()) {

@@ -97,8 +97,10 @@ public final class ClusterMessageCodec {
     try {
       var message = io.massifdb.cluster.proto.ClusterRequest.parseFrom(bytes);
       return switch (message.getRequestCase()) {
-        case IDENTIFY -> message.getIdentify().hasAddresses()
- ? new ClusterRequest.Exchange(addresses(message.getIdentify().getAddresses())) : new ClusterRequest.Identify(message.getIdentify().getRpcAddress());
+        case IDENTIFY ->
+            message.getIdentify().hasAddresses()
+                ? new ClusterRequest.Exchange(addresses(message.getIdentify().getAddresses()))
+                : new ClusterRequest.Identify(message.getIdentify().getRpcAddress());
         case BOOTSTRAP ->
             new ClusterRequest.Bootstrap(
                 message.getBootstrap().getClusterId(),
@@ -447,7 +449,10 @@ public final class ClusterMessageCodec {
         member.getSqlAddress(),
         member.getHttpAddress(),
         member.getVersion(),
-        new Locality(member.getRegion(), member.getZone()), new RuleVersions(member.getTimeZoneVersion(), member.getTimeZoneFingerprint(), member.getIcuVersion()), member.getGeneration());
+        new Locality(member.getRegion(), member.getZone()),
+        new RuleVersions(
+            member.getTimeZoneVersion(), member.getTimeZoneFingerprint(), member.getIcuVersion()),
+        member.getGeneration());
   }
 
   private static Addresses addresses(AddressList list) {
@@ -459,7 +464,8 @@ public final class ClusterMessageCodec {
   }
 
   private static AddressList addresses(Addresses list) {
-    return new AddressList(list.getClusterId(), member(list.getNode()), members(list.getOthersList()));
+    return new AddressList(
+        list.getClusterId(), member(list.getNode()), members(list.getOthersList()));
   }
 
   private static NodeDescriptor candidate(Join join) {

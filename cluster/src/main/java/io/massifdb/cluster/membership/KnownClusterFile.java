@@ -17,7 +17,9 @@ public final class KnownClusterFile {
 
   public KnownCluster read() {
     try {
-      return file.read() instanceof ClusterReply.Joined found ? found.known() : KnownCluster.NOTHING;
+      return file.read() instanceof ClusterReply.Joined found
+          ? found.known()
+          : KnownCluster.NOTHING;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read what is known of the cluster", e);
     }

@@ -75,7 +75,9 @@ public final class NodeAddresses implements AddressBook {
   /// Takes descriptors that another node passes on.
   void learnSecondHand(Collection<NodeDescriptor> nodes) {
     change(() ->
-        nodes.stream().filter(node -> node.generation() > generation(node.id())).forEach(this::put));
+        nodes.stream()
+            .filter(node -> node.generation() > generation(node.id()))
+            .forEach(this::put));
   }
 
   /// Takes what a node of an older release says of itself, which lacks its locality. The generation
@@ -111,17 +113,19 @@ public final class NodeAddresses implements AddressBook {
       hosts = (int) members.values().stream().map(NodeAddresses::hostOf).distinct().count();
       Map<String, NodeId> owners = new HashMap<>();
       members.forEach((id, node) ->
-          owners.merge(node.rpcAddress(), id, (earlier, _) -> owner(node.rpcAddress(), earlier, id)));
+          owners.merge(
+              node.rpcAddress(), id, (earlier, _) -> owner(node.rpcAddress(), earlier, id)));
       occupants.keySet().retainAll(owners.keySet());
       rpcAddresses =
-          owners.entrySet().stream().collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
+          owners.entrySet().stream()
+              .collect(Collectors.toMap(Map.Entry::getValue, Map.Entry::getKey));
     } finally {
       learning.unlock();
     }
   }
 
-  /// Of two members with one address, the one that is known to be there owns it. Otherwise the later
-  /// one does, which has usually replaced the other.
+  /// Of two members with one address, the one that is known to be there owns it. Otherwise the
+  /// later one does, which has usually replaced the other.
   private NodeId owner(String address, NodeId earlier, NodeId later) {
     boolean isThere = earlier.equals(self) || earlier.equals(occupants.get(address));
     return isThere && !later.equals(self) ? earlier : later;

@@ -114,7 +114,10 @@ public final class RecoveryPlan {
                 .flatMap(it -> it.descriptor().replicas().stream())
                 .map(ReplicaDescriptor::node))
         .forEach(node -> members.put(node, new NodeDescriptor(node, "127.0.0.1:0", "", "", "")));
-    surveys.values().forEach(survey -> survey.members().forEach(it -> members.merge(it.id(), it, NodeDescriptor::newer)));
+    surveys
+        .values()
+        .forEach(survey ->
+            survey.members().forEach(it -> members.merge(it.id(), it, NodeDescriptor::newer)));
     return List.copyOf(members.values());
   }
 

@@ -10,7 +10,13 @@ sealed interface Frame {
   ///
   /// @param called the member that the caller means to reach; 0 for whoever listens
   /// @param generation of the caller's descriptor; 0 if it does not tell
-  record Greeting(String clusterId, int node, VersionRange versions, int activeVersion, int called, long generation)
+  record Greeting(
+      String clusterId,
+      int node,
+      VersionRange versions,
+      int activeVersion,
+      int called,
+      long generation)
       implements Frame {
     Greeting(String clusterId, int node, VersionRange versions, int activeVersion) {
       this(clusterId, node, versions, activeVersion, 0, 0);

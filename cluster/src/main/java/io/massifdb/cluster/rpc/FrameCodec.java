@@ -25,7 +25,13 @@ final class FrameCodec {
   static ByteBuffer encode(Frame frame) {
     Envelope.Builder envelope = Envelope.newBuilder();
     switch (frame) {
-      case Frame.Greeting(String clusterId, int node, VersionRange versions, int active, int called, long generation) ->
+      case Frame.Greeting(
+              String clusterId,
+              int node,
+              VersionRange versions,
+              int active,
+              int called,
+              long generation) ->
           envelope
               .setKind(Envelope.Kind.HELLO)
               .setPayload(
@@ -35,7 +41,9 @@ final class FrameCodec {
                       .setNode(node)
                       .setOldestVersion(versions.oldest())
                       .setNewestVersion(versions.newest())
-                      .setActiveVersion(active).setCalledNode(called).setGeneration(generation)
+                      .setActiveVersion(active)
+                      .setCalledNode(called)
+                      .setGeneration(generation)
                       .build()
                       .toByteString());
       case Frame.Call(long id, Channel channel, byte[] payload) ->
@@ -108,7 +116,9 @@ final class FrameCodec {
         hello.getClusterId(),
         hello.getNode(),
         new VersionRange(hello.getOldestVersion(), hello.getNewestVersion()),
-        hello.getActiveVersion(), hello.getCalledNode(), hello.getGeneration());
+        hello.getActiveVersion(),
+        hello.getCalledNode(),
+        hello.getGeneration());
   }
 
   private static int number(Channel channel) {

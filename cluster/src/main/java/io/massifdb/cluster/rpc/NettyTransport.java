@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// The production twin of [Transport]: one outgoing TCP connection per peer and lane, opened on
 /// demand and again after a failure; calls and sends travel on it as frames of [FrameCodec],
 /// answers come back on the same connection. Incoming connections are greeted first; a peer of
-/// another cluster or of unfit format versions is refused, as is one that means another node ([Handshake]).
+/// another cluster or of unfit format versions is refused, as is one that means another node
+/// ([Handshake]).
 ///
 /// Thread-safe. Handlers run on Netty's event loops and must not block.
 @SuppressWarnings(
@@ -191,7 +192,8 @@ public final class NettyTransport implements Transport {
   /// Calls whoever listens at an address on the channel CLUSTER, over a connection of its own.
   ///
   /// @param turn chooses among the IP addresses of a host name
-  public CompletableFuture<byte[]> probe(String address, int turn, byte[] payload, Duration timeout) {
+  public CompletableFuture<byte[]> probe(
+      String address, int turn, byte[] payload, Duration timeout) {
     if (closed) {
       return failed("transport is closed");
     }

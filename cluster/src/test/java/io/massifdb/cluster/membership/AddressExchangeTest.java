@@ -94,7 +94,8 @@ class AddressExchangeTest {
     /// An older release takes the request for an Identify.
     void startOlderRelease(String at) {
       var self = descriptor(identity.self().value(), at);
-      byte[] answer = ClusterMessageCodec.encode(new ClusterReply.Identified("c", self, FOUNDERS, false));
+      byte[] answer =
+          ClusterMessageCodec.encode(new ClusterReply.Identified("c", self, FOUNDERS, false));
       boot(at).register(Channel.CLUSTER, (_, _, reply) -> reply.ok(answer));
     }
 
@@ -112,7 +113,8 @@ class AddressExchangeTest {
 
   private record ByAddress(SimulatedTransport real, NodeAddresses book) implements Transport {
     @Override
-    public CompletableFuture<byte[]> call(NodeId to, Channel channel, byte[] payload, Duration timeout) {
+    public CompletableFuture<byte[]> call(
+        NodeId to, Channel channel, byte[] payload, Duration timeout) {
       return real.probe(book.rpcAddress(to).orElseThrow(), payload, timeout);
     }
 
@@ -165,8 +167,13 @@ class AddressExchangeTest {
     assertThat(machine.stopped).isEmpty();
     assertThat(machine.addresses.all())
         .extracting(it -> it.inGeneration(0))
-        .isEqualTo(IntStream.range(0, hosts.length).mapToObj(it -> descriptor(it + 1, hosts[it])).toList());
-    assertThat(FOUNDERS).extracting(it -> machine.addresses.rpcAddress(it.id()).orElse("none")).containsExactly(hosts);
+        .isEqualTo(
+            IntStream.range(0, hosts.length)
+                .mapToObj(it -> descriptor(it + 1, hosts[it]))
+                .toList());
+    assertThat(FOUNDERS)
+        .extracting(it -> machine.addresses.rpcAddress(it.id()).orElse("none"))
+        .containsExactly(hosts);
   }
 
   @Test

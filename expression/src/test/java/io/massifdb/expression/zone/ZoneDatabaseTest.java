@@ -21,7 +21,8 @@ class ZoneDatabaseTest {
   void theFingerprintSeesPastAndFutureTransitionsAndFixedOffsets() {
     ZoneRules berlin = ZoneId.of("Europe/Berlin").getRules();
     ZoneOffset first = berlin.getTransitions().getFirst().getOffsetBefore();
-    ZoneRules withoutFutureSummers = ZoneRules.of(first, first, List.of(), berlin.getTransitions(), List.of());
+    ZoneRules withoutFutureSummers =
+        ZoneRules.of(first, first, List.of(), berlin.getTransitions(), List.of());
     assertThat(
             Stream.of(
                     berlin,

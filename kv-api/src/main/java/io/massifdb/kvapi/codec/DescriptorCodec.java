@@ -56,7 +56,10 @@ public final class DescriptorCodec {
           node.getSqlAddress(),
           node.getHttpAddress(),
           node.getVersion(),
-          new Locality(node.getRegion(), node.getZone()), new RuleVersions(node.getTimeZoneVersion(), node.getTimeZoneFingerprint(), node.getIcuVersion()), node.getGeneration());
+          new Locality(node.getRegion(), node.getZone()),
+          new RuleVersions(
+              node.getTimeZoneVersion(), node.getTimeZoneFingerprint(), node.getIcuVersion()),
+          node.getGeneration());
     } catch (InvalidProtocolBufferException e) {
       throw new MalformedMessageException("not a node descriptor", e);
     }

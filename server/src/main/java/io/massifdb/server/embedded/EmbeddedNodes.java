@@ -145,11 +145,12 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
 
   private static NodeDescriptor describe(int number, Properties properties) {
     return new NodeDescriptor(
-        new NodeId(number),
-        "",
-        address(properties.getProperty("massif.sqlPort", ""), number),
-        address(properties.getProperty("massif.httpPort", ""), number),
-        Version.NUMBER).with(LocalRules.versions());
+            new NodeId(number),
+            "",
+            address(properties.getProperty("massif.sqlPort", ""), number),
+            address(properties.getProperty("massif.httpPort", ""), number),
+            Version.NUMBER)
+        .with(LocalRules.versions());
   }
 
   /// The first node has the given port, the next one the next.

@@ -15,10 +15,16 @@ public final class LocalRules {
 
   /// For embedded nodes, which share one JDK and should start quickly.
   public static RuleVersions versions() {
-    return new RuleVersions(ZoneDatabase.version(), "", VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
+    return new RuleVersions(
+        ZoneDatabase.version(),
+        "",
+        VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
   }
 
   public static RuleVersions withFingerprint() {
-    return new RuleVersions(ZoneDatabase.version(), Fingerprint.VALUE, VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
+    return new RuleVersions(
+        ZoneDatabase.version(),
+        Fingerprint.VALUE,
+        VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
   }
 }

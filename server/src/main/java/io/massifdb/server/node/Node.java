@@ -243,7 +243,9 @@ public final class Node implements ClusterService, AutoCloseable {
 
   /// What `/health` reports of a node that serves all the same.
   public List<String> warnings() {
-    return Stream.concat(health.repairs.warnings().stream(), health.monitor.rules().warnings().stream()).toList();
+    return Stream.concat(
+            health.repairs.warnings().stream(), health.monitor.rules().warnings().stream())
+        .toList();
   }
 
   public HealthMonitor health() {

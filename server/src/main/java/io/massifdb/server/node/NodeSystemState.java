@@ -101,7 +101,8 @@ final class NodeSystemState implements SystemState {
                 locality(member),
                 member.version(),
                 state(member.id(), report),
-                member.id().equals(node.id()), member.rules()))
+                member.id().equals(node.id()),
+                member.rules()))
         .toList();
   }
 

@@ -209,7 +209,8 @@ public final class NodeProcess implements AutoCloseable {
     this.renewal = certificates == null ? null : follow(certificates);
     this.hasFixedRoutes = routes != null;
     this.exchange =
-        new AddressExchange(transport, transport::probe, addresses, disk, clock, configuration.join());
+        new AddressExchange(
+            transport, transport::probe, addresses, disk, clock, configuration.join());
     this.membership =
         new Membership(
             transport,
@@ -516,12 +517,13 @@ public final class NodeProcess implements AutoCloseable {
 
   private NodeDescriptor numbered(NodeId number) {
     return new NodeDescriptor(
-        number,
-        self.rpcAddress(),
-        self.sqlAddress(),
-        self.httpAddress(),
-        self.version(),
-        configuration.advertised().locality()).with(LocalRules.withFingerprint());
+            number,
+            self.rpcAddress(),
+            self.sqlAddress(),
+            self.httpAddress(),
+            self.version(),
+            configuration.advertised().locality())
+        .with(LocalRules.withFingerprint());
   }
 
   /// Cuts the node off at once, since the process may take seconds to end.

@@ -58,7 +58,11 @@ public final class RpcAccess implements CallerPolicy {
   /// The command line of an admin command; null for what only nodes may ask.
   private static @Nullable String command(ClusterRequest request) {
     return switch (request) {
-      case ClusterRequest.Identify _, ClusterRequest.Exchange _, ClusterRequest.Bootstrap _, ClusterRequest.Join _ -> null;
+      case ClusterRequest.Identify _,
+          ClusterRequest.Exchange _,
+          ClusterRequest.Bootstrap _,
+          ClusterRequest.Join _ ->
+          null;
       case ClusterRequest.Initialise _ -> "init";
       case ClusterRequest.CheckInit _ -> "check init";
       case ClusterRequest.Status _ -> "status";

@@ -69,7 +69,8 @@ class HandshakeTest {
     AtomicInteger served = new AtomicInteger();
     try (NettyTransport server = transport("127.0.0.1:0");
         NettyTransport client = transport("", _ -> Optional.of("127.0.0.1:" + server.port()))) {
-      server.register(Channel.KV, (_, _, reply) -> reply.ok(new byte[] {(byte) served.incrementAndGet()}));
+      server.register(
+          Channel.KV, (_, _, reply) -> reply.ok(new byte[] {(byte) served.incrementAndGet()}));
       client.becomeMember("cluster", new NodeId(1));
       // This connection is opened before the server has a number.
       assertFails(client.call(new NodeId(4), Channel.STATUS, new byte[0], LONG), "is starting");
@@ -80,7 +81,8 @@ class HandshakeTest {
       assertFails(
           client.call(new NodeId(2), Channel.KV, new byte[0], LONG),
           "node 3 listens at the address at which node 1 expects node 2");
-      assertThat(client.call(new NodeId(3), Channel.KV, new byte[0], LONG).join()).containsExactly(1);
+      assertThat(client.call(new NodeId(3), Channel.KV, new byte[0], LONG).join())
+          .containsExactly(1);
     }
   }
 
@@ -98,7 +100,8 @@ class HandshakeTest {
   private static Handshake knowing(int number, long generationOfNode2) {
     NodeAddresses members = new NodeAddresses();
     members.learn(
-        List.of(new NodeDescriptor(new NodeId(2), "a:1", "", "", "").inGeneration(generationOfNode2)));
+        List.of(
+            new NodeDescriptor(new NodeId(2), "a:1", "", "", "").inGeneration(generationOfNode2)));
     Handshake handshake = new Handshake(VersionRange.THIS_BUILD, members);
     handshake.becomeMember("cluster", number);
     return handshake;

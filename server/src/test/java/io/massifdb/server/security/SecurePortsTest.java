@@ -82,7 +82,10 @@ class SecurePortsTest {
   void anAdministratorIsNoNode() {
     NodeDescriptor node = new NodeDescriptor(new NodeId(0), "127.0.0.1:0", "", "", "");
     for (ClusterRequest request :
-        List.of(new ClusterRequest.Join(node), new ClusterRequest.Bootstrap("x", List.of(node)), new ClusterRequest.Exchange(new AddressList("x", node, List.of())))) {
+        List.of(
+            new ClusterRequest.Join(node),
+            new ClusterRequest.Bootstrap("x", List.of(node)),
+            new ClusterRequest.Exchange(new AddressList("x", node, List.of())))) {
       assertThatThrownBy(() -> nodes.ask(nodes.adminCerts, request))
           .hasMessageContaining("is not a node's");
     }
