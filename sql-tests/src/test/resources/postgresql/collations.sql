@@ -75,6 +75,12 @@ CREATE SCHEMA languages;
 ALTER COLLATION moved SET SCHEMA nowhere;
 ALTER COLLATION moved SET SCHEMA languages;
 ALTER COLLATION languages.moved REFRESH VERSION;
+ALTER COLLATION "de-x-icu" REFRESH VERSION;
+ALTER COLLATION nowhere REFRESH VERSION;
+ALTER DATABASE nowhere REFRESH COLLATION VERSION;
+SELECT collname, collversion = pg_collation_actual_version(oid) FROM pg_collation WHERE collname IN ('C', 'moved', 'de-x-icu') ORDER BY 1;
+SELECT pg_collation_actual_version(1);
+SELECT pg_database_collation_actual_version(2);
 SELECT collnamespace::regnamespace::text, 'ä' < 'b' COLLATE languages.moved FROM pg_collation WHERE collname IN ('spare', 'moved');
 DROP SCHEMA languages CASCADE;
 -- a first key column with few values invites a skip scan

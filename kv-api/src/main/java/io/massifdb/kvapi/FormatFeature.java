@@ -107,7 +107,8 @@ public enum FormatFeature {
   /// A node encrypts the files of its data directory.
   ENCRYPTED_STORES(14),
 
-  /// The catalog records the version of ICU under which each collated key was built.
+  /// Descriptor fields from 5000: a table records the version of ICU that computed its expressions.
+  /// Also the statements and functions that deal with a new version of ICU.
   COLLATION_VERSIONS(14);
 
   private final int version;

@@ -139,7 +139,8 @@ final class LegacyDescriptors {
         ZoneConfiguration.INHERITED,
         Partitioning.NONE,
         Declarations.NONE,
-        RowRewrites.NONE);
+        RowRewrites.NONE,
+        TableProperties.FIRST_ICU);
   }
 
   private static DefaultSetting readSetting(DataInputStream in) throws IOException {

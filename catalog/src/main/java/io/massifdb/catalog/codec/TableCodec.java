@@ -54,6 +54,9 @@ final class TableCodec {
             .setTruncations(properties.rewrites().truncations())
             .addAllConvertedColumnIds(properties.rewrites().convertedColumnIds())
             .setCheckOption(Table.CheckOption.valueOf(properties.checkOption().name()));
+    if (!properties.collationVersion().equals(TableProperties.FIRST_ICU)) {
+      message.setCollationVersion(properties.collationVersion());
+    }
     message.addAllComments(DeclarationCodec.encode(properties.comments()));
     DeclarationCodec.encode(table, message);
     if (!properties.triggers().equals(TableTriggers.NONE)) {
@@ -105,7 +108,10 @@ final class TableCodec {
             ZoneCodec.decode(table.getZone()),
             PartitioningCodec.decode(table.getPartitions()),
             DeclarationCodec.decode(table),
-            new RowRewrites(table.getTruncations(), table.getConvertedColumnIdsList())));
+            new RowRewrites(table.getTruncations(), table.getConvertedColumnIdsList()),
+            table.getCollationVersion().isEmpty()
+                ? TableProperties.FIRST_ICU
+                : table.getCollationVersion()));
   }
 
   private static Column encodeColumn(ColumnDescriptor column) {

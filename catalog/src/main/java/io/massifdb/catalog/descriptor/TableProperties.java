@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 /// @param checkOption restricts the rows written through a view
 /// @param replication the replica identity, and the publications that list the table
 /// @param zone the placement of the rows
+/// @param collationVersion the version of ICU that computed the index expressions, generated
+///   columns and checks which name a collation; see [#FIRST_ICU]
 public record TableProperties(
     OnCommit onCommit,
     boolean populated,
@@ -25,7 +27,11 @@ public record TableProperties(
     ZoneConfiguration zone,
     Partitioning partitioning,
     Declarations declarations,
-    RowRewrites rewrites) {
+    RowRewrites rewrites,
+    String collationVersion) {
+  /// The ICU of all releases up to format 13, which recorded no version. It is never stored, and
+  /// stands also in a table that names no collation.
+  public static final String FIRST_ICU = "76.1";
 
   public static final TableProperties NONE =
       new TableProperties(
@@ -40,7 +46,8 @@ public record TableProperties(
           ZoneConfiguration.INHERITED,
           Partitioning.NONE,
           Declarations.NONE,
-          RowRewrites.NONE);
+          RowRewrites.NONE,
+          FIRST_ICU);
 
   public TableProperties {
 
@@ -75,6 +82,10 @@ public record TableProperties(
 
   TableProperties withRewrites(RowRewrites newRewrites) {
     return edit(copy -> copy.rewrites = newRewrites);
+  }
+
+  public TableProperties withCollationVersion(String newVersion) {
+    return edit(copy -> copy.collationVersion = newVersion);
   }
 
   /// The options of a view as `pg_class.reloptions` shows them. Up to format 12, a view has only
@@ -152,6 +163,7 @@ public record TableProperties(
     Partitioning partitioning = partitioning();
     Declarations declarations = declarations();
     RowRewrites rewrites = rewrites();
+    String collationVersion = collationVersion();
 
     TableProperties build() {
       return new TableProperties(
@@ -166,7 +178,8 @@ public record TableProperties(
           zone,
           partitioning,
           declarations,
-          rewrites);
+          rewrites,
+          collationVersion);
     }
   }
 }

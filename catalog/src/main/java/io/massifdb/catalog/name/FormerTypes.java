@@ -14,6 +14,10 @@ public record FormerTypes(CatalogSnapshot catalog, long databaseId) {
   /// Returns null if no type takes those values as they are stored. A domain that has changed gives
   /// its base type, so that an assignment checks today's constraints.
   public @Nullable SqlType today(SqlType former) {
+    // The values are read without their keys, so this node's ICU may compare them.
+    if (Recollation.isStale(former)) {
+      return today(Recollation.REFRESH.of(former));
+    }
     DomainType domain = former.domain();
     if (domain != null) {
       SqlType base = today(domain.base());

@@ -40,7 +40,11 @@ public final class PartitionScheme {
   private final List<Partition> partitions;
 
   /// The ranges, or each value of the lists as a range of one key.
-  private final NavigableMap<Place, Extent> extents = new TreeMap<>(this::compare);
+  private final List<Extent> unsorted = new ArrayList<>();
+
+  /// Sorted on first use, because a node with another ICU cannot compare the bounds, and must still
+  /// read the whole table and detach partitions.
+  private volatile @Nullable NavigableMap<Place, Extent> sorted;
 
   /// By modulus, then by remainder.
   private final Map<Integer, Map<Integer, Integer>> remainders = new TreeMap<>();
@@ -89,7 +93,49 @@ public final class PartitionScheme {
   }
 
   private void add(Place from, Place to, int partition) {
-    extents.put(from, new Extent(from, to, partition));
+    unsorted.add(new Extent(from, to, partition));
+  }
+
+  private NavigableMap<Place, Extent> extents() {
+    NavigableMap<Place, Extent> extents = sorted;
+    if (extents == null) {
+      extents = new TreeMap<>(this::compare);
+      for (Extent extent : unsorted) {
+        extents.put(extent.from, extent);
+      }
+      sorted = extents;
+    }
+    return extents;
+  }
+
+  /// Two partitions whose bounds share a key; the same one twice if its range is empty.
+  public record Conflict(Partition first, Partition second) {}
+
+  /// Checks bounds that were accepted under another order of the keys.
+  public @Nullable Conflict conflict() {
+    List<Extent> all = new ArrayList<>(unsorted);
+    all.sort(Comparator.comparing(Extent::from, this::compare));
+    Extent before = null;
+    for (Extent extent : all) {
+      Partition own = partitions.get(extent.partition);
+      if (compare(extent.from, extent.to) >= 0) {
+        return new Conflict(own, own);
+      }
+      if (before != null
+          && before.partition != extent.partition
+          && compare(extent.from, before.to) < 0) {
+        return new Conflict(partitions.get(before.partition), own);
+      }
+      before = extent;
+    }
+    return null;
+  }
+
+  /// Returns the partitions in the present order of their bounds.
+  public List<Partition> reordered() {
+    return partitions.stream()
+        .sorted(Comparator.comparing(Partition::bound, this::compareBounds))
+        .toList();
   }
 
   public Place place(List<PartitionBound.Value> end) {
@@ -147,7 +193,7 @@ public final class PartitionScheme {
       values.add(value);
     }
     Place place = new Place(values, false);
-    Map.Entry<Place, Extent> before = extents.floorEntry(place);
+    Map.Entry<Place, Extent> before = extents().floorEntry(place);
     return before != null && compare(place, before.getValue().to) < 0
         ? before.getValue().partition
         : ofRest;
@@ -173,8 +219,8 @@ public final class PartitionScheme {
     }
     Place covered = from;
     boolean gaps = false;
-    Place first = Objects.requireNonNullElse(extents.floorKey(from), from);
-    for (Extent extent : extents.subMap(first, to).values()) {
+    Place first = Objects.requireNonNullElse(extents().floorKey(from), from);
+    for (Extent extent : extents().subMap(first, to).values()) {
       if (compare(extent.to, from) > 0) {
         found.set(extent.partition);
         gaps |= compare(extent.from, covered) > 0;
@@ -193,7 +239,7 @@ public final class PartitionScheme {
     values.forEach(value -> listed.add(new Place(List.of(value), false)));
     BitSet found = new BitSet();
     found.set(0, ofRest == NONE ? partitions.size() : ofRest);
-    for (Extent extent : extents.values()) {
+    for (Extent extent : extents().values()) {
       if (!listed.contains(extent.from)) {
         found.clear(extent.partition);
       }

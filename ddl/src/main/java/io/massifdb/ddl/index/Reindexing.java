@@ -20,35 +20,36 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlfrontend.tree.Ddl;
 import java.util.List;
 import org.apache.calcite.sql.SqlIdentifier;
+import org.jspecify.annotations.Nullable;
 
 /// REINDEX: gives each index a new id, under which the session builds it from the rows. The old
 /// entries are never read, and are collected like those of a dropped index.
 public final class Reindexing {
-  private final Ddl.Reindex statement;
+  private final boolean verbose;
   private final DdlContext context;
   private SchemaChange change;
 
-  private Reindexing(Ddl.Reindex statement, DdlContext context) {
-    this.statement = statement;
+  private Reindexing(boolean verbose, DdlContext context) {
+    this.verbose = verbose;
     this.context = context;
     this.change = SchemaChange.of(context.catalog());
   }
 
   public static SchemaChange reindex(Ddl.Reindex statement, DdlContext context) {
-    return new Reindexing(statement, context).compute();
+    return new Reindexing(statement.verbose(), context).compute(statement);
   }
 
-  private SchemaChange compute() {
+  private SchemaChange compute(Ddl.Reindex statement) {
     switch (statement.scope()) {
       case INDEX -> index(requireNonNull(statement.name()));
       case TABLE -> table(requireNonNull(statement.name()));
       case SCHEMA -> schema(last(requireNonNull(statement.name())));
       case DATABASE -> {
-        requireOwnDatabase();
+        requireOwnDatabase(statement.name());
         tables().stream().filter(table -> !isOthersTemporary(table)).forEach(this::rebuildAll);
       }
       case SYSTEM -> {
-        requireOwnDatabase();
+        requireOwnDatabase(statement.name());
         noticeSystem();
       }
     }
@@ -106,9 +107,8 @@ public final class Reindexing {
     tables().stream().filter(table -> table.schemaId() == schema.id()).forEach(this::rebuildAll);
   }
 
-  private void requireOwnDatabase() {
+  private void requireOwnDatabase(@Nullable SqlIdentifier name) {
     DatabaseDescriptor database = context.database();
-    SqlIdentifier name = statement.name();
     if (name != null && !last(name).equals(database.name())) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "can only reindex the currently open database");
@@ -140,6 +140,14 @@ public final class Reindexing {
     }
   }
 
+  /// Rebuilds some indexes of a table for another statement.
+  public static SchemaChange rebuilt(
+      TableDescriptor table, List<IndexDescriptor> indexes, DdlContext context) {
+    Reindexing reindexing = new Reindexing(false, context);
+    reindexing.rebuild(table, indexes);
+    return reindexing.change;
+  }
+
   private void rebuild(TableDescriptor old, List<IndexDescriptor> indexes) {
     TableDescriptor table =
         ExpressionColumns.madeVirtual(
@@ -159,7 +167,7 @@ public final class Reindexing {
       if (index.isDeferrableKey() && !index.excludes()) {
         change = change.with(IndexDefinition.duplicates(table, index, change.catalog()));
       }
-      if (statement.verbose()) {
+      if (verbose) {
         notice("rebuilding index \"" + index.name() + "\"");
       }
     }

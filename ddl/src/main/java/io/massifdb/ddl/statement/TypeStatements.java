@@ -6,6 +6,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.SchemaChange;
 import io.massifdb.ddl.cascade.TypeDrops;
+import io.massifdb.ddl.collation.CollationRefresh;
 import io.massifdb.ddl.type.CastDefinitions;
 import io.massifdb.ddl.type.CollationDefinitions;
 import io.massifdb.ddl.type.CompositeFields;
@@ -60,6 +61,7 @@ public final class TypeStatements {
           CollationDefinitions.create(create, context.forCreating(create.name(), false));
       case TypeChange.SetCollationOwner set -> CollationDefinitions.setOwner(set, context);
       case TypeChange.AlterCollation alter -> CollationDefinitions.alter(alter, context);
+      case TypeChange.RefreshCollations refresh -> CollationRefresh.refresh(refresh, context);
       case TypeChange.DropCollations drop -> CollationDefinitions.drop(drop, context);
       case TypeChange.CreateCast create -> CastDefinitions.create(create, context);
       case TypeChange.DropCast drop -> CastDefinitions.drop(drop, context);

@@ -88,7 +88,7 @@ public final class ConstraintChanges {
     return notValid ? stored : stored.with(violations(table, check));
   }
 
-  static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {
+  public static SchemaChange.NewCheck violations(TableDescriptor table, CheckConstraint check) {
     return new SchemaChange.NewCheck(
         table.id(),
         "NOT (" + check.expressionSql() + ")",

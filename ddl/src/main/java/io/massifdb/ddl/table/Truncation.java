@@ -106,7 +106,7 @@ public final class Truncation {
     return emptied.withIndexes(indexes).withVersion(table.version() + 1);
   }
 
-  static void requireMayMove(TableDescriptor table) {
+  public static void requireMayMove(TableDescriptor table) {
     if (!mayMove(table)) {
       throw new SqlException(
           SqlState.OBJECT_IN_USE,

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.calcite.sql.SqlIdentifier;
@@ -133,14 +134,10 @@ public final class CollationDefinitions {
   public static SchemaChange alter(TypeChange.AlterCollation alter, DdlContext context) {
     Found found = find(alter.name(), context).orElseThrow(() -> missing(alter.name()));
     SqlIdentifier newName = alter.newName();
-    SqlIdentifier newSchema = alter.newSchema();
     if (newName != null) {
       return renamed(found, last(newName), context);
     }
-    if (newSchema == null) {
-      found.defined().collation().requireThisVersion();
-      return SchemaChange.nothing(context.catalog(), "00000", "version has not changed");
-    }
+    SqlIdentifier newSchema = Objects.requireNonNull(alter.newSchema());
     DdlContext without = context.with(without(found, context.catalog()));
     SchemaDescriptor target =
         without.targetSchema(newSchema.plus(found.defined().name(), newSchema.getParserPosition()));
@@ -288,7 +285,7 @@ public final class CollationDefinitions {
     return new CatalogCollations(context.catalog(), context.databaseId());
   }
 
-  private static SqlException missing(SqlIdentifier name) {
+  public static SqlException missing(SqlIdentifier name) {
     return new SqlException(
         SqlState.UNDEFINED_OBJECT,
         "collation \"" + last(name) + "\" for encoding \"UTF8\" does not exist");

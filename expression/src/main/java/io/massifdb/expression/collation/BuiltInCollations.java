@@ -54,6 +54,10 @@ public final class BuiltInCollations {
     return Icu.BY_NAME.get(name);
   }
 
+  public static boolean isIcuOid(long oid) {
+    return oid >= FIRST_OID && oid < FIRST_OID + Icu.BY_NAME.size();
+  }
+
   public static List<Entry> icu() {
     return List.copyOf(Icu.BY_NAME.values());
   }

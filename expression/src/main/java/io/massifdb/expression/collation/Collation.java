@@ -11,7 +11,7 @@ import java.util.List;
 /// @param name denotes the same rules in all schemas of its database
 /// @param locale the ICU locale; empty for code point order, and until the name is resolved
 /// @param deterministic whether only identical strings are equal
-/// @param version the ICU version whose sort keys the indexes hold
+/// @param version the version of ICU whose rules are meant; no other may apply them
 /// @param explicit whether a COLLATE clause in the expression set it, which overrides the
 ///   collations of columns
 /// @param qualifier the schema written in the SQL text, until the name is resolved; else empty
@@ -48,14 +48,40 @@ public record Collation(
     return locale.isEmpty();
   }
 
-  /// Raises 55000 if the collation's sort keys come from a different ICU version than this node's.
-  public void requireThisVersion() {
-    if (!isByCodePoints() && !version.equals(IcuOrder.VERSION)) {
+  /// The version of this node's ICU. The first call loads ICU.
+  public static String actualVersion() {
+    return IcuOrder.VERSION;
+  }
+
+  /// Whether it stands for the rules of another ICU than this node's.
+  public boolean isStale() {
+    return !isByCodePoints() && !version.equals(IcuOrder.VERSION);
+  }
+
+  /// Raises 55000 if the collation is stale. Every use of its rules asks first, because indexes,
+  /// partitions and constraints hold results of the other version's rules.
+  void requireThisVersion() {
+    if (isStale()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "collation \"%s\" has the sort keys of ICU %s, but this node has ICU %s"
-              .formatted(name, version, IcuOrder.VERSION));
+          "collation \"" + name + "\" has version mismatch",
+          "The data was stored under ICU %s, but this node has ICU %s."
+              .formatted(version, IcuOrder.VERSION),
+          "When all nodes have the same ICU, run ALTER DATABASE ... REFRESH COLLATION VERSION,"
+              + " which rebuilds the affected indexes.");
     }
+  }
+
+  /// Returns a collation of ICU's with another version. Code point order has none.
+  public Collation withVersion(String other) {
+    return isByCodePoints()
+        ? this
+        : new Collation(name, locale, deterministic, other, explicit, qualifier);
+  }
+
+  /// Returns the collation as this node's ICU has it.
+  public Collation refreshed() {
+    return isStale() ? withVersion(IcuOrder.VERSION) : this;
   }
 
   public Collation withExplicit(boolean said) {
@@ -68,14 +94,20 @@ public record Collation(
   }
 
   public String lower(String text) {
-    return UCharacter.toLowerCase(new ULocale(locale), text);
+    return UCharacter.toLowerCase(icuLocale(), text);
   }
 
   public String upper(String text) {
-    return UCharacter.toUpperCase(new ULocale(locale), text);
+    return UCharacter.toUpperCase(icuLocale(), text);
   }
 
   public String title(String text) {
-    return UCharacter.toTitleCase(new ULocale(locale), text, null);
+    return UCharacter.toTitleCase(icuLocale(), text, null);
+  }
+
+  /// New versions of Unicode give more letters a case, and indexes on expressions hold the results.
+  private ULocale icuLocale() {
+    requireThisVersion();
+    return new ULocale(locale);
   }
 }

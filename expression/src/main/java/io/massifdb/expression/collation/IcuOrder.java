@@ -77,7 +77,11 @@ record IcuOrder(Collation collation, boolean padded) implements KeyOrder {
   public int compare(Object left, Object right) {
     String one = significant(left);
     String other = significant(right);
-    int order = one.equals(other) ? 0 : collator(collation.locale()).compare(one, other);
+    if (one.equals(other)) {
+      return 0;
+    }
+    collation.requireThisVersion();
+    int order = collator(collation.locale()).compare(one, other);
     return order == 0 && collation.deterministic() ? Texts.compareText(one, other) : order;
   }
 }

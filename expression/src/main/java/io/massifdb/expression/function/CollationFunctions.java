@@ -7,8 +7,9 @@ import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.text.Quoting;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import java.util.List;
 
-/// The function `pg_collation_for`.
+/// The functions that name a collation or its version.
 public final class CollationFunctions {
   private CollationFunctions() {}
 
@@ -16,6 +17,15 @@ public final class CollationFunctions {
     registry
         .lax("pg_collation_for(any) text", (_, site) -> name(site.arguments().getFirst()))
         .with(Function.Flag.STABLE);
+  }
+
+  public static void registerVersions(FunctionRegistry registry) {
+    for (String name :
+        List.of("pg_collation_actual_version", "pg_database_collation_actual_version")) {
+      registry
+          .strict(name + "(oid) text", (a, site) -> site.context().catalog().call(name, List.of(a)))
+          .with(Function.Flag.VOLATILE, Function.Flag.GATEWAY_ONLY);
+    }
   }
 
   private static String name(SqlType type) {

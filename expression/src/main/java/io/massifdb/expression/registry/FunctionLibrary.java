@@ -135,6 +135,8 @@ public final class FunctionLibrary {
     PatternFunctions.registerEscapes(registry);
     PartitionHash.registerHashes(registry);
     ShapeFunctions.registerClosest(registry);
+    registry.since(FormatFeature.COLLATION_VERSIONS);
+    CollationFunctions.registerVersions(registry);
     List<Function> functions = new ArrayList<>(registry.build());
     functions.addAll(DerivedFunctions.of(functions));
     return List.copyOf(functions);

@@ -73,8 +73,10 @@ class StoredFormsTest {
     KeyOrder older = new Collation("c", "de", true, "72.1", false).order(false);
     assertThatThrownBy(() -> older.key("a"))
         .isInstanceOf(SqlException.class)
-        .hasMessage("collation \"c\" has the sort keys of ICU 72.1, but this node has ICU 76.1");
-    assertThat(older.compare("ä", "b")).isNegative();
+        .hasMessage("collation \"c\" has version mismatch");
+    assertThatThrownBy(() -> older.compare("ä", "b"))
+        .isInstanceOf(SqlException.class)
+        .hasMessage("collation \"c\" has version mismatch");
   }
 
   private static String value(TypeKind kind, String text) {

@@ -4,24 +4,12 @@ import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.datatype.search.Configurations;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.And;
-import io.massifdb.expression.tree.Expression.ArrayConstructor;
-import io.massifdb.expression.tree.Expression.BooleanTest;
 import io.massifdb.expression.tree.Expression.Call;
-import io.massifdb.expression.tree.Expression.CaseWhen;
 import io.massifdb.expression.tree.Expression.Cast;
-import io.massifdb.expression.tree.Expression.Coalesce;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
-import io.massifdb.expression.tree.Expression.Correlation;
-import io.massifdb.expression.tree.Expression.In;
-import io.massifdb.expression.tree.Expression.IsDistinct;
-import io.massifdb.expression.tree.Expression.IsNull;
-import io.massifdb.expression.tree.Expression.Not;
-import io.massifdb.expression.tree.Expression.Or;
-import io.massifdb.expression.tree.Expression.Parameter;
 import io.massifdb.expression.tree.Expression.Quantified;
-import io.massifdb.expression.tree.Expression.RowConstructor;
-import io.massifdb.expression.tree.Expression.When;
+import io.massifdb.expression.tree.Nodes;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
@@ -40,39 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class ExpressionTree {
   private ExpressionTree() {}
 
-  /// The same expression with other operands, in the order of [Expression#children].
-  public static Expression withChildren(Expression expression, List<Expression> children) {
-    return switch (expression) {
-      case Column _, Constant _, Parameter _, Correlation _, Expression.Bound _ -> expression;
-      case Expression.Let _ ->
-          new Expression.Let(children.subList(0, children.size() - 1), children.getLast());
-      case Call call -> new Call(call.function(), children, call.type());
-      case And _ -> new And(children);
-      case Or _ -> new Or(children);
-      case Not _ -> new Not(children.getFirst());
-      case IsNull _ -> new IsNull(children.getFirst());
-      case BooleanTest test -> new BooleanTest(children.getFirst(), test.value());
-      case IsDistinct _ -> new IsDistinct(children.get(0), children.get(1));
-      case CaseWhen caseWhen -> caseWhen(caseWhen, children);
-      case Coalesce coalesce -> new Coalesce(children, coalesce.type());
-      case Cast cast -> new Cast(children.getFirst(), cast.type(), cast.explicit());
-      case In _ -> new In(children.getFirst(), children.subList(1, children.size()));
-      case Quantified quantified ->
-          new Quantified(quantified.operator(), children.get(0), children.get(1), quantified.all());
-      case ArrayConstructor array -> new ArrayConstructor(children, array.type());
-      case RowConstructor row -> new RowConstructor(children, row.type());
-    };
-  }
-
-  private static CaseWhen caseWhen(CaseWhen old, List<Expression> children) {
-    List<When> branches = new ArrayList<>();
-    for (int i = 0; i < old.branches().size(); i++) {
-      branches.add(new When(children.get(2 * i), children.get(2 * i + 1)));
-    }
-    Expression otherwise = old.otherwise() == null ? null : children.getLast();
-    return new CaseWhen(branches, otherwise, old.type());
-  }
-
   /// Replaces nodes from the leaves upwards; what does not change stays the same object.
   @SuppressWarnings("ReferenceEquality")
   public static Expression transform(Expression expression, UnaryOperator<Expression> change) {
@@ -90,7 +45,7 @@ public final class ExpressionTree {
         changed.set(i, other);
       }
     }
-    return change.apply(changed == null ? expression : withChildren(expression, changed));
+    return change.apply(changed == null ? expression : Nodes.withChildren(expression, changed));
   }
 
   public static Expression mapColumns(Expression expression, IntUnaryOperator map) {

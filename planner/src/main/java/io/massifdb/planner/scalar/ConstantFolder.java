@@ -13,6 +13,7 @@ import io.massifdb.expression.tree.Expression.CaseWhen;
 import io.massifdb.expression.tree.Expression.Cast;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.tree.Expression.Or;
+import io.massifdb.expression.tree.Nodes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.value.ArrayValue;
 import io.massifdb.expression.value.Footprint;
@@ -68,7 +69,7 @@ public final class ConstantFolder {
       case Expression.Bound bound -> values.get(bound.index());
       case Expression.Let _ -> body;
       default ->
-          ExpressionTree.withChildren(
+          Nodes.withChildren(
               body, body.children().stream().map(child -> bound(child, values)).toList());
     };
   }

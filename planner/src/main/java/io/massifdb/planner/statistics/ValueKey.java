@@ -1,5 +1,6 @@
 package io.massifdb.planner.statistics;
 
+import io.massifdb.catalog.name.Recollation;
 import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.type.SqlType;
@@ -14,13 +15,14 @@ public final class ValueKey {
 
   private ValueKey() {}
 
+  /// A stale collation has no keys here, and a query that only reads must still get a plan.
   static boolean isSupported(SqlType type) {
-    return KeyCodec.isSupported(type);
+    return KeyCodec.isSupported(type) && !Recollation.isStale(type);
   }
 
   /// The key of a value that is not NULL; null when the type has no keys.
   public static byte @Nullable [] of(Object value, SqlType type) {
-    if (!KeyCodec.isSupported(type)) {
+    if (!isSupported(type)) {
       return null;
     }
     byte[] key = KeyCodec.encode(1, 1, List.of(new KeyColumn(type, false, false)), List.of(value));
@@ -30,7 +32,7 @@ public final class ValueKey {
   /// The value of a key; null when the key may have been cut, or is of a type that the column had
   /// before.
   public static @Nullable Object value(byte[] key, SqlType type) {
-    if (key.length >= LENGTH_MAX || !KeyCodec.isSupported(type)) {
+    if (key.length >= LENGTH_MAX || !isSupported(type)) {
       return null;
     }
     try {

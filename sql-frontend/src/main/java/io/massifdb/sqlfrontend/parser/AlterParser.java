@@ -14,6 +14,7 @@ import io.massifdb.sqlfrontend.tree.Ddl.ObjectKind;
 import io.massifdb.sqlfrontend.tree.Expr;
 import io.massifdb.sqlfrontend.tree.RoutineChange;
 import io.massifdb.sqlfrontend.tree.Statement;
+import io.massifdb.sqlfrontend.tree.TypeChange;
 import io.massifdb.sqlfrontend.tree.Utility;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -81,6 +82,11 @@ final class AlterParser {
     ZoneParser zones = new ZoneParser(statements);
     if (zones.isAhead()) {
       return zones.configure(Ddl.ConfigureZone.ZoneOwner.DATABASE, name, false);
+    }
+    if (in.accept("refresh")) {
+      in.expect("collation");
+      in.expect("version");
+      return new Ddl.DefineType(new TypeChange.RefreshCollations(name, true));
     }
     if (in.word(1, "reset") || (in.word(1, "set") && !in.word(2, "tablespace"))) {
       return new SessionParser(statements).defaultSetting(ObjectKind.DATABASE, null, name);

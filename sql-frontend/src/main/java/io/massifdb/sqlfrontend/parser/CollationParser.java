@@ -77,6 +77,7 @@ final class CollationParser {
     } else {
       in.expect("refresh");
       in.expect("version");
+      return new Ddl.DefineType(new TypeChange.RefreshCollations(name, false));
     }
     return new Ddl.DefineType(new TypeChange.AlterCollation(name, newName, newSchema));
   }

@@ -31,10 +31,13 @@ public sealed interface TypeChange {
   record CreateCollation(SqlIdentifier name, boolean ifNotExists, Map<String, String> options)
       implements TypeChange {}
 
-  /// RENAME TO, SET SCHEMA, or with neither REFRESH VERSION.
+  /// RENAME TO or SET SCHEMA.
   record AlterCollation(
       SqlIdentifier name, @Nullable SqlIdentifier newName, @Nullable SqlIdentifier newSchema)
       implements TypeChange {}
+
+  /// ALTER COLLATION ... REFRESH VERSION, or ALTER DATABASE ... REFRESH COLLATION VERSION.
+  record RefreshCollations(SqlIdentifier name, boolean ofDatabase) implements TypeChange {}
 
   record SetCollationOwner(SqlIdentifier name, SqlIdentifier owner) implements TypeChange {}
 
@@ -112,6 +115,7 @@ public sealed interface TypeChange {
       case DropDomainCheck _, RenameDomainCheck _, ValidateDomainCheck _ -> "ALTER DOMAIN";
       case CreateCollation _ -> "CREATE COLLATION";
       case AlterCollation _, SetCollationOwner _ -> "ALTER COLLATION";
+      case RefreshCollations it -> it.ofDatabase() ? "ALTER DATABASE" : "ALTER COLLATION";
       case DropCollations _ -> "DROP COLLATION";
       case CreateCast _ -> "CREATE CAST";
       case DropCast _ -> "DROP CAST";

@@ -36,6 +36,7 @@ import io.massifdb.systemcatalog.definition.TriggerTexts;
 import io.massifdb.systemcatalog.extension.ExtensionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionCatalog;
 import io.massifdb.systemcatalog.partition.PartitionTexts;
+import io.massifdb.systemcatalog.pgcatalog.PgCollation;
 import io.massifdb.systemcatalog.pgcatalog.PgDatabase;
 import io.massifdb.systemcatalog.pgcatalog.PgDescription;
 import io.massifdb.systemcatalog.pgcatalog.PgSequences;
@@ -260,6 +261,9 @@ public final class CatalogFunctionImplementations implements CatalogFunctionPort
               .map(
                   it -> IndexProperties.ofColumn(it.index(), oid(arguments, 1), text(arguments, 2)))
               .orElse(null);
+      case "pg_collation_actual_version" -> PgCollation.actualVersion(oid(arguments, 0), database);
+      case "pg_database_collation_actual_version" ->
+          PgDatabase.actualCollationVersion(oid(arguments, 0), database);
       case "pg_tablespace_size" ->
           arguments.getFirst() instanceof String name
               ? sizes.tablespace(name, catalogRows)

@@ -2,9 +2,13 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.SystemSchemas;
 import io.massifdb.catalog.name.CatalogCollations;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
+import io.massifdb.expression.collect.Each;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.dependency.RecordedVersions;
 import io.massifdb.systemcatalog.table.CatalogTable;
 import io.massifdb.systemcatalog.table.FixedTable;
 import io.massifdb.systemcatalog.table.RowSet;
@@ -77,6 +81,28 @@ public final class PgCollation extends CatalogTable {
         : row.set("collprovider", "i")
             .set("collencoding", -1)
             .set("colliculocale", collation.locale())
-            .set("collversion", collation.version());
+            .setOnRead(
+                "collversion",
+                database ->
+                    RecordedVersions.of(database.catalog(), database.id())
+                        .byName()
+                        .getOrDefault(collation.name(), collation.version()));
+  }
+
+  /// `pg_collation_actual_version`: null for code point order.
+  public static @Nullable String actualVersion(long oid, DatabaseView database) {
+    for (CatalogCollations.Found it : database.collations().all()) {
+      if (it.defined().id() == oid) {
+        return it.defined().collation().isByCodePoints() ? null : Collation.actualVersion();
+      }
+    }
+    if (Each.any(BY_CODE_POINTS.content(), row -> Objects.equals(row.getFirst(), oid))) {
+      return null;
+    }
+    if (!BuiltInCollations.isIcuOid(oid)) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "collation with OID " + oid + " does not exist");
+    }
+    return Collation.actualVersion();
   }
 }

@@ -2,10 +2,15 @@ package io.massifdb.systemcatalog.pgcatalog;
 
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.grant.Privilege;
+import io.massifdb.expression.SqlException;
+import io.massifdb.expression.SqlState;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.systemcatalog.database.AclItems;
 import io.massifdb.systemcatalog.database.DatabaseView;
+import io.massifdb.systemcatalog.dependency.RecordedVersions;
 import io.massifdb.systemcatalog.table.ListedTable;
 import io.massifdb.systemcatalog.table.RowSet;
+import org.jspecify.annotations.Nullable;
 
 /// `pg_catalog.pg_database`: the databases of the cluster.
 public final class PgDatabase extends ListedTable {
@@ -14,6 +19,17 @@ public final class PgDatabase extends ListedTable {
 
   public PgDatabase() {
     super("pg_database");
+  }
+
+  /// `pg_database_collation_actual_version`: null if the database uses no collation of ICU's.
+  public static @Nullable String actualCollationVersion(long oid, DatabaseView database) {
+    if (database.catalog().database(oid).isEmpty()) {
+      throw new SqlException(
+          SqlState.UNDEFINED_OBJECT, "database with OID " + oid + " does not exist");
+    }
+    return RecordedVersions.of(database.catalog(), oid).byName().isEmpty()
+        ? null
+        : Collation.actualVersion();
   }
 
   @Override
@@ -32,6 +48,11 @@ public final class PgDatabase extends ListedTable {
           .set("dattablespace", DEFAULT_TABLESPACE)
           .set("datcollate", "C")
           .set("datctype", "C.UTF-8")
+          .set(
+              "datcollversion",
+              rows.isWanted("datcollversion")
+                  ? RecordedVersions.of(database.catalog(), found.id()).ofDatabase()
+                  : null)
           .set(
               "datacl",
               AclItems.of(

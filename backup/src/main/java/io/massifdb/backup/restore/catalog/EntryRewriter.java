@@ -197,7 +197,7 @@ public final class EntryRewriter {
     Columns changing = columns;
     if (changing == null) {
       into.visit(moved(key), values.apply(key, value));
-    } else if (!changing.inValue() && changing.layout().suffixColumns().isEmpty()) {
+    } else if (!changing.inValue()) {
       into.visit(moved(withKeyColumnsChanged(key, changing)), value);
     } else {
       @Nullable Object[] row = new @Nullable Object[changing.changed().size()];
@@ -205,7 +205,7 @@ public final class EntryRewriter {
       for (int i = 0; i < row.length; i++) {
         row[i] = changed(row[i], i, changing);
       }
-      into.visit(moved(changing.layout().key(row)), changing.layout().value(row));
+      into.visit(moved(withKeyColumnsChanged(key, changing)), changing.layout().value(row));
     }
   }
 
@@ -213,16 +213,23 @@ public final class EntryRewriter {
     IndexLayout layout = columns.layout();
     KeyReader in = new KeyReader(key.bytes());
     KeyWriter out = new KeyWriter().writeId(in.readId()).writeId(in.readId());
-    for (int i = 0; i < layout.keyColumns().size(); i++) {
-      KeyColumn column = layout.keyColumns().get(i);
+    int count = layout.keyColumns().size();
+    // A unique entry with a NULL ends with the primary key.
+    for (int i = 0;
+        i < count + layout.suffixColumns().size() && in.position() < key.length();
+        i++) {
+      KeyColumn column =
+          i < count ? layout.keyColumns().get(i) : layout.suffixColumns().get(i - count);
+      int ordinal =
+          i < count ? layout.keyOrdinals().get(i) : layout.suffixOrdinals().get(i - count);
       int start = in.position();
       Object old = in.read(column);
       boolean isTerm = i == 0 && layout.inverted() != null;
-      if (isTerm || columns.changed().get(layout.keyOrdinals().get(i)) == null) {
-        // An ICU sort key cannot be recomputed from its decoded value, so its bytes are copied.
+      if (isTerm || columns.changed().get(ordinal) == null) {
+        // The bytes are copied, because a sort key may be that of another ICU.
         out.writeRaw(Arrays.copyOfRange(key.bytes(), start, in.position()));
       } else {
-        out.write(changed(old, layout.keyOrdinals().get(i), columns), column);
+        out.write(changed(old, ordinal, columns), column);
       }
     }
     return new Key(out.toBytes());

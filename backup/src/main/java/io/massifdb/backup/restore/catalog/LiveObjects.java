@@ -13,7 +13,9 @@ import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.KeyComparison;
+import io.massifdb.catalog.name.Recollation;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.ddl.type.TableRowTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -202,7 +204,10 @@ public final class LiveObjects {
     TableDescriptor present = (TableDescriptor) present(tableId);
     Function<TableDescriptor, List<List<Object>>> fields =
         table -> Each.map(table.visibleColumns(), it -> List.of(it.name(), it.type().catalogOid()));
-    if (!old.name().equals(present.name()) || !fields.apply(old).equals(fields.apply(present))) {
+    if (!old.name().equals(present.name())
+        || !fields.apply(old).equals(fields.apply(present))
+        || !RestoredCollations.areSame(
+            TableRowTypes.rowType(old), TableRowTypes.rowType(present))) {
       throw differs(user, present, "another row type");
     }
   }
@@ -238,7 +243,7 @@ public final class LiveObjects {
         && other.user() == null
         && !one.isArray()
         && ((one.kind().isInteger() && other.kind().isInteger())
-            || KeyComparison.areAlike(one, other));
+            || KeyComparison.areAlike(Recollation.REFRESH.of(one), Recollation.REFRESH.of(other)));
   }
 
   private SqlException differs(Relation user, Relation present, String difference) {

@@ -10,6 +10,7 @@ import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.expression.tree.Nodes;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.EnumType;
@@ -147,8 +148,6 @@ final class Renumbering {
   private Expression node(Expression node) {
     SqlType type = type(node.type());
     return switch (node) {
-      case Expression.Column it -> new Expression.Column(it.index(), type);
-      case Expression.Bound it -> new Expression.Bound(it.index(), type);
       case Expression.Constant it -> new Expression.Constant(value(it.value(), it.type()), type);
       case Expression.Call it ->
           new Expression.Call(
@@ -160,12 +159,7 @@ final class Renumbering {
               new Expression.Constant(Long.toString(ids.applyAsLong(Long.parseLong(oid))), text),
               type,
               explicit);
-      case Expression.Cast it -> new Expression.Cast(it.operand(), type, it.explicit());
-      case Expression.Coalesce it -> new Expression.Coalesce(it.operands(), type);
-      case Expression.CaseWhen it -> new Expression.CaseWhen(it.branches(), it.otherwise(), type);
-      case Expression.ArrayConstructor it -> new Expression.ArrayConstructor(it.elements(), type);
-      case Expression.RowConstructor it -> new Expression.RowConstructor(it.fields(), type);
-      default -> node;
+      default -> Nodes.withType(node, type);
     };
   }
 

@@ -48,6 +48,7 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
                     ? type.type()
                     : null);
     List<String> remarks = new ArrayList<>(selection.remarks());
+    remarks.addAll(RestoredCollations.remarks(selection));
     if (selection.request().isOfCluster()) {
       return new Restoration(ClusterRestoration.of(selection, ids, renumbering, target), remarks);
     }
@@ -140,6 +141,17 @@ public record Restoration(CatalogSnapshot catalog, List<String> remarks) {
       throw gone(SqlState.UNDEFINED_OBJECT, "type", wanted.name());
     }
     String schema = target.schema(present.schemaId()).map(SchemaDescriptor::name).orElse("");
+    if (!RestoredCollations.areSame(wanted.type(), present.type())) {
+      throw new SqlException(
+          SqlState.DUPLICATE_OBJECT,
+          "type \""
+              + schema
+              + "."
+              + wanted.name()
+              + "\" already exists with another version of ICU",
+          null,
+          "Restore into another database WITH into_db, and refresh its collations.");
+    }
     boolean same =
         (wanted.type().user() instanceof EnumType labels
                 && present.type().user() instanceof EnumType there)

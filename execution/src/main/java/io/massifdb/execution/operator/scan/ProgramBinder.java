@@ -8,6 +8,7 @@ import io.massifdb.expression.program.ScanProgram;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.tree.Expression.Constant;
+import io.massifdb.expression.tree.Nodes;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,6 @@ public final class ProgramBinder {
   private Expression withBoundChildren(Expression node) {
     List<Expression> children = new ArrayList<>(node.children());
     children.replaceAll(this::bind);
-    return children.isEmpty() ? node : ExpressionTree.withChildren(node, children);
+    return children.isEmpty() ? node : Nodes.withChildren(node, children);
   }
 }

@@ -344,6 +344,13 @@ public final class Requirements {
               .ifPresent(found -> createIn(found.schema(), context.rights()));
         }
       }
+      case TypeChange.RefreshCollations it -> {
+        if (it.ofDatabase()) {
+          ownDatabase(it.name());
+        } else {
+          ownCollation(it.name());
+        }
+      }
       case TypeChange.DropCollations it -> it.names().forEach(this::ownCollation);
       case TypeChange.CreateCast it -> new CastOwnership(context).create(it);
       case TypeChange.DropCast it -> new CastOwnership(context).drop(it);

@@ -3,6 +3,7 @@ package io.massifdb.sqlengine.state.statistics;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableColumn;
 import io.massifdb.catalog.layout.TableLayout;
+import io.massifdb.catalog.name.Recollation;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.TransactionAccess;
@@ -13,9 +14,11 @@ import io.massifdb.execution.spill.SpillSpace;
 import io.massifdb.execution.write.row.IndexValues;
 import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.Locking;
 import io.massifdb.planner.plan.OutputColumn;
 import io.massifdb.planner.plan.PhysicalPlan;
@@ -90,10 +93,17 @@ public final class TableSampler {
     }
   }
 
-  /// The sampler has no session, and the values of a partial index do not describe the table.
+  /// The sampler has no session and no other ICU than the node's, and the values of a partial index
+  /// do not describe the table.
   private static boolean isComputable(IndexLayout index, TableLayout layout) {
     return index.condition() < 0
-        && Each.all(layout.expressions(), it -> it.repeatable() || !index.dependsOn(it.ordinal()));
+        && Each.all(
+            layout.expressions(),
+            it -> !index.dependsOn(it.ordinal()) || (it.repeatable() && !isStale(it.value())));
+  }
+
+  private static boolean isStale(Expression value) {
+    return ExpressionTree.any(value, node -> Recollation.isStale(node.type()));
   }
 
   private static PhysicalPlan scan(TableLayout layout, List<TableColumn> columns) {

@@ -8,6 +8,7 @@ import io.massifdb.cluster.version.ClusterVersion;
 import io.massifdb.ddl.DdlContext;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.SchemaChange;
+import io.massifdb.ddl.collation.CollationRefresh;
 import io.massifdb.ddl.database.Schemas;
 import io.massifdb.ddl.declaration.DeclarationUpkeep;
 import io.massifdb.ddl.definition.Definitions;
@@ -183,7 +184,8 @@ public final class DdlRunner {
     boolean concurrently = onlyStatement && handler.concurrently;
     Runnable lockNamed = () -> locks(statement, concurrently, context).named().take();
     SchemaChange change = orAfterWaiting(() -> compute(handler, arguments, context), lockNamed);
-    if (RowRewrite.hasOtherRowChanges(change, before)) {
+    // A refresh either rewrites a table or rebuilds its indexes, never both.
+    if (!CollationRefresh.isRefresh(statement) && RowRewrite.hasOtherRowChanges(change, before)) {
       lockNamed.run();
       turnKeysIntoIndexes(statement, change, context);
       changeCatalog(statement, false, sql, arguments);
@@ -268,9 +270,15 @@ public final class DdlRunner {
 
   private SchemaChange withConsequences(Ddl statement, SchemaChange computed, DdlContext context) {
     CatalogSnapshot before = context.catalog();
+    if (CollationRefresh.isRefresh(statement)) {
+      // It has changed every copy of a type itself, and keeps all columns and indexes.
+      return computed;
+    }
     SchemaChange change =
         TableRowTypes.followChanges(
-            computed, settings.isActive(FormatFeature.TABLE_ROW_TYPES), context);
+            CollationRefresh.withVersionsRecorded(computed, before),
+            settings.isActive(FormatFeature.TABLE_ROW_TYPES),
+            context);
     change = ReplicatedTables.followChanges(change, statement, before);
     change = DeclarationUpkeep.storable(DeclarationUpkeep.withoutOrphans(change, before), context);
     ReplicationDdl.check(before, change.catalog(), planner, version);
@@ -340,6 +348,12 @@ public final class DdlRunner {
     if (concurrent && statement instanceof Ddl.Alter detach) {
       work.add(new SchemaWork.FinalizeDetach(DetachSteps.partition(detach, context).id()));
     }
+    if (CollationRefresh.isRefresh(statement)) {
+      // Statistics hold sort keys too.
+      work.add(
+          new SchemaWork.RemoveStatistics(
+              Each.map(after.tablesChangedSince(before), TableDescriptor::id)));
+    }
     transaction.change(after, work);
     if (statement instanceof Ddl.DefineRoutine(RoutineChange.Create _)) {
       transaction.change(executor.routines().validated(before, after), List.of());
@@ -382,6 +396,7 @@ public final class DdlRunner {
   /// fails after the commit.
   private boolean isAlone(Ddl statement) {
     return attempts.isAlone()
+        && !CollationRefresh.isRefresh(statement)
         && !(statement instanceof Ddl.Alter alter
             && (alter.actions().size() > 1
                 || alter.actions().getFirst() instanceof Ddl.AlterAction.AddColumn));

@@ -7,6 +7,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.tree.Expr;
@@ -51,7 +52,9 @@ final class CollateClauses {
       known.requireInItsSchema(Collation.named(clause.name()));
     }
     Collation collation =
-        Errors.withPosition(clause.position(), () -> known.resolve(clause.collation()))
+        NamedCollations.meant(
+                Errors.withPosition(clause.position(), () -> known.resolve(clause.collation())),
+                scope)
             .withExplicit(true);
     SqlType type = operand.type();
     if (collation.isByCodePoints() && type.collation() == null) {

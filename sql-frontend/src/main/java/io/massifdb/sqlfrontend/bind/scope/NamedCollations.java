@@ -1,0 +1,64 @@
+package io.massifdb.sqlfrontend.bind.scope;
+
+import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.expression.collation.BuiltInCollations;
+import io.massifdb.expression.collation.Collation;
+import io.massifdb.sqlfrontend.parser.SqlParser;
+import io.massifdb.sqlfrontend.tree.Expr;
+import io.massifdb.sqlfrontend.tree.Trees;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// The collations that a table's index expressions, generated columns and checks name by COLLATE.
+/// The text of a definition holds no version of ICU, so the table records one for all of them.
+public final class NamedCollations {
+  private NamedCollations() {}
+
+  /// Returns the names, other than those of code point order.
+  public static Set<String> of(TableDescriptor table) {
+    Set<String> names = new TreeSet<>();
+    Definition.of(table).forEach(it -> names.addAll(of(it)));
+    return names;
+  }
+
+  /// Empty for a definition whose results the table does not store or vouch for.
+  public static Set<String> of(Definition definition) {
+    Set<String> names = new TreeSet<>();
+    Definition.Kind kind = definition.kind();
+    if ((kind == Definition.Kind.INDEXED
+            || kind == Definition.Kind.GENERATED
+            || kind == Definition.Kind.CHECK)
+        && definition.text().toLowerCase(Locale.ROOT).contains("collate")) {
+      Trees.forEach(
+          SqlParser.parseExpression(definition.text()).node(),
+          node -> {
+            if (node instanceof Expr.Collate it
+                && !BuiltInCollations.isByCodePoints(it.collation())) {
+              names.add(it.collation());
+            }
+          });
+    }
+    return names;
+  }
+
+  /// Whether another ICU than this node's computed the table's definitions.
+  public static boolean areStale(TableDescriptor table) {
+    return !of(table).isEmpty()
+        && !table.properties().collationVersion().equals(Collation.actualVersion());
+  }
+
+  /// Returns the collation that a COLLATE clause means in the scope. In a table's own definition it
+  /// has the table's version, so that no other ICU extends the table's indexes, and no query of
+  /// another ICU matches their expressions.
+  public static Collation meant(Collation collation, Scope scope) {
+    List<RangeEntry> entries = scope.names().entries();
+    boolean ofTable = scope.clause() == Clause.GENERATED || scope.clause() == Clause.CHECK;
+    TableDescriptor table = ofTable && entries.size() == 1 ? entries.getFirst().table() : null;
+    return table == null || collation.isByCodePoints() || of(table).isEmpty()
+        ? collation
+        : collation.withVersion(table.properties().collationVersion());
+  }
+}
