@@ -1,9 +1,11 @@
 package io.massifdb.distribution;
 
+import static io.massifdb.distribution.Markdown.prose;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Documents name types, files and modules that exist.
@@ -20,10 +23,8 @@ class DocumentsTest {
   private static final Pattern TYPE =
       Pattern.compile("`(?:[a-z][a-z0-9]*\\.)*([A-Z][a-z0-9]+[A-Za-z0-9]*)(?:[.#(][^`]*)?`");
 
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)(?:#[^)]*)?\\)");
   private static final Pattern LINK_TO_HEADING = Pattern.compile("\\]\\(([^):#\\s]*)#([^)]*)\\)");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^\\s*```.*?^\\s*```");
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z][A-Za-z0-9]*)");
 
@@ -80,12 +81,37 @@ class DocumentsTest {
   void linksLeadToFiles() {
     List<String> wrong = new ArrayList<>();
     for (Path file : Repository.files(".md")) {
-      for (String target : targets(file)) {
-        if (!target.contains("://") && !Files.exists(file.resolveSibling(target))) {
-          wrong.add(Repository.name(file) + ": " + target);
+      for (Path target : Markdown.linkedFiles(file)) {
+        if (!Files.exists(target)) {
+          wrong.add(Repository.name(file) + ": " + Repository.name(target));
         }
       }
     }
+    assertThat(wrong).isEmpty();
+  }
+
+  /// A page of the archive names a source file in backquotes instead of linking to it.
+  @Test
+  void linksOfTheArchiveStayInsideIt() {
+    Path root = Repository.root();
+    List<String> includes =
+        Pattern.compile("<include>(.*)</include>")
+            .matcher(Repository.read(root.resolve("distribution/src/main/assembly/archive.xml")))
+            .results()
+            .map(include -> include.group(1))
+            .flatMap(glob -> Stream.of(glob, glob.replace("/**", "")))
+            .toList();
+    PathMatcher archived =
+        root.getFileSystem().getPathMatcher("glob:{" + String.join(",", includes) + "}");
+    List<String> wrong = new ArrayList<>();
+    for (Path file : Repository.files(".md")) {
+      for (Path target : Markdown.linkedFiles(file)) {
+        if (archived.matches(root.relativize(file)) && !archived.matches(root.relativize(target))) {
+          wrong.add(Repository.name(file) + ": " + Repository.name(target));
+        }
+      }
+    }
+    assertThat(archived.matches(Path.of("docs", "install.md"))).isTrue();
     assertThat(wrong).isEmpty();
   }
 
@@ -124,10 +150,6 @@ class DocumentsTest {
         .toList();
   }
 
-  private static String prose(Path document) {
-    return CODE_BLOCK.matcher(Repository.read(document)).replaceAll("");
-  }
-
   private static Set<String> declaredTypes() {
     Set<String> known = new TreeSet<>(FOREIGN);
     for (Path file : Repository.files(".java")) {
@@ -145,12 +167,5 @@ class DocumentsTest {
         .results()
         .map(match -> match.group(1))
         .collect(java.util.stream.Collectors.toCollection(LinkedHashSet::new));
-  }
-
-  private static List<String> targets(Path document) {
-    return LINK.matcher(prose(document))
-        .results()
-        .map((MatchResult match) -> match.group(1))
-        .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.massifdb.distribution.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.massifdb.distribution.Markdown;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,6 +51,7 @@ class InstallIT {
     runsTheDemo(installation);
     runsTheTools(installation);
     hasTheLicenses(installation.folder());
+    hasTheManual(installation.folder());
     assertThat(installation.massif(Map.of("HOME", "/nonexistent"), "train").failed(1))
         .contains("cannot write to /nonexistent/.cache/massif", "MASSIF_CACHE_DIR");
     assertThat(installation.massif("package").failed(1)).contains("in a checkout only");
@@ -115,6 +117,17 @@ class InstallIT {
           }
         }
       }
+    }
+  }
+
+  private static void hasTheManual(Path folder) throws IOException {
+    assertThat(folder.resolve("deploy/massif.service")).isRegularFile();
+    assertThat(folder.resolve("deploy/haproxy.cfg")).isRegularFile();
+    try (Stream<Path> files = Files.walk(folder)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".md")))
+          .contains(folder.resolve("docs/install.md"))
+          .flatMap(Markdown::linkedFiles)
+          .allMatch(link -> link.startsWith(folder) && Files.exists(link), "is in the archive");
     }
   }
 
