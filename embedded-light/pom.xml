@@ -55,6 +55,7 @@
                         <zip destfile="${project.build.directory}/${project.build.finalName}-@{classifier}.jar" modificationtime="${project.build.outputTimestamp}">
                           <fileset dir="${project.build.outputDirectory}"/>
                           <zipfileset src="${project.build.directory}/rocksdb/rocksdbjni-${rocksdb.version}.jar" includes="org/** librocksdbjni-@{library}"/>
+                          <zipfileset dir="${project.basedir}/../distribution/src/main/licenses" prefix="META-INF/licenses" includes="libraries.txt texts/BSD-*.txt texts/bzip2-*.txt texts/Zlib.txt"/>
                         </zip>
                         <attachartifact file="${project.build.directory}/${project.build.finalName}-@{classifier}.jar" classifier="@{classifier}" type="jar"/>
                       </sequential>

@@ -45,9 +45,7 @@ final class LicenseTable {
       String[] fields = line.split(" \\| ");
       if (line.startsWith("[") && line.endsWith("]")) {
         section = new Section();
-        for (String key : line.substring(1, line.length() - 1).split(" ")) {
-          sections.put(key, section);
-        }
+        sections.put(line.substring(1, line.length() - 1), section);
       } else if (line.startsWith(DECLARES)) {
         section.declared().addAll(List.of(line.substring(DECLARES.length()).split("; ")));
       } else if (fields.length == 3) {
