@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,6 +37,8 @@ import picocli.CommandLine.Option;
     description = "A local cluster in one process, with sample data and a shell.",
     mixinStandardHelpOptions = true)
 public final class Demo implements Callable<Integer> {
+  private static final int PORT_MAX = 65_535;
+
   @Option(names = "--nodes", description = "number of nodes (default ${DEFAULT-VALUE})")
   private int nodes = 3;
 
@@ -48,6 +51,11 @@ public final class Demo implements Callable<Integer> {
       names = "--http-port",
       description = "HTTP port of the first node (default ${DEFAULT-VALUE})")
   private int httpPort = 7480;
+
+  @Option(
+      names = "--rpc-port",
+      description = "RPC port of the first node (default: free ones, or those that --data had)")
+  private int rpcPort;
 
   @Option(
       names = {"--locality", "--demo-locality"},
@@ -92,6 +100,11 @@ public final class Demo implements Callable<Integer> {
       System.err.println("massif: --nodes takes 1 to 9");
       return 2;
     }
+    int last = PORT_MAX - nodes + 1;
+    if (IntStream.of(sqlPort, httpPort, rpcPort).anyMatch(port -> port < 0 || port > last)) {
+      System.err.println("massif: --sql-port, --http-port and --rpc-port take 0 to " + last);
+      return 2;
+    }
     List<Locality> places;
     try {
       places = Locality.parseRoundRobin(localities, nodes);
@@ -100,7 +113,7 @@ public final class Demo implements Callable<Integer> {
       return 2;
     }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
-    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, data, budget)) {
+    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, budget)) {
       String url = demo.url();
       if (isolation.level().isPresent()) {
         setIsolation(url, isolation.level().get());

@@ -45,7 +45,7 @@ final class ConnectionOptions {
   @Option(
       names = "--certs",
       paramLabel = "DIR",
-      description = "Use TLS, and verify the server with the ca.crt in this folder.")
+      description = "Use TLS, and verify the server with ca.crt and ca.crl in this folder.")
   private @Nullable String certificates;
 
   @Option(

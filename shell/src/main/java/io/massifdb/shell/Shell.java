@@ -245,12 +245,13 @@ public final class Shell implements Callable<Integer> {
   private int runInteractive(Setup setup, @Nullable String banner)
       throws ShellException, IOException {
     try (TerminalScreen screen = new TerminalScreen(host);
+        Progress progress = new Progress(screen.writer());
         Output output =
             new Output(
                 screen.sink(),
                 screen.writer(),
                 setup.settings(),
-                new Progress(screen.writer()),
+                progress,
                 screen);
         Session session = connect(setup, screen, output)) {
       Context context = new Context(host, setup.variables(), screen, in, setup.encoding());
@@ -267,7 +268,7 @@ public final class Shell implements Callable<Integer> {
         output.message("");
       }
       new Console(screen, session, new Interpreter(session, context, output), context, !input.plain)
-          .run();
+          .run(progress);
       return CommandLine.ExitCode.OK;
     }
   }

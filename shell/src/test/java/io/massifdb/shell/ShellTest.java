@@ -291,8 +291,14 @@ class ShellTest {
                     who)
                 .out())
         .startsWith("visitor|massif|");
+    assertThat(run(environment("PGSSLCRLDIR", "x"), new byte[0], "-l").errors())
+        .contains("PGSSLCRLDIR is not supported");
     assertThat(run(environment("PGSSLCRL", "x"), new byte[0], "-l").errors())
-        .contains("PGSSLCRL is not supported");
+        .contains("needs sslmode=verify-full");
+    assertThat(
+            run(environment("PGSSLCRL", "x", "PGSSLMODE", "verify-full"), new byte[0], "-l")
+                .errors())
+        .contains("cannot read the revocation list x");
   }
 
   @Test

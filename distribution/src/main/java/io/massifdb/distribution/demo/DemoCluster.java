@@ -34,13 +34,13 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
   /// Takes the arguments of [EmbeddedCluster#start].
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, data, memory);
+    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, 0, data, memory);
   }
 
-  /// The same with a locality for each node.
+  /// The same with a locality for each node, and the first node's RPC port or 0.
   public static DemoCluster start(
-      List<Locality> nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, data, memory));
+      List<Locality> nodes, int sqlPort, int httpPort, int rpcPort, @Nullable Path data, ProcessMemory memory) {
+    DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, memory));
     demo.cluster().nodes().forEach(node -> node.console().offer(demo));
     return demo;
   }

@@ -1,7 +1,14 @@
 package io.massifdb.server.embedded;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import io.massifdb.server.security.PrivateDirectory;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,6 +55,30 @@ record ClusterFolder(Path root) {
               + " holds a cluster that opens only "
               + (listening ? "by a jdbc:massif:embedded:file: URL" : "with massif demo"));
     }
+  }
+
+  /// Keeps a second process out, which other ports alone would not do. The file is the one that
+  /// `massif start` locks in a node's directory.
+  Closeable lock() {
+    try {
+      PrivateDirectory.prepare(node(1));
+      FileChannel file = FileChannel.open(node(1).resolve("node.lock"), CREATE, WRITE);
+      try {
+        if (file.tryLock() != null) {
+          return file;
+        }
+      } catch (OverlappingFileLockException _) {
+        // This very process holds it.
+      }
+      file.close();
+      throw new IllegalStateException(root + " is in use by a cluster that is running");
+    } catch (IOException e) {
+      throw unusable(e);
+    }
+  }
+
+  UncheckedIOException unusable(IOException cause) {
+    return new UncheckedIOException("cannot use " + root + ": " + cause.getMessage(), cause);
   }
 
   void create(List<String> addresses) throws IOException {

@@ -14,6 +14,7 @@ import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.server.seam.archive.DirectoryRules;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,8 +34,10 @@ import org.jspecify.annotations.Nullable;
 public final class EmbeddedCluster implements AutoCloseable {
   private final List<NodeProcess> nodes;
   private final @Nullable Path temporary;
+  private final Closeable lock;
 
-  private EmbeddedCluster(List<NodeProcess> nodes, @Nullable Path temporary) {
+  private EmbeddedCluster(List<NodeProcess> nodes, @Nullable Path temporary, Closeable lock) {
+    this.lock = lock;
     this.nodes = new CopyOnWriteArrayList<>(nodes);
     this.temporary = temporary;
   }
@@ -55,26 +58,33 @@ public final class EmbeddedCluster implements AutoCloseable {
         Locality.parseRoundRobin("", count),
         sqlPort,
         httpPort,
+        0,
         data,
         memory,
         (_, node) -> NodeProcess.start(node));
   }
 
   /// @param localities one for each node
+  /// @param rpcPort as `sqlPort`, but 0 keeps the ports that `data` has
   /// @param starter is given a node's place, counted from 0, and its configuration
   static EmbeddedCluster start(
       List<Locality> localities,
       int sqlPort,
       int httpPort,
+      int rpcPort,
       @Nullable Path data,
       ProcessMemory memory,
       BiFunction<Integer, NodeConfiguration, NodeProcess> starter) {
     int count = localities.size();
     Path root = data == null ? temporaryDirectory() : data;
     Path temporary = data == null ? root : null;
-    List<String> join = rpcAddresses(count, new ClusterFolder(root));
     List<NodeProcess> nodes = new ArrayList<>();
+    Closeable lock = () -> {};
     try {
+      ClusterFolder folder = new ClusterFolder(root);
+      List<String> stored = storedAddresses(count, folder);
+      lock = folder.lock();
+      List<String> join = rpcAddresses(count, rpcPort, stored, folder);
       for (int i = 0; i < count; i++) {
         nodes.add(
             starter.apply(
@@ -110,9 +120,9 @@ public final class EmbeddedCluster implements AutoCloseable {
         version.finalizeByItself();
         var _ = version.confirmActive(FormatFeature.newest());
       }
-      return new EmbeddedCluster(nodes, temporary);
+      return new EmbeddedCluster(nodes, temporary, lock);
     } catch (RuntimeException e) {
-      new EmbeddedCluster(nodes, temporary).close();
+      new EmbeddedCluster(nodes, temporary, lock).close();
       throw e;
     }
   }
@@ -141,18 +151,40 @@ public final class EmbeddedCluster implements AutoCloseable {
     }
   }
 
-  /// A cluster that is started again has to find itself under the addresses of its first start.
-  private static List<String> rpcAddresses(int count, ClusterFolder folder) {
+  private static List<String> storedAddresses(int count, ClusterFolder folder) {
     try {
       List<String> addresses = folder.addresses();
-      if (addresses.isEmpty()) {
-        addresses = FreePorts.addresses(count);
-        folder.create(addresses);
+      if (!addresses.isEmpty()) {
+        folder.requireFit(addresses, count, true);
       }
-      folder.requireFit(addresses, count, true);
       return addresses;
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot use " + folder.root() + ": " + e.getMessage(), e);
+      throw folder.unusable(e);
+    }
+  }
+
+  /// The folder keeps the addresses for the next start, so a port that is taken must not get in.
+  private static List<String> rpcAddresses(
+      int count, int firstPort, List<String> stored, ClusterFolder folder) {
+    if (firstPort == 0 && !stored.isEmpty()) {
+      return stored;
+    }
+    try {
+      List<String> addresses = firstPort == 0 ? FreePorts.addresses(count) : new ArrayList<>();
+      for (int i = addresses.size(); i < count; i++) {
+        if (!FreePorts.isFree(firstPort + i)) {
+          throw new IllegalStateException(
+              "cannot listen for RPC on %s: the port is taken, or needs privileges"
+                  .formatted(address(firstPort, i)));
+        }
+        addresses.add(address(firstPort, i));
+      }
+      if (!addresses.equals(stored)) {
+        folder.create(addresses);
+      }
+      return addresses;
+    } catch (IOException e) {
+      throw folder.unusable(e);
     }
   }
 
@@ -181,6 +213,11 @@ public final class EmbeddedCluster implements AutoCloseable {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
+    }
+    try {
+      lock.close();
+    } catch (IOException _) {
+      // The lock ends with the process.
     }
     if (temporary != null) {
       deleteAll(temporary);

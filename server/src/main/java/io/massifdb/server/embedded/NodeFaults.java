@@ -47,6 +47,7 @@ public final class NodeFaults implements AutoCloseable {
       List<Locality> localities,
       int sqlPort,
       int httpPort,
+      int rpcPort,
       @Nullable Path data,
       ProcessMemory memory) {
     int count = localities.size();
@@ -57,6 +58,7 @@ public final class NodeFaults implements AutoCloseable {
             localities,
             sqlPort,
             httpPort,
+            rpcPort,
             data,
             memory,
             (place, configuration) -> NodeProcess.startBehind(made.get(place), configuration));

@@ -87,6 +87,9 @@ final class ConnectFailure {
     if (messages.contains("ssl root certificate")) {
       return e.getMessage() + " It is not a certificate in PEM form";
     }
+    if (messages.contains(RevocationVerifier.class.getName().toLowerCase(Locale.ROOT))) {
+      return "the server's certificate is revoked, or is not made out to this host name";
+    }
     if (messages.contains("could not be verified")) {
       return "the server's certificate is not made out to this host name; connect by a name that it"
           + " lists";

@@ -33,6 +33,10 @@ public record ConnectionFlags(
       }
       keywords.put("sslmode", "verify-full");
       keywords.put("sslrootcert", authority.toString());
+      Path revocations = authority.resolveSibling("ca.crl");
+      if (!Files.notExists(revocations)) {
+        keywords.put(RevocationVerifier.KEYWORD, revocations.toString());
+      }
     }
     if (url != null) {
       if (!ConnectionString.isOne(url)) {

@@ -15,6 +15,7 @@ final class ConnectionKeywords {
           Map.entry("application_name", "ApplicationName"),
           Map.entry("sslmode", "sslmode"),
           Map.entry("sslrootcert", "sslrootcert"),
+          Map.entry("sslcrl", RevocationVerifier.KEYWORD),
           Map.entry("sslcert", "sslcert"),
           Map.entry("sslkey", "sslkey"),
           Map.entry("sslpassword", "sslpassword"),

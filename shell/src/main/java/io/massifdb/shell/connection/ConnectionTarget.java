@@ -32,6 +32,15 @@ public final class ConnectionTarget {
   private ConnectionTarget(Map<String, String> values) throws ShellException {
     this.values = Map.copyOf(values);
     this.addresses = addresses(values);
+    String revocations = values.get(RevocationVerifier.KEYWORD);
+    if (revocations != null && !addresses.isEmpty()) {
+      // PgJDBC asks a verifier in no other mode, and a URL's properties win over ours.
+      if (!"verify-full".equals(values.get("sslmode"))
+          || url().matches(".*[?&](sslmode=(?!verify-full)|sslhostnameverifier=).*")) {
+        throw new ShellException("the revocation list " + revocations + " needs sslmode=verify-full");
+      }
+      var _ = RevocationVerifier.read(revocations);
+    }
   }
 
   /// Completes what was given: from the service file, then from the environment.
@@ -236,6 +245,9 @@ public final class ConnectionTarget {
         "loginTimeout", values.getOrDefault("connect_timeout", LOGIN_TIMEOUT_SECONDS));
     if (values.containsKey("connect_timeout")) {
       properties.setProperty("connectTimeout", values.get("connect_timeout"));
+    }
+    if (values.containsKey(RevocationVerifier.KEYWORD)) {
+      properties.setProperty("sslhostnameverifier", RevocationVerifier.class.getName());
     }
     if ("require".equals(values.get("sslmode")) && values.containsKey("sslrootcert")) {
       properties.setProperty("sslmode", "verify-ca"); // As libpq.

@@ -44,6 +44,13 @@ public final class Progress implements AutoCloseable {
     writing.run();
   }
 
+  /// Writes to the terminal if a statement is running, so that no result or pager is on it.
+  public synchronized void ifRunning(Runnable writing) {
+    if (detail != null) {
+      around(writing);
+    }
+  }
+
   private void tick() {
     try {
       while (true) {

@@ -1,17 +1,13 @@
 package io.massifdb.shell.script;
 
-import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
-
-/// The texts of `\?` and `\h`.
+/// The texts of `\?` and `help`.
 public final class HelpText {
   public static final String COMMANDS =
       """
       General
         \\q  exit  quit         leave
         \\? [variables]         this text, or the variables that steer the shell
-        \\h [STATEMENT]         the form of a statement
+        \\h [STATEMENT]         the syntax of a statement, with examples; or a list
         \\errverbose            the last error with all its fields
         \\timing [on|off]       show how long statements take
         \\watch [SECONDS]       repeat the query until Ctrl-C
@@ -83,97 +79,10 @@ public final class HelpText {
       """
       This is massif sql, the shell of MassifDB. End a statement with a semicolon.
       Type  \\?  for the shell's commands
-            \\h  for the forms of SQL statements
+            \\h  for the syntax of SQL statements
             \\d  for the tables
             \\q  or exit to leave\
       """;
 
-  private static final Map<String, String> STATEMENTS = new TreeMap<>();
-
-  static {
-    STATEMENTS.put(
-        "ALTER TABLE",
-        "ALTER TABLE [IF EXISTS] name ADD [COLUMN] column type | DROP [COLUMN] column | RENAME TO"
-            + " name | ...");
-    STATEMENTS.put("ANALYZE", "ANALYZE [table]");
-    STATEMENTS.put(
-        "BEGIN",
-        "BEGIN [ISOLATION LEVEL SERIALIZABLE | REPEATABLE READ | READ COMMITTED] [READ ONLY | READ"
-            + " WRITE]");
-    STATEMENTS.put("CALL", "CALL procedure(argument, ...)");
-    STATEMENTS.put("COMMIT", "COMMIT [WORK]");
-    STATEMENTS.put(
-        "COPY",
-        "COPY table [(column, ...)] FROM STDIN | TO STDOUT [WITH (FORMAT csv, HEADER, ...)]");
-    STATEMENTS.put(
-        "CREATE FUNCTION",
-        "CREATE [OR REPLACE] FUNCTION name([OUT] [argument] type [DEFAULT expression], ...) RETURNS"
-            + " [SETOF] type LANGUAGE sql | plpgsql [IMMUTABLE | STABLE] [STRICT] AS $$ body $$");
-    STATEMENTS.put(
-        "CREATE INDEX",
-        "CREATE [UNIQUE] INDEX [IF NOT EXISTS] [name] ON table (column [ASC|DESC], ...) [INCLUDE"
-            + " (column, ...)] [WHERE condition]");
-    STATEMENTS.put(
-        "CREATE POLICY",
-        "CREATE POLICY name ON table [FOR SELECT | INSERT | UPDATE | DELETE] [TO role, ...] [USING"
-            + " (condition)] [WITH CHECK (condition)]");
-    STATEMENTS.put(
-        "CREATE SEQUENCE",
-        "CREATE SEQUENCE [IF NOT EXISTS] name [INCREMENT n] [START n] [MINVALUE n] [MAXVALUE n]"
-            + " [CYCLE]");
-    STATEMENTS.put(
-        "CREATE TABLE",
-        "CREATE TABLE [IF NOT EXISTS] name (column type [NOT NULL] [DEFAULT expression] [PRIMARY"
-            + " KEY] [UNIQUE] [REFERENCES table], ..., [constraint, ...])");
-    STATEMENTS.put(
-        "CREATE TRIGGER",
-        "CREATE TRIGGER name BEFORE | AFTER | INSTEAD OF event [OR event] ON table [FOR EACH ROW]"
-            + " [WHEN (condition)] EXECUTE FUNCTION function(argument, ...)");
-    STATEMENTS.put("CREATE VIEW", "CREATE [OR REPLACE] VIEW name [(column, ...)] AS query");
-    STATEMENTS.put(
-        "DELETE", "DELETE FROM table [USING from] [WHERE condition] [RETURNING expression, ...]");
-    STATEMENTS.put("DO", "DO $$ [DECLARE name type; ...] BEGIN statement; ... END $$");
-    STATEMENTS.put("DROP INDEX", "DROP INDEX [IF EXISTS] name, ... [CASCADE | RESTRICT]");
-    STATEMENTS.put("DROP TABLE", "DROP TABLE [IF EXISTS] name, ... [CASCADE | RESTRICT]");
-    STATEMENTS.put("DROP VIEW", "DROP VIEW [IF EXISTS] name, ... [CASCADE | RESTRICT]");
-    STATEMENTS.put("EXPLAIN", "EXPLAIN [(ANALYZE, VERBOSE, ...)] statement");
-    STATEMENTS.put(
-        "INSERT",
-        "INSERT INTO table [(column, ...)] VALUES (...), ... | query [ON CONFLICT [(column)] DO"
-            + " NOTHING | DO UPDATE SET ...] [RETURNING ...]");
-    STATEMENTS.put("ROLLBACK", "ROLLBACK [TO SAVEPOINT name]");
-    STATEMENTS.put("SAVEPOINT", "SAVEPOINT name");
-    STATEMENTS.put(
-        "SELECT",
-        "[WITH name AS (query), ...] SELECT [DISTINCT [ON (...)]] expression [AS name], ... FROM"
-            + " from [WHERE condition] [GROUP BY ...] [HAVING ...] [WINDOW ...]"
-            + " [UNION|INTERSECT|EXCEPT [ALL] query] [ORDER BY ...] [LIMIT n] [OFFSET n] [FOR"
-            + " UPDATE]");
-    STATEMENTS.put("SET", "SET [SESSION | LOCAL] name TO value");
-    STATEMENTS.put("SHOW", "SHOW name | ALL");
-    STATEMENTS.put("TRUNCATE", "TRUNCATE [TABLE] table, ... [CASCADE]");
-    STATEMENTS.put(
-        "UPDATE",
-        "UPDATE table SET column = expression, ... [FROM from] [WHERE condition] [RETURNING"
-            + " expression, ...]");
-    STATEMENTS.put("VALUES", "VALUES (expression, ...), ...");
-  }
-
   private HelpText() {}
-
-  static String sql(String statement) {
-    String wanted = statement.replace(";", "").strip().toUpperCase(Locale.ROOT);
-    if (wanted.isEmpty()) {
-      return "Help is there for: " + String.join(", ", STATEMENTS.keySet());
-    }
-    StringBuilder found = new StringBuilder();
-    STATEMENTS.forEach((name, form) -> {
-      if (name.startsWith(wanted)) {
-        found.append(found.isEmpty() ? "" : "\n").append(form);
-      }
-    });
-    return found.isEmpty()
-        ? "No help for \"" + statement.strip() + "\". Try \\h."
-        : found.toString();
-  }
 }

@@ -96,7 +96,7 @@ final class MetaCommands {
       case "?" ->
           output.page(
               "variables".equals(arguments.nextName()) ? HelpText.VARIABLES : HelpText.COMMANDS);
-      case "h", "help" -> output.message(HelpText.sql(arguments.rest()));
+      case "h", "help" -> output.page(StatementHelp.about(arguments.rest()));
       case "g", "gx" -> interpreter.execute(printing(name.equals("gx"), arguments), source);
       case "gset" ->
           interpreter.execute(

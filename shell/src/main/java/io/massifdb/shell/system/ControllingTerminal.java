@@ -26,6 +26,11 @@ public final class ControllingTerminal implements Prompter {
     }
   }
 
+  /// Whether standard error is known to go elsewhere. Only Linux tells.
+  public static boolean redirectsErrors() {
+    return Files.isSymbolicLink(Path.of("/proc/self/fd/2")) && !showsErrors();
+  }
+
   @Override
   public @Nullable String ask(String prompt, boolean secret) {
     Charset encoding = ProcessText.terminalEncoding();

@@ -2,8 +2,10 @@ package io.massifdb.shell.terminal;
 
 import io.massifdb.shell.connection.Session;
 import io.massifdb.shell.input.LineSource;
+import io.massifdb.shell.output.Progress;
 import io.massifdb.shell.script.Context;
 import io.massifdb.shell.script.Interpreter;
+import io.massifdb.shell.system.ControllingTerminal;
 import io.massifdb.shell.system.Host;
 import io.massifdb.shell.system.ProcessText;
 import io.massifdb.shell.system.ShellException;
@@ -96,7 +98,17 @@ public final class Console implements LineSource {
   }
 
   /// Reads and runs until `\q` or the end of input.
-  public void run() {
+  public void run(Progress progress) {
+    if (ControllingTerminal.redirectsErrors()) {
+      converse();
+      return;
+    }
+    try (var _ = BackgroundLines.install(List.of(reader, plainReader), progress)) {
+      converse();
+    }
+  }
+
+  private void converse() {
     // The cancel request waits for a node that may hang; the next Ctrl-C must still be heard.
     terminal.handle(
         Terminal.Signal.INT, _ -> Thread.ofPlatform().daemon().start(interpreter::interrupt));
