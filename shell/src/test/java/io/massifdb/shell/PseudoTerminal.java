@@ -22,7 +22,11 @@ final class PseudoTerminal implements AutoCloseable {
   private int seen;
 
   PseudoTerminal(Path home, String arguments) throws IOException {
-    String command = "stty rows 24 cols 120; exec " + TestServer.command() + " " + arguments;
+    this(home, Shell.class, arguments);
+  }
+
+  PseudoTerminal(Path home, Class<?> main, String arguments) throws IOException {
+    String command = "stty rows 24 cols 120; exec " + TestServer.command(main) + " " + arguments;
     process =
         (System.getProperty("os.name").startsWith("Linux")
                 ? TestServer.process(home, "script", "-qefc", command, "/dev/null")

@@ -66,6 +66,36 @@ class TerminalTest {
   }
 
   @Test
+  void logLinesKeepOffThePromptAndThePager() throws IOException, InterruptedException {
+    try (PseudoTerminal terminal = new PseudoTerminal(home, LoggingShell.class, "")) {
+      terminal.expect("massif=> ").type("select 6 ").expect("6");
+      log("at the prompt");
+      terminal.expect("at the prompt\n", "massif=> select 6");
+      terminal.enter("* 7;", "42");
+
+      terminal.type("select pg_sleep(600);\r").expect("Running for ");
+      log("in a statement");
+      terminal.expect("in a statement\n", "Running for ");
+      terminal.type("\u0003").expect("canceling statement", "massif=> ");
+
+      terminal.type("select 'row ' || i from generate_series(1, 99) i;\r").expect("row 20");
+      log("in the pager");
+      terminal.type(" ").expect("row 40");
+      terminal.type("q").expect("massif=> ", "in the pager\n", "massif=> ");
+      terminal.enter("\\h show ranges", "SHOW RANGES FROM {TABLE | INDEX} name");
+      assertThat(terminal.type("exit\r").exitCode()).isZero();
+    }
+  }
+
+  /// Returns once [LoggingShell] has written the line.
+  private void log(String line) throws IOException, InterruptedException {
+    Path file = Files.move(Files.writeString(home.resolve("draft"), line), home.resolve("line"));
+    while (Files.exists(file)) {
+      Thread.sleep(10);
+    }
+  }
+
+  @Test
   void passwordsAreNeitherShownNorKept() throws IOException, InterruptedException {
     try (PseudoTerminal terminal = open("")) {
       terminal.type("create user keeper password\r").expect("massif-> ");

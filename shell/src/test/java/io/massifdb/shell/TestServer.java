@@ -82,9 +82,13 @@ final class TestServer {
 
   /// The shell as a process of its own, as a command of sh.
   static String command() {
+    return command(Shell.class);
+  }
+
+  static String command(Class<?> main) {
     return Host.quoted(Path.of(System.getProperty("java.home"), "bin", "java").toString())
         + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED "
-        + Shell.class.getName();
+        + main.getName();
   }
 
   static ProcessBuilder process(Path home, String... command) {

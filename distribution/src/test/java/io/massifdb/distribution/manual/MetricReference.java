@@ -92,7 +92,7 @@ final class MetricReference {
       node.slotCounts().read();
       Metrics metrics = node.services().metrics();
       metrics.source(
-          new CertificateMetrics(Instant.EPOCH, false, false, 0)); // as a secure node has
+          new CertificateMetrics(Instant.EPOCH, false, false, 0, 1)); // as a secure node has
       metrics.source(new BackupMetrics.LastBackup(0)); // as one has after a backup
       return metrics.text();
     }

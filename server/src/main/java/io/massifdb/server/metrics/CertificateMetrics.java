@@ -7,7 +7,7 @@ import io.massifdb.server.security.Certificates;
 import java.time.Instant;
 
 /// The state of a secure node's certificates at one moment.
-public record CertificateMetrics(Instant expiry, boolean refused, boolean revoked, long revocations)
+public record CertificateMetrics(Instant expiry, boolean refused, boolean revoked, long revocations, int authorities)
     implements MetricSource {
   /// Returns a source that follows renewals and revocations.
   public static MetricSource of(CertificateWatch watch) {
@@ -17,7 +17,8 @@ public record CertificateMetrics(Instant expiry, boolean refused, boolean revoke
               now.node().expiry(),
               !watch.refusals().isEmpty(),
               now.isRevoked(),
-              now.revocations().count())
+              now.revocations().count(),
+              now.node().authorities().size())
           .report(scrape);
     };
   }
@@ -40,5 +41,9 @@ public record CertificateMetrics(Instant expiry, boolean refused, boolean revoke
         "massif_certificate_revocations",
         "Revoked certificates that the node knows of; on secure nodes only",
         revocations);
+    scrape.gauge(
+        "massif_certificate_authorities",
+        "Authorities that the node trusts, two during a rotation; on secure nodes only",
+        authorities);
   }
 }

@@ -36,7 +36,9 @@ class StatementHelpTest {
       event_trigger finalfunc finalfunc_extra initcond is_template leftarg login modulus
       multirange_type_name nobypassrls nocreatedb nocreaterole noinherit nologin noreplication
       nosuperuser permissive pg_catalog remainder replication restrictive rightarg sfunc stype
-      subtype subtype_diff subtype_opclass superuser timestamptz
+      subtype subtype_diff subtype_opclass superuser timestamptz commutator deserialfunc
+      finalfunc_modify gtcmp hashes ltcmp merges mfinalfunc mfinalfunc_extra mfinalfunc_modify
+      minitcond minvfunc msfunc msspace mstype negator serialfunc sortop sspace
       """;
 
   private static Stream<Statement> examples(Topic topic) {
@@ -73,10 +75,10 @@ class StatementHelpTest {
     Files.readAllLines(KEY_WORDS).forEach(line -> words.remove(line.replaceFirst("\t.*", "")));
     List.of(OPTIONS_OF_POSTGRESQL.split("\\s+")).forEach(words::remove);
     assertThat(words).contains("backup", "unsplit", "follower_read_timestamp");
-    assertThat(
-            StatementHelp.TOPICS.stream()
-                .flatMap(topic -> Stream.of(topic.syntax().toLowerCase(Locale.ROOT).split("\\W+"))))
-        .containsAll(words);
+    for (Topic topic : StatementHelp.TOPICS) {
+      List.of(topic.syntax().toLowerCase(Locale.ROOT).split("\\W+")).forEach(words::remove);
+    }
+    assertThat(words).as("words that statements.txt lacks").isEmpty();
   }
 
   @Test
