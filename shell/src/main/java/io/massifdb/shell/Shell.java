@@ -247,12 +247,7 @@ public final class Shell implements Callable<Integer> {
     try (TerminalScreen screen = new TerminalScreen(host);
         Progress progress = new Progress(screen.writer());
         Output output =
-            new Output(
-                screen.sink(),
-                screen.writer(),
-                setup.settings(),
-                progress,
-                screen);
+            new Output(screen.sink(), screen.writer(), setup.settings(), progress, screen);
         Session session = connect(setup, screen, output)) {
       Context context = new Context(host, setup.variables(), screen, in, setup.encoding());
       format.openFiles(output, context);

@@ -39,8 +39,14 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
 
   /// The same with a locality for each node, and the first node's RPC port or 0.
   public static DemoCluster start(
-      List<Locality> nodes, int sqlPort, int httpPort, int rpcPort, @Nullable Path data, ProcessMemory memory) {
-    DemoCluster demo = new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, memory));
+      List<Locality> nodes,
+      int sqlPort,
+      int httpPort,
+      int rpcPort,
+      @Nullable Path data,
+      ProcessMemory memory) {
+    DemoCluster demo =
+        new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, memory));
     demo.cluster().nodes().forEach(node -> node.console().offer(demo));
     return demo;
   }

@@ -7,7 +7,8 @@ import io.massifdb.server.security.Certificates;
 import java.time.Instant;
 
 /// The state of a secure node's certificates at one moment.
-public record CertificateMetrics(Instant expiry, boolean refused, boolean revoked, long revocations, int authorities)
+public record CertificateMetrics(
+    Instant expiry, boolean refused, boolean revoked, long revocations, int authorities)
     implements MetricSource {
   /// Returns a source that follows renewals and revocations.
   public static MetricSource of(CertificateWatch watch) {

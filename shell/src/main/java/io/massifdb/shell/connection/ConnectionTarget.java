@@ -37,7 +37,8 @@ public final class ConnectionTarget {
       // PgJDBC asks a verifier in no other mode, and a URL's properties win over ours.
       if (!"verify-full".equals(values.get("sslmode"))
           || url().matches(".*[?&](sslmode=(?!verify-full)|sslhostnameverifier=).*")) {
-        throw new ShellException("the revocation list " + revocations + " needs sslmode=verify-full");
+        throw new ShellException(
+            "the revocation list " + revocations + " needs sslmode=verify-full");
       }
       var _ = RevocationVerifier.read(revocations);
     }

@@ -97,7 +97,8 @@ final class StatementHelp {
   }
 
   private static String seeAlso(List<Topic> related, Topic shown) {
-    List<String> others = related.stream().filter(it -> !it.equals(shown)).map(Topic::name).toList();
+    List<String> others =
+        related.stream().filter(it -> !it.equals(shown)).map(Topic::name).toList();
     return others.isEmpty() ? "" : "\n\nSee also:\n" + columns(others).stripTrailing();
   }
 

@@ -20,7 +20,8 @@ final class BackgroundLines extends OutputStream {
   private final List<LineReader> readers;
   private final Progress progress;
   private final PrintStream original = System.err;
-  private final Thread printer = Thread.ofPlatform().daemon().name("log-lines").unstarted(this::run);
+  private final Thread printer =
+      Thread.ofPlatform().daemon().name("log-lines").unstarted(this::run);
   private final ByteArrayOutputStream held = new ByteArrayOutputStream();
   private long droppedBytes;
   private volatile boolean closed;
@@ -89,7 +90,8 @@ final class BackgroundLines extends OutputStream {
     held.write(bytes, end, bytes.length - end);
     String lines = new String(bytes, 0, end, UTF_8);
     if (droppedBytes > 0) {
-      lines = lines.stripTrailing() + "\n(" + droppedBytes + " more bytes of the log were dropped)\n";
+      lines =
+          lines.stripTrailing() + "\n(" + droppedBytes + " more bytes of the log were dropped)\n";
       droppedBytes = 0;
     }
     return lines;

@@ -24,7 +24,8 @@ class StatementHelpTest {
   private static final Path PARSERS =
       Path.of("../sql-frontend/src/main/java/io/massifdb/sqlfrontend/parser");
   private static final Path KEY_WORDS =
-      Path.of("../system-catalog/src/main/resources/io/massifdb/systemcatalog/listing/keywords.txt");
+      Path.of(
+          "../system-catalog/src/main/resources/io/massifdb/systemcatalog/listing/keywords.txt");
   private static final Pattern WORD_TEST =
       Pattern.compile("\\.(?:accept|expect|word|is)\\([^)]*\\)|case \"[^>]*->");
   private static final Pattern WORD = Pattern.compile("\"([a-z_]{2,})\"");
@@ -64,7 +65,8 @@ class StatementHelpTest {
   void eachWordThatOnlyOurGrammarHasIsExplained() throws IOException {
     Set<String> words = new TreeSet<>();
     try (Stream<Path> files = Files.list(PARSERS)) {
-      for (Path file : files.filter(it -> it.toString().matches(".*(Parser|Clause)\\.java")).toList()) {
+      for (Path file :
+          files.filter(it -> it.toString().matches(".*(Parser|Clause)\\.java")).toList()) {
         WORD_TEST
             .matcher(Files.readString(file))
             .results()
@@ -115,12 +117,14 @@ class StatementHelpTest {
         .contains(StatementHelp.TOPICS.stream().map(Topic::name).toList());
     assertThat(StatementHelp.about("jobs"))
         .contains("SHOW JOBS\n", "PAUSE JOB id", "RESUME JOB id", "CANCEL JOB id");
-    assertThat(StatementHelp.about("zones")).contains("CONFIGURE ZONE\n", "SHOW ZONE CONFIGURATION");
+    assertThat(StatementHelp.about("zones"))
+        .contains("CONFIGURE ZONE\n", "SHOW ZONE CONFIGURATION");
     assertThat(StatementHelp.about("cluster  settings")).contains("RESET CLUSTER SETTING name");
     assertThat(StatementHelp.about("restore table orders")).startsWith("RESTORE\n");
     assertThat(StatementHelp.about("alter table")).containsSubsequence("See also", "SPLIT AT");
     assertThat(StatementHelp.about("create sch")).startsWith("CREATE SCHEDULE\n");
     assertThat(StatementHelp.about("%s (")).isEqualTo("No help for \"%s (\". Try \\h.");
-    assertThat(StatementHelp.about("create role")).isEqualTo("No help for \"create role\". Try \\h.");
+    assertThat(StatementHelp.about("create role"))
+        .isEqualTo("No help for \"create role\". Try \\h.");
   }
 }
