@@ -81,7 +81,9 @@ public final class Simulation {
     if (settings.bug() == InjectedBug.NONE && random.split("encryption").chance(0.2)) {
       cluster.encrypt();
     }
-    cluster.routeByAddresses();
+    if (plan.has(Fault.NEW_ADDRESSES)) {
+      cluster.routeByAddresses();
+    }
     scheduler = new SimulatedScheduler(timeline, "world");
     VirtualClock clock = new VirtualClock(timeline, scheduler);
     crew =

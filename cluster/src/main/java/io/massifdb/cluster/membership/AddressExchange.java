@@ -36,6 +36,11 @@ public final class AddressExchange implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AddressExchange.class);
   private static final Duration ROUND = Duration.ofSeconds(1);
   private static final Duration CALL = Duration.ofSeconds(2);
+
+  /// A start waits this long for a node that accepts the connection but does not answer. A busy
+  /// machine needs seconds for the first TLS handshake of a process.
+  private static final Duration CHECK = Duration.ofSeconds(5);
+
   private static final Duration SEARCH = Duration.ofSeconds(2);
   private static final int REFRESH_SECONDS_MIN = 5;
 
@@ -127,9 +132,9 @@ public final class AddressExchange implements AutoCloseable {
     List<CompletableFuture<byte[]>> calls =
         places.stream()
             .filter(this::isElsewhere)
-            .map(it -> prober.probe(it, 0, question, CALL))
+            .map(it -> prober.probe(it, 0, question, CHECK))
             .toList();
-    var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), CALL);
+    var _ = clock.await(CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new)), CHECK);
     for (CompletableFuture<byte[]> call : calls) {
       if (call.isDone() && !call.isCompletedExceptionally()) {
         Optional<String> objection = prepared.objection(decode(call.resultNow()));

@@ -1,6 +1,6 @@
 package io.massifdb.server.node;
 
-import com.ibm.icu.util.VersionInfo;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.zone.ZoneDatabase;
 import io.massifdb.kvapi.RuleVersions;
 
@@ -18,13 +18,13 @@ public final class LocalRules {
     return new RuleVersions(
         ZoneDatabase.version(),
         "",
-        VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
+        Collation.actualVersion());
   }
 
   public static RuleVersions withFingerprint() {
     return new RuleVersions(
         ZoneDatabase.version(),
         Fingerprint.VALUE,
-        VersionInfo.ICU_VERSION.getMajor() + "." + VersionInfo.ICU_VERSION.getMinor());
+        Collation.actualVersion());
   }
 }

@@ -60,8 +60,10 @@ public record FaultPlan(
     double zero = wanted.isEmpty() || wanted.contains(Fault.DAMAGE) ? drawn : 0.9;
     Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
     for (Fault fault : Fault.values()) {
+      // A stream of its own keeps the seeds without this fault that are known to find planted bugs.
+      SeededRandom draws = fault == Fault.NEW_ADDRESSES ? random.split("addresses") : random;
       weights.put(
-          fault, fault == Fault.DAMAGE || random.chance(zero) ? 0 : 1 + random.nextInt(WEIGHT_MAX));
+          fault, fault == Fault.DAMAGE || draws.chance(zero) ? 0 : 1 + draws.nextInt(WEIGHT_MAX));
     }
     if (wanted.equals(Focus.HEALTHY.faults())) {
       weights.clear();
@@ -69,6 +71,10 @@ public record FaultPlan(
     weights.put(Fault.NOTHING, 1);
     wanted.forEach(fault -> weights.put(fault, WEIGHT_MAX));
     return weights;
+  }
+
+  public boolean has(Fault fault) {
+    return weights.getOrDefault(fault, 0) > 0;
   }
 
   Fault choose(SeededRandom random) {
