@@ -15,16 +15,10 @@ public final class LocalRules {
 
   /// For embedded nodes, which share one JDK and should start quickly.
   public static RuleVersions versions() {
-    return new RuleVersions(
-        ZoneDatabase.version(),
-        "",
-        Collation.actualVersion());
+    return new RuleVersions(ZoneDatabase.version(), "", Collation.actualVersion());
   }
 
   public static RuleVersions withFingerprint() {
-    return new RuleVersions(
-        ZoneDatabase.version(),
-        Fingerprint.VALUE,
-        Collation.actualVersion());
+    return new RuleVersions(ZoneDatabase.version(), Fingerprint.VALUE, Collation.actualVersion());
   }
 }
