@@ -1,8 +1,10 @@
 package io.massifdb.embedded;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,6 +68,24 @@ class PlainJvmTest {
             "SELECT sum(length(v)) FROM t");
     assertThat(output.out()).containsExactly("35000000", "ports 0", "spilled true");
     assertThat(temporary).isEmptyDirectory();
+  }
+
+  @Test
+  void aLibraryThatDoesNotFitIsNamed() throws Exception {
+    String withoutProtobuf =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> !entry.contains("protobuf-java"))
+            .collect(Collectors.joining(File.pathSeparator));
+    assertThatThrownBy(() ->
+            run(
+                JAVA,
+                "-cp",
+                withoutProtobuf,
+                Application.class.getName(),
+                "jdbc:massif:embedded:mem:x"))
+        .hasMessageContaining("java.sql.SQLException: cannot start an embedded server: a library")
+        .hasMessageContaining(
+            "wrong version: java.lang.ClassNotFoundException: com.google.protobuf");
   }
 
   @Test

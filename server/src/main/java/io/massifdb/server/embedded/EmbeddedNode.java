@@ -118,7 +118,7 @@ final class EmbeddedNode {
             sql.serve(node.services(), node.directory());
             console.show(new Console.View(self, node, Objects.requireNonNull(sql.logins()), audit));
           };
-    } catch (Exception e) {
+    } catch (Exception | LinkageError e) {
       closeAll();
       throw e;
     }

@@ -29,11 +29,6 @@ final class Libraries {
               + " org.webjars.npm:preact and org.webjars.npm:uplot on the class path: depend on"
               + " io.massifdb:embedded");
     }
-    if (!has("/io/netty/channel/IoHandler.class")) {
-      throw refusal(
-          "it needs Netty 4.2 or later on the class path; with Spring Boot, set the property"
-              + " netty.version");
-    }
   }
 
   /// A `mem:` database needs RocksDB as well, once it outgrows the heap. Only `embedded` runs
@@ -61,8 +56,8 @@ final class Libraries {
             .formatted(Version.NUMBER, classifier));
   }
 
-  /// For example, our generated messages refuse a Protobuf library that is older than their
-  /// generator. The innermost cause names both versions.
+  /// For example, our generated messages refuse a Protobuf that is older than their generator, and
+  /// listeners need classes of Netty 4.2. The innermost cause names the library.
   static SQLException misfit(LinkageError failure) {
     Throwable cause = failure;
     while (cause.getCause() != null) {
