@@ -153,6 +153,53 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif, instance: n1}
             exp_annotations: {summary: "A certificate of n1 expires within 14 days"}
+  - name: certificates that are refused or revoked
+    interval: 1m
+    input_series:
+      - {series: 'massif_certificate_reload_failed{job="massif", instance="n1"}', values: '0 1x10'}
+      - {series: 'massif_certificate_reload_failed{job="massif", instance="n2"}', values: '0 1 0x9'}
+      - {series: 'massif_certificate_revoked{job="massif", instance="n1"}', values: '0x11'}
+      - {series: 'massif_certificate_revoked{job="massif", instance="n2"}', values: '0 1x10'}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: MassifCertificatesRefused, exp_alerts: []}
+      - eval_time: 7m
+        alertname: MassifCertificatesRefused
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 refuses its new certificate files"}
+      - eval_time: 1m
+        alertname: MassifCertificateRevoked
+        exp_alerts:
+          - exp_labels: {severity: critical, job: massif, instance: n2}
+            exp_annotations: {summary: "The certificate of n2 is revoked"}
+  - name: nodes that stay unlike the others of their cluster
+    interval: 1m
+    input_series:
+      - {series: 'massif_store_encrypted{job="massif", instance="n1"}', values: '1x70'}
+      - {series: 'massif_store_encrypted{job="massif", instance="n2"}', values: '0x70'}
+      - {series: 'massif_store_encrypted{job="massif-plain", instance="n1"}', values: '0x70'}
+      - {series: 'massif_peers_with_other_time_zone_rules{job="massif", instance="n1"}', values: '1x70'}
+      - {series: 'massif_peers_with_other_time_zone_rules{job="massif", instance="n2"}', values: '2x70'}
+      - {series: 'massif_peers_with_other_icu{job="massif", instance="n1"}', values: '1x70'}
+    alert_rule_test:
+      - {eval_time: 59m, alertname: MassifPartlyEncrypted, exp_alerts: []}
+      - {eval_time: 29m, alertname: MassifTimeZoneRulesDiffer, exp_alerts: []}
+      - {eval_time: 29m, alertname: MassifIcuVersionsDiffer, exp_alerts: []}
+      - eval_time: 61m
+        alertname: MassifPartlyEncrypted
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n2}
+            exp_annotations: {summary: "n2 is not encrypted, but other nodes are"}
+      - eval_time: 31m
+        alertname: MassifTimeZoneRulesDiffer
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "The nodes have different time-zone rules"}
+      - eval_time: 31m
+        alertname: MassifIcuVersionsDiffer
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif}
+            exp_annotations: {summary: "The nodes have different versions of ICU"}
   - name: a backup that fails, and none that succeeds on nodes of an older release
     interval: 1m
     input_series:

@@ -87,11 +87,43 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} spends {{ $value | humanizePercentage }} of its time collecting garbage"
+
+  - name: massif-setup
+    rules:
       - alert: MassifCertificateExpiring
         expr: massif_certificate_expiry_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within 14 days"
+      - alert: MassifCertificatesRefused
+        expr: massif_certificate_reload_failed == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses its new certificate files"
+      - alert: MassifCertificateRevoked
+        expr: massif_certificate_revoked == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The certificate of {{ $labels.instance }} is revoked"
+      - alert: MassifPartlyEncrypted
+        expr: massif_store_encrypted == 0 and on (job) max by (job) (massif_store_encrypted) == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is not encrypted, but other nodes are"
+      - alert: MassifTimeZoneRulesDiffer
+        expr: max by (job) (massif_peers_with_other_time_zone_rules) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The nodes have different time-zone rules"
+      - alert: MassifIcuVersionsDiffer
+        expr: max by (job) (massif_peers_with_other_icu) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The nodes have different versions of ICU"
 
   - name: massif-backups
     rules:

@@ -303,6 +303,7 @@ class ConsoleTest {
     operator.run("SELECT pg_create_logical_replication_slot('reports', 'pgoutput')");
     open("slots");
     browser.shows("#slots tbody tr", "reports", "in massif", "Inactive", "0%", "in 23 h");
+    browser.screenshot("slots");
 
     operator.run("SET CLUSTER SETTING replication.max_slot_lag = '1s'");
     open("overview");

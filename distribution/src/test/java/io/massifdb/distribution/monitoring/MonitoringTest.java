@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.massifdb.cluster.metrics.MetricValues;
+import io.massifdb.cluster.metrics.Metrics;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.embedded.FreePorts;
+import io.massifdb.server.metrics.CertificateMetrics;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
 import java.nio.file.Files;
@@ -20,6 +22,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -102,7 +105,9 @@ class MonitoringTest {
   @Order(3)
   void rulesAndManualNameMetricsAndViewsThatExist() throws Exception {
     List<String> known = new ArrayList<>(matches(METRIC, scrape()));
-    known.add("massif_certificate_expiry_timestamp_seconds"); // of secure nodes
+    Metrics secure = new Metrics();
+    secure.source(new CertificateMetrics(Instant.EPOCH, false, false, 0));
+    known.addAll(matches(METRIC, new String(secure.text(), UTF_8)));
     known.add("massif_backup_last_success_timestamp_seconds"); // after a backup
     assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);
 

@@ -11,6 +11,7 @@ import io.massifdb.server.console.history.ChartHistory;
 import io.massifdb.server.console.history.ClusterWatch.Observation;
 import io.massifdb.server.console.history.MappedRange;
 import io.massifdb.server.console.history.NodeFigures;
+import io.massifdb.server.console.history.NodeSetup;
 import io.massifdb.server.console.history.RangeMap;
 import io.massifdb.server.node.Node;
 import java.util.ArrayList;
@@ -62,7 +63,8 @@ public record Overview(
       @Nullable Long diskTotalBytes,
       @Nullable Long diskFreeBytes,
       @Nullable Long heapUsedBytes,
-      @Nullable Long heapMaxBytes) {}
+      @Nullable Long heapMaxBytes,
+      @Nullable Boolean encrypted) {}
 
   public static Overview of(Node node, Observation sight, ChartHistory charts) {
     RangeMap map = sight.map();
@@ -123,6 +125,7 @@ public record Overview(
       String text = "The upgrade is not finalized: run massif node finalize";
       problems.add(new Problem(WARNING, "upgrade_pending", null, text));
     }
+    problems.addAll(SetupProblems.of(sight.setups(), sight.map().time()));
     problems.addAll(backups.problems());
     problems.sort(Comparator.comparing(problem -> problem.severity().equals(WARNING)));
     return problems;
@@ -157,6 +160,7 @@ public record Overview(
     List<MappedRange> held =
         sight.map().ranges().stream().filter(range -> range.replicas().contains(id)).toList();
     NodeFigures figures = sight.figures().get(id);
+    NodeSetup setup = sight.setups().get(id);
     return new Member(
         id.value(),
         sight.map().nodes().getOrDefault(id, NodeStates.UNREACHABLE),
@@ -176,7 +180,8 @@ public record Overview(
         whole(figure(figures, NodeFigures::diskBytes)),
         whole(figure(figures, NodeFigures::diskFreeBytes)),
         whole(figure(figures, NodeFigures::heapBytes)),
-        whole(figure(figures, NodeFigures::heapMaxBytes)));
+        whole(figure(figures, NodeFigures::heapMaxBytes)),
+        setup == null ? null : setup.encrypted());
   }
 
   private static double figure(@Nullable NodeFigures figures, ToDoubleFunction<NodeFigures> which) {

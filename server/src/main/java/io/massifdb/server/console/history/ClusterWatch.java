@@ -2,6 +2,7 @@ package io.massifdb.server.console.history;
 
 import io.massifdb.cluster.health.RangeHealth;
 import io.massifdb.cluster.membership.ClusterReply.StatusReport;
+import io.massifdb.cluster.metrics.MetricValues;
 import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.server.node.Node;
@@ -13,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +43,7 @@ public final class ClusterWatch implements AutoCloseable {
 
   /// The cluster at one time. A dead or older node has no figures.
   public record Observation(
-      List<NodeDescriptor> members, RangeMap map, Map<NodeId, NodeFigures> figures) {}
+      List<NodeDescriptor> members, RangeMap map, Map<NodeId, NodeFigures> figures, Map<NodeId, NodeSetup> setups) {}
 
   /// @param viewpoint the node that asks the others
   public ClusterWatch(Supplier<Node> viewpoint) {
@@ -102,10 +106,11 @@ public final class ClusterWatch implements AutoCloseable {
     long wall = System.currentTimeMillis();
     long time = before == null ? wall : Math.max(wall, before.map().time() + 1);
     // Both wait a second for a node that is silent.
-    CompletableFuture<Map<NodeId, NodeFigures>> asked =
-        CompletableFuture.supplyAsync(() -> figures(node), Thread::startVirtualThread);
+    CompletableFuture<Map<NodeId, MetricValues>> asked =
+        CompletableFuture.supplyAsync(() -> metrics(node), Thread::startVirtualThread);
     StatusReport report = node.status();
-    Map<NodeId, NodeFigures> figures = asked.join();
+    Map<NodeId, MetricValues> metrics = asked.join();
+    Map<NodeId, NodeFigures> figures = each(metrics, NodeFigures::of);
     if (!viewpoint.get().equals(node)) {
       return before; // The demo has just stopped that node.
     }
@@ -122,18 +127,25 @@ public final class ClusterWatch implements AutoCloseable {
             figures,
             map.count(RangeHealth.State.UNAVAILABLE),
             map.count(RangeHealth.State.UNDER_REPLICATED)));
-    Observation sight = new Observation(report.members(), map, figures);
+    Observation sight = new Observation(report.members(), map, figures, each(metrics, NodeSetup::of));
     publish(sight);
     return sight;
   }
 
-  private static Map<NodeId, NodeFigures> figures(Node node) {
-    Map<NodeId, NodeFigures> figures = new HashMap<>();
+  private static Map<NodeId, MetricValues> metrics(Node node) {
+    Map<NodeId, MetricValues> answers = new HashMap<>();
     node.clusterMetrics()
-        .gather(NodeFigures.metrics())
-        .forEach(
-            (member, values) -> values.ifPresent(it -> figures.put(member, NodeFigures.of(it))));
-    return Map.copyOf(figures);
+        .gather(
+            Stream.concat(Stream.of(NodeFigures.metrics()), NodeSetup.METRICS.stream())
+                .toArray(String[]::new))
+        .forEach((member, values) -> values.ifPresent(it -> answers.put(member, it)));
+    return answers;
+  }
+
+  private static <T> Map<NodeId, T> each(
+      Map<NodeId, MetricValues> metrics, Function<MetricValues, T> read) {
+    return metrics.entrySet().stream()
+        .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, it -> read.apply(it.getValue())));
   }
 
   private synchronized void publish(Observation sight) {

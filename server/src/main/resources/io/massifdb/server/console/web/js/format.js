@@ -35,7 +35,11 @@ export const duration = known((ms) => {
 /** From `start` to `now`, both by the cluster's clocks: the browser's may differ. */
 export const since = (start, now) => duration(start == null ? null : now - start);
 
-export const ago = (time, now) => `${now - time < 1000 ? '< 1 s' : since(time, now)} ago`;
+export function ago(time, now) {
+  const seconds = Math.floor((now - time) / 1000);
+  if (seconds < 60) return seconds < 1 ? '< 1 s ago' : `${seconds} s ago`;
+  return seconds < 3600 ? `${Math.floor(seconds / 60)} min ago` : `${since(time, now)} ago`;
+}
 
 export const clock = known((time) => new Date(time).toLocaleTimeString('en-GB'));
 

@@ -31,8 +31,8 @@ function scheduleTable(schedules, now) {
     whenEmpty: empty('No schedules', 'CREATE SCHEDULE makes backups at set times.'),
     columns: [
       { title: 'Schedule', value: (it) => it.label, cell: (it) => twoLines(h('strong', { title: it.label }, it.label), recurrence(it)) },
-      { title: 'Statement', wide: true, cell: statement },
       { title: 'State', value: rank, cell: (it) => twoLines(badge(...HEALTH[it.health]), it.running_job && `job ${it.running_job} has not ended`) },
+      { title: 'Statement', wide: true, cell: statement },
       { title: 'Backed up to', value: (it) => it.backed_up_to, cell: (it) => backedUp(it.backed_up_to, now) },
       { title: 'Last run', value: (it) => it.last_run, cell: lastRun },
       { title: 'Next run', value: (it) => it.next_run, cell: (it) => nextRun(it.next_run, now) },

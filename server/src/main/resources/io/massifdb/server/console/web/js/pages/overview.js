@@ -76,7 +76,7 @@ function nodeTable({ nodes, problems, time }) {
       { title: 'Leases', value: (node) => node.leases, format: count },
       { title: 'Connections', value: (node) => node.connections, format: count },
       { title: 'Statements/s', value: (node) => node.statements_per_second, format: rate },
-      { title: 'Disk', value: diskUsed, cell: (node) => usage(diskUsed(node), `${bytes(node.disk_free_bytes)} free`, diskTone(node)) },
+      { title: 'Disk', value: diskUsed, cell: (node) => usage(diskUsed(node), `${bytes(node.disk_free_bytes)} free${node.encrypted ? ', encrypted' : ''}`, diskTone(node)) },
       { title: 'Heap', value: heapUsed, cell: (node) => usage(heapUsed(node), `of ${bytes(node.heap_max_bytes)}`) },
     ],
   });
