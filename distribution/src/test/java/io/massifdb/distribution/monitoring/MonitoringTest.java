@@ -106,7 +106,7 @@ class MonitoringTest {
   void rulesAndManualNameMetricsAndViewsThatExist() throws Exception {
     List<String> known = new ArrayList<>(matches(METRIC, scrape()));
     Metrics secure = new Metrics();
-    secure.source(new CertificateMetrics(Instant.EPOCH, false, false, 0));
+    secure.source(new CertificateMetrics(Instant.EPOCH, false, false, 0, 0));
     known.addAll(matches(METRIC, new String(secure.text(), UTF_8)));
     known.add("massif_backup_last_success_timestamp_seconds"); // after a backup
     assertThat(matches(METRIC, Files.readString(FOLDER.resolve("alerts.yml")))).isSubsetOf(known);

@@ -57,7 +57,10 @@ final class SetupProblems {
     double expiry = setup.certificateExpirySeconds();
     if (expiry * 1000 - nowMillis < EXPIRY_WARNING.toMillis()) {
       String text =
-          "A certificate of node " + id + " is valid only until " + Instant.ofEpochSecond((long) expiry);
+          "A certificate of node "
+              + id
+              + " is valid only until "
+              + Instant.ofEpochSecond((long) expiry);
       found.add(new Problem(WARNING, "certificate_expiring", id, text));
     }
   }

@@ -43,7 +43,10 @@ public final class ClusterWatch implements AutoCloseable {
 
   /// The cluster at one time. A dead or older node has no figures.
   public record Observation(
-      List<NodeDescriptor> members, RangeMap map, Map<NodeId, NodeFigures> figures, Map<NodeId, NodeSetup> setups) {}
+      List<NodeDescriptor> members,
+      RangeMap map,
+      Map<NodeId, NodeFigures> figures,
+      Map<NodeId, NodeSetup> setups) {}
 
   /// @param viewpoint the node that asks the others
   public ClusterWatch(Supplier<Node> viewpoint) {
@@ -127,7 +130,8 @@ public final class ClusterWatch implements AutoCloseable {
             figures,
             map.count(RangeHealth.State.UNAVAILABLE),
             map.count(RangeHealth.State.UNDER_REPLICATED)));
-    Observation sight = new Observation(report.members(), map, figures, each(metrics, NodeSetup::of));
+    Observation sight =
+        new Observation(report.members(), map, figures, each(metrics, NodeSetup::of));
     publish(sight);
     return sight;
   }

@@ -45,7 +45,8 @@ class SetupProblemsTest {
   private static List<String> problems(String... scrapes) {
     Map<NodeId, NodeSetup> nodes = new HashMap<>();
     for (String scrape : scrapes) {
-      nodes.put(new NodeId(nodes.size() + 1), NodeSetup.of(MetricValues.parse(scrape.getBytes(UTF_8))));
+      nodes.put(
+          new NodeId(nodes.size() + 1), NodeSetup.of(MetricValues.parse(scrape.getBytes(UTF_8))));
     }
     return SetupProblems.of(nodes, 0).stream().map(it -> it.severity() + ": " + it.text()).toList();
   }
