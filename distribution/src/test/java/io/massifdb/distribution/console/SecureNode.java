@@ -51,7 +51,7 @@ final class SecureNode {
     return node;
   }
 
-  private static void massif(String... arguments) {
+  static void massif(String... arguments) {
     assertThat(Main.commandLine(Map.of()).execute(arguments)).isZero();
   }
 }
