@@ -68,7 +68,7 @@ final class CipherProvider {
       VirtualTable.decline(status);
       return;
     }
-    Native.write(prefix, loan.key().header(), KeyRing.HEADER_BYTES);
+    Native.write(prefix, loan.key().header());
     VirtualTable.succeed(status);
   }
 

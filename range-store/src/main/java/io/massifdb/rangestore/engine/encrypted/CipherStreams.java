@@ -18,8 +18,6 @@ final class CipherStreams {
   /// The end of a file that may not be written.
   private static final long SEALED = -1;
 
-  private static final int STEP_BYTES = 64 << 10;
-
   /// @param end the only offset at which the key may still encrypt
   private record Stream(FileKey key, AtomicLong end) {}
 
@@ -84,12 +82,6 @@ final class CipherStreams {
 
   /// @param offset counts the header, as RocksDB does
   private static void apply(FileKey key, long offset, long data, long length) {
-    byte[] step = new byte[(int) Math.min(length, STEP_BYTES)];
-    for (long done = 0; done < length; done += step.length) {
-      int count = (int) Math.min(step.length, length - done);
-      Native.read(data + done, step, count);
-      key.apply(offset - KeyRing.HEADER_BYTES + done, step, 0, count);
-      Native.write(data + done, step, count);
-    }
+    key.apply(offset - KeyRing.HEADER_BYTES, Native.segment(data, length));
   }
 }

@@ -80,19 +80,17 @@ final class Native {
     MEMORY.set(JAVA_LONG, address, value);
   }
 
-  static void read(long address, byte[] target, int length) {
-    MemorySegment.copy(MEMORY, JAVA_BYTE, address, target, 0, length);
+  static MemorySegment segment(long address, long length) {
+    return MEMORY.asSlice(address, length);
   }
 
-  static void write(long address, byte[] source, int length) {
-    MemorySegment.copy(source, 0, MEMORY, JAVA_BYTE, address, length);
+  static void write(long address, byte[] source) {
+    MemorySegment.copy(source, 0, MEMORY, JAVA_BYTE, address, source.length);
   }
 
   /// Reads a `Slice` or a `std::string`. Both begin with a pointer and a length.
   static byte[] slice(long address) {
-    byte[] bytes = new byte[Math.toIntExact(word(address + WORD))];
-    read(word(address), bytes, bytes.length);
-    return bytes;
+    return segment(word(address), word(address + WORD)).toArray(JAVA_BYTE);
   }
 
   static String cString(long address) {
@@ -103,7 +101,7 @@ final class Native {
   static long newCString(String text) {
     byte[] bytes = (text + '\0').getBytes(UTF_8);
     long address = allocate(bytes.length);
-    write(address, bytes, bytes.length);
+    write(address, bytes);
     return address;
   }
 }

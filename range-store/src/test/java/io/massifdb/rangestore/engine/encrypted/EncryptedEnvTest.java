@@ -89,7 +89,7 @@ class EncryptedEnvTest {
     }
   }
 
-  /// Without the guards, the first three never end, and the JVM aborts in the others.
+  /// Without the guards, the first two never end, and the JVM aborts in the last two.
   @Tag("slow")
   @ParameterizedTest
   @CsvSource({
