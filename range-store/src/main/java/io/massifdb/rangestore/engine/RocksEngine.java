@@ -415,8 +415,16 @@ public final class RocksEngine implements Engine {
   /// An old file stays on disk while an iterator reads it. The manifest and the other files that
   /// RocksDB creates when it opens keep their key until it opens again.
   public boolean reencryptSome() {
-    enter();
     reencrypting.lock();
+    try {
+      return reencryptLocked();
+    } finally {
+      reencrypting.unlock();
+    }
+  }
+
+  private boolean reencryptLocked() {
+    enter();
     try {
       return reencryption != null && reencryption.step();
     } catch (RocksDBException e) {
@@ -424,7 +432,6 @@ public final class RocksEngine implements Engine {
     } catch (IOException e) {
       throw new EngineFailure("encrypting the store's files failed: " + e.getMessage(), e);
     } finally {
-      reencrypting.unlock();
       exit();
     }
   }
@@ -506,6 +513,9 @@ public final class RocksEngine implements Engine {
 
   private void closeNatives() {
     closed = true;
+    // A step of re-encryption may outlast the spins below, and would keep the folder locked.
+    reencrypting.lock();
+    reencrypting.unlock();
     for (long i = 0; i < CLOSE_SPINS_MAX && users.get() > 0; i++) {
       Thread.onSpinWait();
     }

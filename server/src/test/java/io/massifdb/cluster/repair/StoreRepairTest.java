@@ -14,6 +14,7 @@ import io.massifdb.kvapi.RangeDescriptor;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.ReplicaDescriptor;
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Engine;
 import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
@@ -26,6 +27,7 @@ import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.loop.RaftLoop;
 import io.massifdb.rangestore.loop.StoredGroups;
 import io.massifdb.rangestore.state.FirstState;
+import io.massifdb.server.seam.SecureRandomSource;
 import io.massifdb.server.seam.SystemClock;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -39,8 +41,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +59,7 @@ class StoreRepairTest {
   @TempDir Path data;
 
   private final SystemClock clock = new SystemClock();
+  private @Nullable KeyRing ring;
 
   @AfterEach
   void stop() {
@@ -82,6 +88,28 @@ class StoreRepairTest {
       repaired.compact(Key.MIN.bytes(), Key.MAX.bytes());
     }
     assertThat(new EngineFolder(data).kept()).hasSize(1);
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void anEncryptedEngineIsRepairedOnlyWithItsKey() throws IOException {
+    ring = KeyRing.generate(new SecureRandomSource());
+    build(3);
+    EngineFolder folder = new EngineFolder(data);
+    folder.setMark();
+
+    assertThatThrownBy(() -> repair().open(SETTINGS)).hasMessageContaining("no store key");
+    assertThatThrownBy(() -> repair().open(SETTINGS, KeyRing.generate(new SecureRandomSource())))
+        .hasMessageContaining("under data key");
+    assertThat(folder.isMarked()).isTrue();
+    assertThat(folder.kept()).isEmpty();
+
+    try (RocksEngine repaired = repair().open(SETTINGS, ring)) {
+      assertThat(StoredGroups.all(repaired)).containsExactly(SOUND);
+      assertThat(repaired.get(Family.DATA, key(SOUND, 999))).hasSize(100);
+      assertThat(repaired.keyUsage().plain().files()).isZero();
+    }
+    assertThat(folder.kept()).hasSize(1);
   }
 
   @Test
@@ -181,7 +209,7 @@ class StoreRepairTest {
 
   /// Returns the corrupt file.
   private Path build(int voters) throws IOException {
-    try (RocksEngine engine = repair().open(SETTINGS)) {
+    try (RocksEngine engine = repair().open(SETTINGS, ring)) {
       write(engine, SOUND, voters, 1000);
       write(engine, DAMAGED, voters, 2000);
     }
