@@ -24,7 +24,8 @@ public final class FileKey {
 
   /// Creating a cipher and expanding its key costs more than decrypting a block of the engine. A
   /// byte of the header's checksum chooses the slot, so a busy file finds its key expanded.
-  private static final AtomicReferenceArray<@Nullable Worker> IDLE = new AtomicReferenceArray<>(256);
+  private static final AtomicReferenceArray<@Nullable Worker> IDLE =
+      new AtomicReferenceArray<>(256);
 
   private final byte[] header;
   private final SecretKeySpec key;

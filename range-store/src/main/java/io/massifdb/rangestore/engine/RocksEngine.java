@@ -412,8 +412,8 @@ public final class RocksEngine implements Engine {
   /// false if none was left, or if the engine is not encrypted. A step may only find that its files
   /// are busy, so the caller should pause between steps.
   ///
-  /// An old file stays on disk while an iterator reads it. The manifest and the other files that
-  /// RocksDB creates when it opens keep their key until it opens again.
+  /// An old file stays on disk while an iterator or another compaction may read it. The manifest
+  /// and the other files that RocksDB creates when it opens keep their key until it opens again.
   public boolean reencryptSome() {
     reencrypting.lock();
     try {
@@ -434,11 +434,6 @@ public final class RocksEngine implements Engine {
     } finally {
       exit();
     }
-  }
-
-  /// Reads the header of each file.
-  public KeyUsage keyUsage() throws IOException {
-    return FileHeaders.usage(directory);
   }
 
   @Override

@@ -261,7 +261,7 @@ class EncryptedEngineTest extends EngineContract {
       assertThat(plain.reencryptSome()).isFalse();
     }
     try (RocksEngine mixed = RocksEngine.open(store(), SMALL, ring)) {
-      assertThat(mixed.keyUsage().plain().bytes()).isGreaterThan(400_000);
+      assertThat(FileHeaders.usage(store()).plain().bytes()).isGreaterThan(400_000);
       assertPlanted(mixed, 2);
       while (mixed.reencryptSome()) {
         try (RocksEngine crashed = RocksEngine.open(crashCopy(store()), SMALL, ring)) {
@@ -269,7 +269,7 @@ class EncryptedEngineTest extends EngineContract {
         }
       }
       assertPlanted(mixed, 2);
-      assertThat(mixed.keyUsage().plain()).isEqualTo(KeyUsage.Amount.NONE);
+      assertThat(FileHeaders.usage(store()).plain()).isEqualTo(KeyUsage.Amount.NONE);
       assertThat(leaks()).isEmpty();
     }
   }

@@ -20,6 +20,7 @@ import io.massifdb.kvapi.seam.Family;
 import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.engine.EngineFailure;
 import io.massifdb.rangestore.engine.EngineFolder;
+import io.massifdb.rangestore.engine.FileHeaders;
 import io.massifdb.rangestore.engine.Folders;
 import io.massifdb.rangestore.engine.RocksEngine;
 import io.massifdb.rangestore.engine.RocksSettings;
@@ -107,7 +108,7 @@ class StoreRepairTest {
     try (RocksEngine repaired = repair().open(SETTINGS, ring)) {
       assertThat(StoredGroups.all(repaired)).containsExactly(SOUND);
       assertThat(repaired.get(Family.DATA, key(SOUND, 999))).hasSize(100);
-      assertThat(repaired.keyUsage().plain().files()).isZero();
+      assertThat(FileHeaders.usage(folder.path()).plain().files()).isZero();
     }
     assertThat(folder.kept()).hasSize(1);
   }
