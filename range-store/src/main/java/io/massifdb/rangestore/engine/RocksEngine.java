@@ -66,7 +66,7 @@ public final class RocksEngine implements Engine {
   /// Null unless the engine is encrypted.
   private final @Nullable Reencryption reencryption;
 
-  private final ReentrantLock reencrypting = new ReentrantLock();
+  private final ReentrantLock reencrypting = new ReentrantLock(true);
   private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
   private final ReadOptions readOptions = new ReadOptions();
   private final ConcurrentLinkedDeque<BoundedOptions> pool = new ConcurrentLinkedDeque<>();
@@ -507,10 +507,13 @@ public final class RocksEngine implements Engine {
   }
 
   private void closeNatives() {
-    closed = true;
     // A step of re-encryption may outlast the spins below, and would keep the folder locked.
     reencrypting.lock();
-    reencrypting.unlock();
+    try {
+      closed = true;
+    } finally {
+      reencrypting.unlock();
+    }
     for (long i = 0; i < CLOSE_SPINS_MAX && users.get() > 0; i++) {
       Thread.onSpinWait();
     }
