@@ -6,9 +6,11 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -27,6 +29,7 @@ public final class NodeAddresses implements AddressBook {
   /// The member that answered last at each address.
   private final Map<String, NodeId> occupants = new HashMap<>();
 
+  private final Set<NodeId> inThisProcess = new HashSet<>();
   private final ReentrantLock learning = new ReentrantLock();
   private @Nullable NodeId self;
   private volatile int hosts;
@@ -54,7 +57,17 @@ public final class NodeAddresses implements AddressBook {
   public void setOwn(NodeDescriptor own) {
     change(() -> {
       self = own.id();
-      members.put(own.id(), own);
+      setInThisProcess(List.of(own));
+    });
+  }
+
+  /// Sets the descriptors of nodes that run in this process, which nothing replaces afterwards.
+  public void setInThisProcess(Collection<NodeDescriptor> nodes) {
+    change(() -> {
+      for (NodeDescriptor node : nodes) {
+        inThisProcess.add(node.id());
+        members.put(node.id(), node);
+      }
     });
   }
 
@@ -101,7 +114,7 @@ public final class NodeAddresses implements AddressBook {
   }
 
   private void put(NodeDescriptor node) {
-    if (!node.id().equals(self) && !node.equals(members.put(node.id(), node))) {
+    if (!inThisProcess.contains(node.id()) && !node.equals(members.put(node.id(), node))) {
       occupants.remove(node.rpcAddress());
     }
   }

@@ -68,6 +68,7 @@ final class EmbeddedNode {
   EmbeddedNode(
       Identity identity,
       NodeDescriptor self,
+      List<NodeDescriptor> members,
       NodeStorage storage,
       InProcessNetwork network,
       NodeMemory memory)
@@ -84,8 +85,7 @@ final class EmbeddedNode {
       SecureRandomSource random = new SecureRandomSource();
       Metrics metrics = new Metrics();
       NodeAddresses addresses = new NodeAddresses();
-      addresses.learn(identity.founders());
-      addresses.learn(List.of(self));
+      addresses.setInThisProcess(members);
       node =
           new Node(
               new NodeSeams(clock, random, scheduler, transport, storage.disk(), engine)

@@ -130,7 +130,7 @@ public final class EmbeddedNodes implements EmbeddedServerProvider {
         identity = new Identity(clusterId, members.get(i).id(), founders);
         files.get(i).write(identity);
       }
-      slots.add(new NodeSlot(identity, members.get(i), storages.get(i), heapShare(count)));
+      slots.add(new NodeSlot(identity, members.get(i), members, storages.get(i), heapShare(count)));
     }
     return InProcessCluster.start(slots, any.isEmpty(), isolation);
   }

@@ -7,12 +7,18 @@ import io.massifdb.server.embedded.storage.NodeStorage;
 import io.massifdb.server.memory.NodeMemory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 
 /// The state that a member of an embedded cluster keeps across restarts.
-record NodeSlot(Identity identity, NodeDescriptor self, NodeStorage storage, NodeMemory memory) {
+record NodeSlot(
+    Identity identity,
+    NodeDescriptor self,
+    List<NodeDescriptor> members,
+    NodeStorage storage,
+    NodeMemory memory) {
   EmbeddedNode open(InProcessNetwork network) {
     try {
-      return new EmbeddedNode(identity, self, storage, network, memory);
+      return new EmbeddedNode(identity, self, members, storage, network, memory);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot open " + name() + ": " + e.getMessage(), e);
     }

@@ -97,6 +97,29 @@ class EmbeddedUrlTest {
   }
 
   @Test
+  void reopenedNodesShowEachOthersPresentAddressesAtOnce(@TempDir Path data) throws Exception {
+    String url = "jdbc:massif:embedded:file:" + data + "?massif.nodes=3";
+    String listening = "SELECT count(*) FROM massif_internal.massif_nodes WHERE sql_address <> ''";
+    try (Connection connection = DriverManager.getConnection(url)) {
+      assertThat(value(connection, listening)).isEqualTo("0");
+    }
+    try (Connection connection =
+        DriverManager.getConnection(url + "&massif.sqlPort=" + firstOfThreeFreePorts())) {
+      assertThat(value(connection, listening)).isEqualTo("3");
+    }
+  }
+
+  private static int firstOfThreeFreePorts() throws IOException {
+    while (true) {
+      List<Integer> ports =
+          FreePorts.addresses(3).stream().map(it -> HostAndPort.parse(it).port()).toList();
+      if (ports.getLast() - ports.getFirst() == 2) {
+        return ports.getFirst();
+      }
+    }
+  }
+
+  @Test
   void aBadListenerPortIsRefused() {
     for (String url :
         List.of("embedded:mem:x?massif.sqlPort=70000", "//127.0.0.1:1/?massif.httpPort=80")) {
