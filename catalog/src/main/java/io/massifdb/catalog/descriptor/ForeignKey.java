@@ -38,6 +38,14 @@ public record ForeignKey(
     referencedColumnIds = List.copyOf(referencedColumnIds);
   }
 
+  public ForeignKey withOid(long newOid) {
+    return edit(copy -> copy.oid = newOid);
+  }
+
+  public ForeignKey withReferencedTable(long tableId) {
+    return edit(copy -> copy.referencedTableId = tableId);
+  }
+
   public ForeignKey withName(String newName) {
     return edit(copy -> copy.name = newName);
   }
@@ -84,8 +92,10 @@ public record ForeignKey(
   }
 
   private final class Builder {
+    long oid = oid();
     String name = name();
     List<Integer> columnIds = columnIds();
+    long referencedTableId = referencedTableId();
     List<Integer> referencedColumnIds = referencedColumnIds();
     Timing timing = timing();
     boolean validated = validated();

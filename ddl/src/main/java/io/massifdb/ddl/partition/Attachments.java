@@ -165,27 +165,12 @@ final class Attachments {
   }
 
   private static boolean isAlike(ForeignKey one, ForeignKey other) {
-    return one.equals(copy(other, one.oid(), one.name()));
+    return one.equals(other.withOid(one.oid()).withName(one.name()));
   }
 
   private static List<ForeignKey> inheritedKeys(TableDescriptor table, CatalogSnapshot catalog) {
     return Each.filter(
         PartitionTree.foreignKeys(catalog, table), it -> !table.foreignKeys().contains(it));
-  }
-
-  private static ForeignKey copy(ForeignKey key, long oid, String name) {
-    return new ForeignKey(
-        oid,
-        name,
-        key.columnIds(),
-        key.referencedTableId(),
-        key.referencedColumnIds(),
-        key.onDelete(),
-        key.onUpdate(),
-        key.matchFull(),
-        key.timing(),
-        key.validated(),
-        key.setOnDelete());
   }
 
   static SchemaChange detach(
@@ -227,7 +212,7 @@ final class Attachments {
           alone.hasConstraint(key.name())
               ? GeneratedNames.choose(table.name(), List.of(), "fkey", alone::hasConstraint)
               : key.name();
-      alone = alone.withForeignKey(copy(key, context.newId().getAsLong(), name));
+      alone = alone.withForeignKey(key.withOid(context.newId().getAsLong()).withName(name));
     }
     CatalogSnapshot catalog =
         context.with(PartitionUpkeep.unlinked(table, context.catalog())).store(alone).catalog();

@@ -48,18 +48,7 @@ public final class LostForeignKeys {
       return Optional.of(
           new Lost(
               present,
-              new ForeignKey(
-                  oid,
-                  key.name(),
-                  moved.columnIds(),
-                  ids.id(key.referencedTableId()),
-                  key.referencedColumnIds(),
-                  key.onDelete(),
-                  key.onUpdate(),
-                  key.matchFull(),
-                  key.timing(),
-                  key.validated(),
-                  moved.setOnDelete())));
+moved.withOid(oid).withReferencedTable(ids.id(key.referencedTableId()))));
     }
   }
 
