@@ -158,7 +158,7 @@ final class HistorySource {
                     ids,
                     restoration.catalog(),
                     List.of(),
-                    _ -> publishing.run(run)));
+                    _ -> publishing.run(run, job.transaction()::waitIn)));
     restoration.remarks().forEach(warn);
     past.remarks(selection).forEach(warn);
     EntryRewriter.remarks(selection).forEach(warn);

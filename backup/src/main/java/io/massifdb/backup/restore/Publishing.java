@@ -31,9 +31,11 @@ import io.massifdb.txnlayer.ScanCursor;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
 import io.massifdb.txnlayer.TransactionException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The single transaction that makes a restore visible. It also marks the job as no longer
@@ -74,13 +76,16 @@ final class Publishing {
   }
 
   /// Commits the restored objects, and returns once every node sees them.
-  void run(JobRun run) {
+  ///
+  /// @param waiting runs the part of a transaction that waits for the catalog's lock
+  void run(JobRun run, BiConsumer<Transaction, Runnable> waiting) {
     for (int attempt = 1; ; attempt++) {
       run.check();
-      CatalogCommit commit;
+      List<CatalogCommit> written = new ArrayList<>();
       Transaction writer = services.transactions().begin(IsolationLevel.SERIALIZABLE, false);
       try {
-        commit = write(writer, run);
+        waiting.accept(writer, () -> written.add(write(writer, run)));
+        writer.clearCancel();
         writer.commit();
       } catch (TransactionException | StaleCatalogException e) {
         if (!StatementErrors.isRetryable(e)) {
@@ -93,7 +98,7 @@ final class Publishing {
       } finally {
         writer.rollback();
       }
-      services.catalog().publish(commit, Set.of(), List.of(), run::check);
+      services.catalog().publish(written.getFirst(), Set.of(), List.of(), run::check);
       return;
     }
   }

@@ -185,7 +185,7 @@ public final class SessionTransaction {
   }
 
   /// Runs a wait of an auxiliary transaction under the session's lock timeout and cancellation.
-  void waitInAuxiliary(Transaction other, Runnable wait) {
+  public void waitInAuxiliary(Transaction other, Runnable wait) {
     other.setLockTimeout(lockTimeout());
     waitingAside = other;
     try {

@@ -2,10 +2,14 @@ package io.massifdb.sqltests.backup;
 
 import static io.massifdb.sqltests.TestCluster.rows;
 import static io.massifdb.sqltests.TestCluster.run;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.massifdb.server.node.Node;
 import io.massifdb.sqltests.TestCluster;
+import io.massifdb.txnlayer.IsolationLevel;
+import io.massifdb.txnlayer.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
@@ -520,6 +524,21 @@ class HistoryRestoreTest {
                 .replace("R", ""))
         .isIn("BTIIIC", "BIITIC");
     sql(admin, "SELECT pg_drop_replication_slot('@')");
+  }
+
+  @Test
+  @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void aTimeoutEndsACloneThatWaitsForTheCatalogLock() throws SQLException {
+    Node node = requireNonNull(CLUSTER.running().nodes().getFirst().node());
+    Transaction holder = node.transactions().begin(IsolationLevel.SERIALIZABLE, false);
+    try {
+      assertThat(node.catalog().write(holder, catalog -> catalog)).isEmpty();
+      sql(owner, "SET statement_timeout = 1000");
+      refused(owner, "57014", "CREATE DATABASE @_clone TEMPLATE @");
+    } finally {
+      holder.rollback();
+    }
+    sql(owner, "RESET statement_timeout", "CREATE DATABASE @_clone TEMPLATE @");
   }
 
   private Connection open(String user, String database) throws SQLException {

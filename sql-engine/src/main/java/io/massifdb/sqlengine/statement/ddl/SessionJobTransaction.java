@@ -61,6 +61,11 @@ public record SessionJobTransaction(
   }
 
   @Override
+  public void waitIn(Transaction other, Runnable calls) {
+    transaction.waitInAuxiliary(other, calls);
+  }
+
+  @Override
   public void commit(Consumer<Transaction> work) {
     transaction.ensure();
     try {

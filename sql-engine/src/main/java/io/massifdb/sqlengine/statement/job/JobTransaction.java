@@ -24,6 +24,10 @@ public interface JobTransaction {
   /// Releases the session's catalog before a long wait, so that it blocks no schema change.
   void releaseCatalog();
 
+  /// Runs calls of another transaction, whose waits then end when the statement is cancelled or
+  /// times out.
+  void waitIn(Transaction other, Runnable calls);
+
   /// Runs the work and commits it, or rolls it back if it throws. The methods below are for that
   /// work.
   void commit(Consumer<Transaction> work);
