@@ -28,10 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The built-in functions and operators as the catalog shows them. Each signature of PostgreSQL 15
 /// that a call can use has PostgreSQL's oid and parameters. The library's other entries have oids
-/// from 8000 on, which PostgreSQL leaves free.
+/// of their own ([OwnOids]).
 public final class FunctionCatalog {
-  private static final long FIRST_OWN_OID = 8000;
-
   /// The functions of users' types, of ranges, of languages and of the text search parser.
   private static final Pattern SUPPORT =
       Pattern.compile(
@@ -148,13 +146,13 @@ public final class FunctionCatalog {
         }
       }
     }
-    long next = FIRST_OWN_OID;
+    OwnOids own = new OwnOids("own-functions.txt");
     for (Function function : FunctionLibrary.functions()) {
       if (!function.isOperator()
           && !FunctionLibrary.isInternal(function)
           && !shown.contains(function)) {
-        entries.put(next, entry(next, function));
-        next++;
+        long oid = own.of(function);
+        entries.put(oid, entry(oid, function));
       }
     }
     ioFunctions().forEach(entry -> entries.putIfAbsent(entry.oid(), entry));
@@ -278,7 +276,7 @@ public final class FunctionCatalog {
     Map<String, Operator> postgres = new LinkedHashMap<>();
     PostgresListing.operators().forEach(it -> postgres.put(it.name() + it.operands(), it));
     List<OperatorEntry> operators = new ArrayList<>();
-    long next = FIRST_OWN_OID;
+    OwnOids own = new OwnOids("own-operators.txt");
     for (Function function : FunctionLibrary.functions()) {
       List<Long> operands = Each.map(function.arguments(), type -> (long) type.oid());
       if (!function.isOperator() || operands.isEmpty() || operands.size() > 2) {
@@ -289,7 +287,7 @@ public final class FunctionCatalog {
           known != null
               ? entry(known)
               : new OperatorEntry(
-                  next++,
+                  own.of(function),
                   function.name(),
                   operands.size() == 2 ? operands.getFirst() : 0,
                   operands.getLast(),
