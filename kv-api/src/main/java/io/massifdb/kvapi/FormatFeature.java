@@ -107,6 +107,9 @@ public enum FormatFeature {
   /// A node encrypts the files of its data directory.
   ENCRYPTED_STORES(14),
 
+  /// A command makes the existing start of a range a manual split point.
+  KEPT_BOUNDARIES(14),
+
   /// Descriptor fields from 5000: a table records the version of ICU that computed its expressions.
   /// Also the statements and functions that deal with a new version of ICU.
   COLLATION_VERSIONS(14);

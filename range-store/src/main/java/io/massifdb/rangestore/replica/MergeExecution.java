@@ -56,17 +56,22 @@ final class MergeExecution {
   private final Timestamp attempt;
   private final Deadline deadline;
 
+  /// Whether the boundary was a manual split point when the merge was decided.
+  private final boolean wasKept;
+
   private MergeExecution(
       Replica replica,
       RangeDescriptor left,
       RangeDescriptor right,
       Timestamp attempt,
+      boolean wasKept,
       Deadline deadline) {
     this.replica = replica;
     this.left = left;
     this.right = right;
     this.attempt = attempt;
     this.deadline = deadline;
+    this.wasKept = wasKept;
   }
 
   static BatchResult run(Replica replica, Deadline deadline) throws InterruptedException {
@@ -94,7 +99,7 @@ final class MergeExecution {
       return historyIsKept();
     }
     Timestamp attempt = replica.services().timestamps().allocate(deadline.remaining());
-    return new MergeExecution(replica, left, right, attempt, deadline).merge(lease);
+    return new MergeExecution(replica, left, right, attempt, other != null && other.kept(), deadline).merge(lease);
   }
 
   private static BatchResult historyIsKept() {
@@ -157,6 +162,10 @@ final class MergeExecution {
       RangeState other = frozenState();
       if (other == null) {
         return new BatchResult.Unavailable("the right side is not frozen here");
+      }
+      if (other.kept() && !wasKept) {
+        return BatchResult.refused(
+            Answer.Reason.INVALID, "the boundary has become a manual split point");
       }
       if (!replica.historyGuard().allowsMerge(lease, other, kept)) {
         return historyIsKept();

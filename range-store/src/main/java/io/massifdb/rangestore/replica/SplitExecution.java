@@ -2,6 +2,7 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.RangeDescriptor;
@@ -52,8 +53,10 @@ final class SplitExecution {
     if (unfit != null) {
       return unfit;
     }
-    RangeId id = new RangeIds(replica.services().sender()).next(deadline);
-    if (id == null) {
+    // A range's start never changes, and a split there only marks it.
+    boolean marks = at.equals(replica.state().span().start());
+    RangeId id = marks ? null : new RangeIds(replica.services().sender()).next(deadline);
+    if (id == null && !marks) {
       return new BatchResult.Unavailable("could not allocate a range id");
     }
     LeaseState lease = replica.leaseStates().current(deadline.remaining());
@@ -75,7 +78,7 @@ final class SplitExecution {
       if (!replica.leaseStates().holds(lease)) {
         return replica.notLeaseholder();
       }
-      proposal = propose(lease, id);
+      proposal = id == null ? proposeMark(lease) : propose(lease, id);
     } finally {
       if (proposal == null) {
         guard.release();
@@ -83,7 +86,9 @@ final class SplitExecution {
         var _ = proposal.whenComplete((_, _) -> guard.release());
       }
     }
-    LOG.info("split proposed: left={} right={}", replica.range(), id);
+    if (id != null) {
+      LOG.info("split proposed: left={} right={}", replica.range(), id);
+    }
     return outcome(proposal);
   }
 
@@ -97,11 +102,24 @@ final class SplitExecution {
     }
     if (at.equals(span.start())) {
       // Already split there, perhaps by an earlier try whose answer was lost.
-      return BatchResult.done();
+      return needsMark() ? null : BatchResult.done();
     }
     return replica.reader().isInsideRow(at)
         ? BatchResult.refused(Answer.Reason.INVALID, "the split key lies between versions of a row")
         : null;
+  }
+
+  /// A replica of an older release would ignore the mark, and then differ from the others.
+  private boolean needsMark() {
+    return byHand
+        && !replica.hasManualSplitPoint()
+        && replica.services().settings().isActive(FormatFeature.KEPT_BOUNDARIES);
+  }
+
+  private CompletableFuture<ProposalOutcome> proposeMark(LeaseState lease) {
+    return replica
+        .proposer()
+        .propose(lease, replica.state().descriptor().epoch(), new MvccWriter(), Command.Effects.keepStart());
   }
 
   private CompletableFuture<ProposalOutcome> propose(LeaseState lease, RangeId id) {

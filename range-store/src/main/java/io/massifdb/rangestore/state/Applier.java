@@ -171,8 +171,8 @@ public final class Applier implements RangeStateMachine {
     if (descriptor != null) {
       next = next.with(descriptor);
     }
-    if (effects.unsplits()) {
-      next = next.released();
+    if (effects.unsplits() || effects.keepsStart()) {
+      next = next.withKept(effects.keepsStart());
     }
     MergeChange merge = effects.merge();
     if (merge != null) {

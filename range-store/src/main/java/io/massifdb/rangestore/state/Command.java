@@ -62,7 +62,8 @@ public record Command(
   /// @param right the new range on the right side of a split
   /// @param gcThreshold ZERO if unchanged
   /// @param recordThreshold ZERO if unchanged
-  /// @param byHand the split is manual
+  /// @param byHand the split is manual; without a split, the range's own start becomes a manual
+  ///   split point
   /// @param unsplits the range's start is no longer a manual split point
   public record Effects(
       @Nullable RangeDescriptor descriptor,
@@ -90,12 +91,20 @@ public record Command(
       return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, change, false, false);
     }
 
+    public static Effects keepStart() {
+      return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, null, true, false);
+    }
+
+    boolean keepsStart() {
+      return byHand && right == null;
+    }
+
     public static Effects unsplit() {
       return new Effects(null, null, Timestamp.ZERO, Timestamp.ZERO, null, false, true);
     }
 
     boolean changesState() {
-      return descriptor != null || raisesThresholds() || merge != null || unsplits;
+      return descriptor != null || raisesThresholds() || merge != null || unsplits || byHand;
     }
 
     /// Splits and merges list the members of both sides, which would miss a replica that is being

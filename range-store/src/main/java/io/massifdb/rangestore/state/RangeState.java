@@ -138,10 +138,10 @@ public record RangeState(
             boundaries.kept));
   }
 
-  /// Returns the state whose start is no longer a manual split point.
-  RangeState released() {
+  /// Sets whether the range's start is a manual split point.
+  RangeState withKept(boolean kept) {
     return with(
-        new Boundaries(boundaries.merge, boundaries.lastAttempt, boundaries.absorbed, false));
+        new Boundaries(boundaries.merge, boundaries.lastAttempt, boundaries.absorbed, kept));
   }
 
   public boolean isFrozen() {

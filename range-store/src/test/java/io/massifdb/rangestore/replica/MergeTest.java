@@ -335,6 +335,16 @@ class MergeTest {
   }
 
   @Test
+  void aManualSplitAtAnExistingBoundaryKeepsIt() {
+    assertThat(h.ask(new Request.Split(key("m"), false))).isEqualTo(new Answer.Done());
+    assertThat(right().hasManualSplitPoint()).isFalse();
+    assertThat(h.ask(new Request.Split(key("m")))).isEqualTo(new Answer.Done());
+    assertThat(right().hasManualSplitPoint()).isTrue();
+    assertThat(h.ask(new Request.Upkeep.Unsplit(key("m")))).isEqualTo(new Answer.Done());
+    assertThat(right().hasManualSplitPoint()).isFalse();
+  }
+
+  @Test
   void aManualSplitPointIsKeptUntilUnsplit() {
     assertThat(left().hasManualSplitPoint()).isTrue();
     assertThat(h.ask(new Request.Split(key("c"), false))).isEqualTo(new Answer.Done());
