@@ -74,7 +74,8 @@ public final class RestoreRunner implements JobRunner {
     if (run.isCommitted()) {
       services.catalog().settle(Set.of(), run::check);
     } else {
-      restore(run, details, run::check, publishing -> publishing.run(run, (_, calls) -> calls.run()));
+      restore(
+          run, details, run::check, publishing -> publishing.run(run, (_, calls) -> calls.run()));
     }
     if (details.request().isOfCluster()) {
       settings(chain(details)).forEach(services.storedSettings()::set);

@@ -99,7 +99,9 @@ final class MergeExecution {
       return historyIsKept();
     }
     Timestamp attempt = replica.services().timestamps().allocate(deadline.remaining());
-    return new MergeExecution(replica, left, right, attempt, other != null && other.kept(), deadline).merge(lease);
+    return new MergeExecution(
+            replica, left, right, attempt, other != null && other.kept(), deadline)
+        .merge(lease);
   }
 
   private static BatchResult historyIsKept() {

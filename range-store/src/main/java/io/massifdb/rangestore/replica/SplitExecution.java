@@ -119,7 +119,11 @@ final class SplitExecution {
   private CompletableFuture<ProposalOutcome> proposeMark(LeaseState lease) {
     return replica
         .proposer()
-        .propose(lease, replica.state().descriptor().epoch(), new MvccWriter(), Command.Effects.keepStart());
+        .propose(
+            lease,
+            replica.state().descriptor().epoch(),
+            new MvccWriter(),
+            Command.Effects.keepStart());
   }
 
   private CompletableFuture<ProposalOutcome> propose(LeaseState lease, RangeId id) {

@@ -51,10 +51,14 @@ class OwnOidsTest {
       added.removeAll(Files.readAllLines(file));
       Files.write(file, added, StandardOpenOption.APPEND);
     }
-    List<String> listed = Files.readAllLines(file).stream().filter(it -> !it.startsWith("#")).toList();
+    List<String> listed =
+        Files.readAllLines(file).stream().filter(it -> !it.startsWith("#")).toList();
     assertThat(actual).isNotEmpty().doesNotHaveDuplicates();
     assertThat(actual).as("add new ones with -Dmassif.record=true").isSubsetOf(listed);
-    assertThat(listed).map(it -> Long.valueOf(it.split("\t", -1)[0])).isSorted().doesNotHaveDuplicates();
+    assertThat(listed)
+        .map(it -> Long.valueOf(it.split("\t", -1)[0]))
+        .isSorted()
+        .doesNotHaveDuplicates();
     assertThat(listed).map(it -> it.split("\t", -1)[1]).doesNotHaveDuplicates();
   }
 }

@@ -47,8 +47,7 @@ public final class LostForeignKeys {
       ForeignKey moved = key.withColumns(id -> column.apply(id).orElseThrow().id(), id -> id);
       return Optional.of(
           new Lost(
-              present,
-moved.withOid(oid).withReferencedTable(ids.id(key.referencedTableId()))));
+              present, moved.withOid(oid).withReferencedTable(ids.id(key.referencedTableId()))));
     }
   }
 
