@@ -77,7 +77,7 @@ class RollingMaintenanceTest {
 
       roll(nodes, bank, null, 1, 2, 3);
 
-      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 13 is active");
+      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 14 is active");
       report("finalize", bank);
       bank.check();
       assertThat(errors).isEmpty();
@@ -104,12 +104,12 @@ class RollingMaintenanceTest {
   private void finalizeWithoutThirdNode(Cluster nodes, String previous) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(3);
-      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 13 is active");
+      assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 14 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
       nodes.useLauncher(previous);
       nodes.launch(3);
-      while (!nodes.log(3).contains("the cluster's active version is 13: upgrade it")) {
+      while (!nodes.log(3).contains("the cluster's active version is 14: upgrade it")) {
         Thread.sleep(100);
       }
       report("finalize", bank);
@@ -118,7 +118,7 @@ class RollingMaintenanceTest {
       stopAtOnce(nodes, 1, 2, 3);
       nodes.launch(2);
       assertThat(nodes.awaitEnd(2).failed(1))
-          .contains("has format version 13, and this build reads versions up to 6");
+          .contains("has format version 14, and this build reads versions up to 6");
       assertThat(errors).isEmpty();
     }
   }

@@ -101,7 +101,7 @@ class FinalizeTest {
         if (expected.startsWith("p")) {
           assertWaits(statement, "CREATE EXTENSION bloom");
           assertThat(formats(directory)).containsExactly("12", "12", "12");
-          statement.execute("SET CLUSTER SETTING version = '13'");
+          statement.execute("SET CLUSTER SETTING version = '14'");
         }
       }
     }
@@ -135,7 +135,7 @@ class FinalizeTest {
       statement.execute("CREATE AGGREGATE plain_sum(int) (sfunc = int4pl, stype = int)");
       statement.execute("CREATE VIEW sized AS SELECT int4send(n), pg_size_pretty(1.5) FROM notes");
 
-      statement.execute("SET CLUSTER SETTING version = '13'");
+      statement.execute("SET CLUSTER SETTING version = '14'");
       for (String sql : definitions) {
         statement.execute(sql);
       }
@@ -158,7 +158,7 @@ class FinalizeTest {
       assertThat(statement.executeUpdate("INSERT INTO u TABLE u" + then)).isEqualTo(1);
       assertThat(formats(directory)).containsExactly("12", "12", "12");
 
-      statement.execute("SET CLUSTER SETTING version = '13'");
+      statement.execute("SET CLUSTER SETTING version = '14'");
       statement.execute("CREATE DATABASE clone TEMPLATE empty");
       statement.execute("TRUNCATE u");
       statement.execute("RESTORE TABLE u" + then);
@@ -286,7 +286,7 @@ class FinalizeTest {
       assertThat(Main.run("node", "finalize", "--rpc", cluster.node(1).rpcAddress())).isZero();
 
       NodeProcess back = cluster.restart(2);
-      assertThat(formats(directory)).containsExactly("13", "13", "13");
+      assertThat(formats(directory)).containsExactly("14", "14", "14");
       assertThat(Objects.requireNonNull(back.node()).settings().get(MemberSettings.DRAIN_TIMEOUT))
           .hasSeconds(9);
     }

@@ -7,6 +7,7 @@ import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
 import io.massifdb.sqlengine.state.audit.AuditSettings;
+import io.massifdb.server.security.encryption.KeySource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,7 @@ final class FixtureCluster implements AutoCloseable {
       throws IOException {
     Instant written = Instant.parse(Files.readString(directory.resolve("written-at")).strip());
     Duration gcTtl = Duration.between(written, Instant.now()).abs().plusDays(1);
+    Path key = directory.resolve("node" + (node + 1) + ".key");
     return new NodeConfiguration(
         directory.resolve("node" + (node + 1)),
         "127.0.0.1:0",
@@ -98,7 +100,8 @@ final class FixtureCluster implements AutoCloseable {
         /* acceptsClock= */ true,
         ProcessMemory.ofThisProcess().sharedWithApplication(NODES),
         LoginSettings.DEFAULT,
-        AuditSettings.DEFAULT);
+        AuditSettings.DEFAULT)
+        .withStoreKey(Files.exists(key) ? KeySource.file(key) : null);
   }
 
   NodeProcess node(int index) {

@@ -12,6 +12,7 @@ import io.massifdb.kvapi.Keys;
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.rangestore.engine.encrypted.EncryptedEnv;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -46,10 +47,11 @@ class FixtureTest {
       "CREATE OR REPLACE FUNCTION activity() RETURNS SETOF pg_stat_activity LANGUAGE sql"
           + " AS 'TABLE pg_stat_activity'";
 
-  /// The archives, oldest format first.
+  /// The archives that this platform can open, oldest format first.
   private static List<Path> fixtures() throws IOException {
     try (Stream<Path> files = Files.list(FIXTURES)) {
       return files
+          .filter(it -> !it.toString().endsWith("-encrypted.zip") || EncryptedEnv.obstacle().isEmpty())
           .sorted(comparingInt(FixtureTest::version).thenComparing(Path::toString))
           .toList();
     }

@@ -64,7 +64,7 @@ class CertCommandTest {
     assertThat(cert("revoke --certs @c --serial " + serial).succeeds()).contains("is revoked");
     assertThat(cert("revoke --certs @c --serial " + serial).succeeds()).contains("revoked before");
     cert("revoke @n/node.crt --certs @c").succeeds();
-    assertThat(cert("list --certs @c").succeeds()).containsPattern(serial + " .* revoked at");
+    assertThat(cert("list --serials --certs @c").succeeds()).containsPattern(serial + " .* revoked at");
 
     Files.copy(folder.resolve("c/ca.crl"), folder.resolve("n/ca.crl"));
     Massif list = cert("list --certs @n");

@@ -167,7 +167,7 @@ public final class CertCommand {
       @Option(
               names = "--serial",
               paramLabel = "HEX",
-              description = "a certificate by its serial number, as list and renew show it")
+              description = "a certificate by its serial number, as list --serials and renew show it")
           @Nullable List<String> serials,
       @Mixin CertsOption certs,
       @Mixin KeyOption key)
@@ -254,10 +254,10 @@ public final class CertCommand {
 
   @Command(
       name = "list",
-      description = "Show the certificates and revocations of a directory; exit code 1 on a fault.",
+      description = "Show and check the certificates of a directory; exit code 1 if one is bad.",
       mixinStandardHelpOptions = true)
-  int list(@Mixin CertsOption certs) {
-    return CertificateList.print(certs.directory(), out()) ? 0 : 1;
+  int list(@Mixin CertsOption certs, @Option(names = "--serials", description = "also show serial numbers, and those that are revoked") boolean showsSerials) {
+    return CertificateList.print(certs.directory(), showsSerials, out()) ? 0 : 1;
   }
 
   private void requireHost(String host) {

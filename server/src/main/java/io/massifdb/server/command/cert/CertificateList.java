@@ -18,22 +18,23 @@ import java.util.stream.Stream;
 
 /// Prints the certificates and revocations of a directory, with what a node would find wrong.
 final class CertificateList {
-  private static final String ROW = "%-20s %-34s %-21s %-32s %s%n";
   private static final String SUFFIX = ".crt";
   private static final String AUTHORITIES = "ca.crt";
 
   private final Path directory;
+  private final boolean showsSerials;
   private final PrintWriter out;
   private boolean usable = true;
 
-  private CertificateList(Path directory, PrintWriter out) {
+  private CertificateList(Path directory, boolean showsSerials, PrintWriter out) {
     this.directory = directory;
+    this.showsSerials = showsSerials;
     this.out = out;
   }
 
   /// False if one of the files cannot be used.
-  static boolean print(Path directory, PrintWriter out) {
-    return new CertificateList(directory, out).print();
+  static boolean print(Path directory, boolean showsSerials, PrintWriter out) {
+    return new CertificateList(directory, showsSerials, out).print();
   }
 
   private boolean print() {
@@ -41,7 +42,7 @@ final class CertificateList {
     if (files.isEmpty()) {
       throw new IllegalArgumentException(directory + " holds no certificate");
     }
-    out.printf(ROW, "file", "serial", "expires", "for", "state");
+    printRow("file", "serial", "expires", "for", "state");
     Revocations revocations = revocations(files);
     for (String name : files) {
       try {
@@ -50,10 +51,12 @@ final class CertificateList {
           printCertificate(name, certificate, revocations);
         }
       } catch (IllegalArgumentException e) {
-        out.printf(ROW, name, "-", "-", "-", fault(e));
+        printRow(name, "-", "-", "-", fault(e));
       }
     }
-    revocations.lists().forEach(this::printList);
+    if (showsSerials) {
+      revocations.lists().forEach(this::printList);
+    }
     return usable;
   }
 
@@ -69,7 +72,7 @@ final class CertificateList {
     try {
       return Revocations.in(directory, issuers);
     } catch (IllegalArgumentException e) {
-      out.printf(ROW, Revocations.FILE, "-", "-", "-", fault(e));
+      printRow(Revocations.FILE, "-", "-", "-", fault(e));
       return Revocations.NONE;
     }
   }
@@ -92,11 +95,10 @@ final class CertificateList {
       state = fault(e);
     }
     List<String> hosts = Credentials.hosts(certificate);
-    out.printf(
-        ROW,
+    printRow(
         name,
         Credentials.serial(certificate.getSerialNumber()),
-        certificate.getNotAfter().toInstant(),
+        certificate.getNotAfter().toInstant().toString(),
         hosts.isEmpty() ? certificate.getSubjectX500Principal().getName() : String.join(",", hosts),
         state);
   }
@@ -104,18 +106,24 @@ final class CertificateList {
   private void printList(Revocations.Signed signed) {
     String issuer = signed.authority().getSubjectX500Principal().getName();
     if (signed.entries().isEmpty()) {
-      out.printf(ROW, Revocations.FILE, "-", "-", issuer, "revokes nothing");
+      printRow(Revocations.FILE, "-", "-", issuer, "revokes nothing");
     }
     signed.entries().stream()
         .sorted(Comparator.comparing(X509CRLEntry::getSerialNumber))
         .forEach(entry ->
-            out.printf(
-                ROW,
+            printRow(
                 Revocations.FILE,
                 Credentials.serial(entry.getSerialNumber()),
                 "-",
                 issuer,
                 "revoked at " + entry.getRevocationDate().toInstant()));
+  }
+
+  /// Scripts read the columns by their position, so the serial number comes only on request.
+  private void printRow(String file, String serial, String expires, String names, String state) {
+    out.printf(
+        "%-20s %s%-21s %-32s %s%n",
+        file, showsSerials ? "%-34s ".formatted(serial) : "", expires, names, state);
   }
 
   private String fault(IllegalArgumentException e) {
