@@ -6,8 +6,8 @@ import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.login.LoginSettings;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.process.NodeProcess;
-import io.massifdb.sqlengine.state.audit.AuditSettings;
 import io.massifdb.server.security.encryption.KeySource;
+import io.massifdb.sqlengine.state.audit.AuditSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,21 +86,21 @@ final class FixtureCluster implements AutoCloseable {
     Duration gcTtl = Duration.between(written, Instant.now()).abs().plusDays(1);
     Path key = directory.resolve("node" + (node + 1) + ".key");
     return new NodeConfiguration(
-        directory.resolve("node" + (node + 1)),
-        "127.0.0.1:0",
-        rpc.get(node),
-        "127.0.0.1:0",
-        rpc,
-        /* trust= */ true,
-        null,
-        NodeConfiguration.RANGE_SPLIT_BYTES,
-        gcTtl,
-        NodeConfiguration.DEAD_AFTER,
-        LeaseSettings.DEFAULT,
-        /* acceptsClock= */ true,
-        ProcessMemory.ofThisProcess().sharedWithApplication(NODES),
-        LoginSettings.DEFAULT,
-        AuditSettings.DEFAULT)
+            directory.resolve("node" + (node + 1)),
+            "127.0.0.1:0",
+            rpc.get(node),
+            "127.0.0.1:0",
+            rpc,
+            /* trust= */ true,
+            null,
+            NodeConfiguration.RANGE_SPLIT_BYTES,
+            gcTtl,
+            NodeConfiguration.DEAD_AFTER,
+            LeaseSettings.DEFAULT,
+            /* acceptsClock= */ true,
+            ProcessMemory.ofThisProcess().sharedWithApplication(NODES),
+            LoginSettings.DEFAULT,
+            AuditSettings.DEFAULT)
         .withStoreKey(Files.exists(key) ? KeySource.file(key) : null);
   }
 

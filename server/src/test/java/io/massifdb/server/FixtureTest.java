@@ -9,10 +9,10 @@ import io.massifdb.cluster.membership.ClusterMessageCodec;
 import io.massifdb.cluster.meta.MetaEntries;
 import io.massifdb.cluster.version.StoreFormat;
 import io.massifdb.kvapi.Keys;
+import io.massifdb.rangestore.engine.encrypted.EncryptedEnv;
 import io.massifdb.server.configuration.NodeConfiguration;
 import io.massifdb.server.embedded.FreePorts;
 import io.massifdb.server.process.NodeProcess;
-import io.massifdb.rangestore.engine.encrypted.EncryptedEnv;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -51,7 +51,8 @@ class FixtureTest {
   private static List<Path> fixtures() throws IOException {
     try (Stream<Path> files = Files.list(FIXTURES)) {
       return files
-          .filter(it -> !it.toString().endsWith("-encrypted.zip") || EncryptedEnv.obstacle().isEmpty())
+          .filter(
+              it -> !it.toString().endsWith("-encrypted.zip") || EncryptedEnv.obstacle().isEmpty())
           .sorted(comparingInt(FixtureTest::version).thenComparing(Path::toString))
           .toList();
     }

@@ -126,7 +126,7 @@ public final class RocksEngine implements Engine {
       throw new EngineFailure("cannot create the store's directory " + directory, e);
     }
     List<AutoCloseable> natives = new ArrayList<>();
-    EncryptedEnv encrypted = prepareEncryption(directory, ring, natives);
+    EncryptedEnv encrypted = prepareEncryption(directory, ring, damaged, natives);
     Cache cache = keep(natives, new LRUCache(settings.cacheBytes()));
     DBOptions options = keep(natives, databaseOptions(settings, cache, natives));
     if (encrypted != null) {
@@ -160,7 +160,7 @@ public final class RocksEngine implements Engine {
   }
 
   private static @Nullable EncryptedEnv prepareEncryption(
-      Path directory, @Nullable KeyRing ring, List<AutoCloseable> natives) {
+      Path directory, @Nullable KeyRing ring, boolean readOnly, List<AutoCloseable> natives) {
     try {
       FileHeaders.checkKeys(directory, ring);
       if (ring == null) {
@@ -168,6 +168,9 @@ public final class RocksEngine implements Engine {
       }
       EncryptedEnv encrypted = keep(natives, EncryptedEnv.open(ring, directory));
       Reencryption.deleteInfoLogs(directory);
+      if (!readOnly) {
+        ManifestTail.trim(directory, ring);
+      }
       return encrypted;
     } catch (IOException e) {
       closeAll(natives);

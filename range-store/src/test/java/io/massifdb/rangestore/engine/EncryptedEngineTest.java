@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -84,6 +85,26 @@ class EncryptedEngineTest extends EngineContract {
       }
     }
     assertThat(headers).hasSizeGreaterThan(5).doesNotHaveDuplicates();
+  }
+
+  /// RocksDB takes noise for a torn record unless it fills a block.
+  @Test
+  void zeroesBehindTheManifestAreNoDamage() throws IOException {
+    Path copy;
+    try (RocksEngine engine = RocksEngine.open(store(), SMALL, ring)) {
+      plant(engine, 0);
+      engine.flush();
+      copy = crashCopy(store());
+    }
+    Path manifest =
+        Folders.list(copy).stream()
+            .filter(it -> it.getFileName().toString().startsWith("MANIFEST-"))
+            .findFirst()
+            .orElseThrow();
+    Files.write(manifest, new byte[100_000], StandardOpenOption.APPEND);
+    try (RocksEngine engine = RocksEngine.open(copy, SMALL, ring)) {
+      assertPlanted(engine, 1);
+    }
   }
 
   /// Searches after a flush, a compaction, an ingestion and a restart, and while a file is built.

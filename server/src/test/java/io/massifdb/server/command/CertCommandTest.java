@@ -64,7 +64,8 @@ class CertCommandTest {
     assertThat(cert("revoke --certs @c --serial " + serial).succeeds()).contains("is revoked");
     assertThat(cert("revoke --certs @c --serial " + serial).succeeds()).contains("revoked before");
     cert("revoke @n/node.crt --certs @c").succeeds();
-    assertThat(cert("list --serials --certs @c").succeeds()).containsPattern(serial + " .* revoked at");
+    assertThat(cert("list --serials --certs @c").succeeds())
+        .containsPattern(serial + " .* revoked at");
 
     Files.copy(folder.resolve("c/ca.crl"), folder.resolve("n/ca.crl"));
     Massif list = cert("list --certs @n");
@@ -86,13 +87,13 @@ class CertCommandTest {
     cert("rotate-ca --certs @c").succeeds();
     assertThat(cert("rotate-ca --certs @c").fails(1)).contains("finish the last rotation");
     cert("revoke @n/node.crt --certs @c").succeeds();
-    assertThat(cert("list --certs @c").succeeds())
+    assertThat(cert("list --serials --certs @c").succeeds())
         .contains("revoked at", "revokes nothing", "ok, signed by CN=MassifDB CA");
     assertThat(cert("retire-ca --certs @c").fails(1))
         .contains("client.massif.crt is signed by the earlier authority");
     cert("renew @c/client.massif.crt --certs @c").succeeds();
     cert("retire-ca --certs @c").succeeds();
-    assertThat(cert("list --certs @c").succeeds())
+    assertThat(cert("list --serials --certs @c").succeeds())
         .containsOnlyOnce("ca.crt")
         .doesNotContain("revoked at");
     assertThat(folder.resolve("c/ca.key.old")).doesNotExist();

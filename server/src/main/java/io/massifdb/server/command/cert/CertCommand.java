@@ -167,7 +167,8 @@ public final class CertCommand {
       @Option(
               names = "--serial",
               paramLabel = "HEX",
-              description = "a certificate by its serial number, as list --serials and renew show it")
+              description =
+                  "a certificate by its serial number, as list --serials and renew show it")
           @Nullable List<String> serials,
       @Mixin CertsOption certs,
       @Mixin KeyOption key)
@@ -256,7 +257,12 @@ public final class CertCommand {
       name = "list",
       description = "Show and check the certificates of a directory; exit code 1 if one is bad.",
       mixinStandardHelpOptions = true)
-  int list(@Mixin CertsOption certs, @Option(names = "--serials", description = "also show serial numbers, and those that are revoked") boolean showsSerials) {
+  int list(
+      @Mixin CertsOption certs,
+      @Option(
+              names = "--serials",
+              description = "also show serial numbers, and those that are revoked")
+          boolean showsSerials) {
     return CertificateList.print(certs.directory(), showsSerials, out()) ? 0 : 1;
   }
 
