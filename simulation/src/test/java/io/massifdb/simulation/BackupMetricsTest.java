@@ -15,8 +15,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Every node reports the same about backups, schedules and slots, whoever leads and whoever has
-/// restarted. A node without a quorum reports only the last backup.
+/// Every node reports the same about backups and schedules, and one node counts the slots, whoever
+/// leads and whoever has restarted. A node without a quorum reports only the last backup.
 @Tag("slow")
 class BackupMetricsTest {
   private static final String LAST = "massif_backup_last_success_timestamp_seconds";
@@ -56,7 +56,6 @@ class BackupMetricsTest {
       world.sleep(Duration.ofSeconds(50));
       assertThat(everywhere(LAST)).containsExactly(last);
       assertThat(everywhere("massif_backup_schedules_failing")).containsExactly(Double.NaN);
-      assertThat(everywhere("massif_replication_slots_lost")).containsExactly(Double.NaN);
     });
   }
 
@@ -97,11 +96,14 @@ class BackupMetricsTest {
     assertThat(everywhere("massif_backup_schedules_failing")).containsOnly(1.0);
     assertThat(everywhere("massif_backup_schedules_overdue")).containsOnly(1.0);
     assertThat(everywhere("massif_backup_schedules_paused")).containsOnly(1.0);
-    assertThat(everywhere("massif_replication_slots")).containsOnly(2.0);
-    assertThat(everywhere("massif_replication_slots_lost")).containsOnly(1.0);
-    assertThat(everywhere("massif_replication_slots_inactive")).containsOnly(1.0);
-    assertThat(everywhere("massif_replication_slot_lag_ratio"))
-        .allMatch(it -> it > 0.01 && it < 0.1);
+    assertThat(inSum("massif_replication_slots")).isEqualTo(2.0);
+    assertThat(inSum("massif_replication_slots_lost")).isEqualTo(1.0);
+    assertThat(inSum("massif_replication_slots_inactive")).isEqualTo(1.0);
+    assertThat(inSum("massif_replication_slot_lag_ratio")).isStrictlyBetween(0.01, 0.1);
+  }
+
+  private double inSum(String metric) {
+    return everywhere(metric).stream().mapToDouble(it -> it).sum();
   }
 
   private List<Double> everywhere(String metric) {

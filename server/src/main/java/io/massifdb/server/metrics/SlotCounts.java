@@ -26,7 +26,10 @@ public record SlotCounts(long total, long inactive, long lost, long lagMillis, d
 
   @Override
   public void report(Scrape scrape) {
-    scrape.gauge("massif_replication_slots", "Replication slots of the cluster", total);
+    scrape.gauge(
+        "massif_replication_slots",
+        "Replication slots of the cluster; only the node that leads the system range counts them",
+        total);
     scrape.gauge(
         "massif_replication_slots_inactive",
         "Those of massif_replication_slots that no session reads, without the lost ones",

@@ -7,6 +7,7 @@ import io.massifdb.cluster.placement.Conformance;
 import io.massifdb.cluster.repair.RepairParts;
 import io.massifdb.cluster.repair.Repairs;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.placement.Placement;
 import io.massifdb.rangestore.Store;
 import io.massifdb.server.metrics.AdmissionMetrics;
@@ -21,6 +22,7 @@ import io.massifdb.server.metrics.SlotCounts;
 import io.massifdb.server.placement.CatalogPlacements;
 import io.massifdb.server.placement.PlacementMetrics;
 import io.massifdb.txnlayer.oracle.IssuedTimestamps;
+import java.util.List;
 
 /// The part of a [Node] that watches the others: its health, its repairs and its metrics.
 final class HealthPart {
@@ -74,7 +76,14 @@ final class HealthPart {
     metrics.source(repairs);
     metrics.source(storage.diskWatch);
     metrics.source(backups);
-    metrics.source(scrape -> slots.current().ifPresent(it -> it.report(scrape)));
+    // Dashboards add these series up over all nodes, so only one node may count the slots.
+    metrics.source(scrape -> {
+      if (storage.localRanges.leaseTerm(RangeId.SYSTEM).isEmpty()) {
+        SlotCounts.of(List.of()).report(scrape);
+      } else {
+        slots.current().ifPresent(it -> it.report(scrape));
+      }
+    });
     metrics.source(sql.subscriptionMetrics);
     metrics.source(new JobMetrics(sql.services.jobs().counts()));
     metrics.source(new AdmissionMetrics(storage.admission));
