@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Searches the files of killed processes for planted text. Node 1 founds the cluster and node 2
-/// gets its replicas as snapshots. The same steps run without and with a key.
+/// Searches the files of killed processes for planted text. Node 1 founds the cluster and the
+/// others get their replicas as snapshots. The same steps run without and with a key.
 @Tag("long")
 @Tag("nodes")
 class EncryptedFilesTest {
@@ -37,6 +37,7 @@ class EncryptedFilesTest {
   private static final String PASSPHRASE = "Pg6FuE1wAz5R";
   private static final String PASSWORD = "Sn0XtB7kDy2M";
   private static final List<String> PLANTED = List.of(KEY, VALUE, PASSPHRASE, PASSWORD);
+  private static final List<Integer> NODES = List.of(1, 2, 3);
   private static final String SUM = "SELECT count(*), sum(hashtext(k || v)::int8) FROM t";
 
   @TempDir Path directory;
@@ -54,16 +55,16 @@ class EncryptedFilesTest {
 
       restart(cluster, withKey());
       assertThat(cluster.query(2, SUM)).isEqualTo(sum);
-      for (int node : List.of(1, 2)) {
+      for (int node : NODES) {
         cluster.await(
             "no plain file is left",
             Duration.ofSeconds(60),
             () -> cluster.get(node, "/metrics").contains("\nmassif_store_encrypted 1"));
       }
-      cluster.kill(1);
-      cluster.kill(2);
-      assertThat(found(cluster.data(1))).isEmpty();
-      assertThat(found(cluster.data(2))).isEmpty();
+      NODES.forEach(cluster::kill);
+      for (int node : NODES) {
+        assertThat(found(cluster.data(node))).isEmpty();
+      }
     }
   }
 
@@ -89,10 +90,12 @@ class EncryptedFilesTest {
   }
 
   private static void restart(Cluster cluster, String... wrapper) throws Exception {
-    cluster.launch(1, wrapper);
-    cluster.launch(2, wrapper);
-    cluster.awaitHealthy(1);
-    cluster.awaitHealthy(2);
+    for (int node : NODES) {
+      cluster.launch(node, wrapper);
+    }
+    for (int node : NODES) {
+      cluster.awaitHealthy(node);
+    }
   }
 
   private String plantAndKill(Cluster cluster, String... wrapper) throws Exception {
@@ -102,14 +105,14 @@ class EncryptedFilesTest {
       String sum = cluster.query(1, SUM);
 
       cluster.launch(2, wrapper);
+      cluster.launch(3, wrapper);
       keepSnapshots(cluster);
 
       connection.setAutoCommit(false);
       sql.execute("SET work_mem = '64kB'");
       sql.execute("DECLARE sorted CURSOR FOR SELECT * FROM t ORDER BY reverse(v)");
       sql.execute("FETCH 1 FROM sorted");
-      cluster.kill(1);
-      cluster.kill(2);
+      NODES.forEach(cluster::kill);
       assertThat(cluster.data(1).resolve("spill")).isNotEmptyDirectory();
       return sum;
     }
@@ -119,7 +122,7 @@ class EncryptedFilesTest {
     sql.execute("CREATE TABLE t (k text PRIMARY KEY, v text)");
     sql.execute(
         ("INSERT INTO t SELECT '%s' || i, '%s' || repeat(md5(i::text), 8)"
-                + " FROM generate_series(1, 30000) i")
+                + " FROM generate_series(1, 20000) i")
             .formatted(KEY, VALUE));
     // The build of an index ingests SST files.
     sql.execute("CREATE INDEX ON t (v)");
@@ -144,7 +147,7 @@ class EncryptedFilesTest {
     try {
       cluster.await(
           "node 2 has a replica of each range",
-          Duration.ofMinutes(2),
+          Duration.ofSeconds(90),
           () ->
               cluster
                   .query(

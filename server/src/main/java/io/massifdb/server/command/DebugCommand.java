@@ -97,7 +97,7 @@ public final class DebugCommand {
       }
       damage.forEach(each -> out.println("DAMAGED: " + each));
       return damage.isEmpty() ? 0 : DAMAGED;
-    } catch (IOException | IllegalStateException e) {
+    } catch (IOException | IllegalStateException | IllegalArgumentException e) {
       err.println("massif debug raft-log: " + e.getMessage());
       return UNREADABLE;
     } finally {
