@@ -3,11 +3,14 @@ package io.massifdb.distribution;
 import io.massifdb.distribution.demo.DemoCluster;
 import io.massifdb.kvapi.Locality;
 import io.massifdb.server.command.IsolationOption;
+import io.massifdb.server.command.StoreKeyOptions;
 import io.massifdb.server.embedded.EmbeddedCluster;
 import io.massifdb.server.memory.MemoryOptions;
 import io.massifdb.server.memory.MemoryPlan;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.seam.ProcessExit;
+import io.massifdb.server.security.encryption.KeySource;
+import io.massifdb.server.security.encryption.StoreEncryption;
 import io.massifdb.shell.Shell;
 import io.massifdb.sqlengine.state.DefaultIsolation;
 import java.io.IOException;
@@ -74,6 +77,8 @@ public final class Demo implements Callable<Integer> {
 
   @Mixin private IsolationOption isolation = new IsolationOption();
 
+  @Mixin private StoreKeyOptions storeKey = new StoreKeyOptions();
+
   @Mixin private MemoryOptions memory = new MemoryOptions();
 
   /// For the training run of the start-up cache: the milliseconds that each load runs.
@@ -112,8 +117,22 @@ public final class Demo implements Callable<Integer> {
       System.err.println("massif: --locality: " + e.getMessage());
       return 2;
     }
+    KeySource keys;
+    try {
+      keys = storeKey.resolve();
+    } catch (IllegalArgumentException e) {
+      System.err.println("massif: " + e.getMessage());
+      return 2;
+    }
+    if (data != null) {
+      StoreEncryption.check(data, keys);
+      // Starting the first node would already write to the folder.
+      for (int node = 1; node <= nodes; node++) {
+        StoreEncryption.check(data.resolve("node" + node), keys);
+      }
+    }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
-    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, budget)) {
+    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget)) {
       String url = demo.url();
       if (isolation.level().isPresent()) {
         setIsolation(url, isolation.level().get());

@@ -7,6 +7,7 @@ import io.massifdb.server.embedded.NodeFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.security.encryption.KeySource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -34,19 +35,20 @@ public final class DemoCluster implements DemoControls, AutoCloseable {
   /// Takes the arguments of [EmbeddedCluster#start].
   public static DemoCluster start(
       int nodes, int sqlPort, int httpPort, @Nullable Path data, ProcessMemory memory) {
-    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, 0, data, memory);
+    return start(Locality.parseRoundRobin("", nodes), sqlPort, httpPort, 0, data, null, memory);
   }
 
-  /// The same with a locality for each node, and the first node's RPC port or 0.
+  /// The same with a locality for each node, the first node's RPC port or 0, and a store key.
   public static DemoCluster start(
       List<Locality> nodes,
       int sqlPort,
       int httpPort,
       int rpcPort,
       @Nullable Path data,
+      @Nullable KeySource storeKey,
       ProcessMemory memory) {
     DemoCluster demo =
-        new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, memory));
+        new DemoCluster(new NodeFaults(nodes, sqlPort, httpPort, rpcPort, data, storeKey, memory));
     demo.cluster().nodes().forEach(node -> node.console().offer(demo));
     return demo;
   }

@@ -25,7 +25,7 @@ class DemoPortsTest {
 
   private DemoCluster start(int rpcPort) {
     return DemoCluster.start(
-        Locality.parseRoundRobin("", 1), 0, 0, rpcPort, data, ProcessMemory.ofThisProcess());
+        Locality.parseRoundRobin("", 1), 0, 0, rpcPort, data, null, ProcessMemory.ofThisProcess());
   }
 
   private static int portOf(DemoCluster demo) {

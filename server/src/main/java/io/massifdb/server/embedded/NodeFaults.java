@@ -5,6 +5,7 @@ import io.massifdb.server.embedded.network.NodeNetworkFaults;
 import io.massifdb.server.memory.ProcessMemory;
 import io.massifdb.server.node.Node;
 import io.massifdb.server.process.NodeProcess;
+import io.massifdb.server.security.encryption.KeySource;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -42,13 +43,14 @@ public final class NodeFaults implements AutoCloseable {
   private volatile Node viewpoint;
   private boolean closed;
 
-  /// Takes a locality for each node, and the other arguments of [EmbeddedCluster#start].
+  /// Takes a locality for each node, the store key of all, and the other arguments of [EmbeddedCluster#start].
   public NodeFaults(
       List<Locality> localities,
       int sqlPort,
       int httpPort,
       int rpcPort,
       @Nullable Path data,
+      @Nullable KeySource storeKey,
       ProcessMemory memory) {
     int count = localities.size();
     List<NodeNetworkFaults> made = Stream.generate(NodeNetworkFaults::new).limit(count).toList();
@@ -61,7 +63,7 @@ public final class NodeFaults implements AutoCloseable {
             rpcPort,
             data,
             memory,
-            (place, configuration) -> NodeProcess.startBehind(made.get(place), configuration));
+            (place, configuration) -> NodeProcess.startBehind(made.get(place), configuration.withStoreKey(storeKey)));
     states = new AtomicReferenceArray<>(count);
     places = new int[count];
     for (int place = 0; place < count; place++) {
