@@ -132,7 +132,8 @@ public final class Demo implements Callable<Integer> {
       }
     }
     ProcessMemory budget = memory.budget(MemoryPlan.DEMO_PERCENT);
-    try (DemoCluster demo = DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget)) {
+    try (DemoCluster demo =
+        DemoCluster.start(places, sqlPort, httpPort, rpcPort, data, keys, budget)) {
       String url = demo.url();
       if (isolation.level().isPresent()) {
         setIsolation(url, isolation.level().get());

@@ -43,7 +43,8 @@ public final class NodeFaults implements AutoCloseable {
   private volatile Node viewpoint;
   private boolean closed;
 
-  /// Takes a locality for each node, the store key of all, and the other arguments of [EmbeddedCluster#start].
+  /// Takes a locality for each node, the store key of all, and the other arguments of
+  /// [EmbeddedCluster#start].
   public NodeFaults(
       List<Locality> localities,
       int sqlPort,
@@ -63,7 +64,8 @@ public final class NodeFaults implements AutoCloseable {
             rpcPort,
             data,
             memory,
-            (place, configuration) -> NodeProcess.startBehind(made.get(place), configuration.withStoreKey(storeKey)));
+            (place, configuration) ->
+                NodeProcess.startBehind(made.get(place), configuration.withStoreKey(storeKey)));
     states = new AtomicReferenceArray<>(count);
     places = new int[count];
     for (int place = 0; place < count; place++) {
