@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# Durable appends: the Raft log, RocksDB and a bare file, and docs/benchmarks/appends.md made of them. Arguments go to JMH
+# Durable appends: the Raft log, RocksDB and a bare file, and benchmarks/target/appends.md made of them. Arguments go to JMH
 # (-i, -r, -f ...). Measured on the disk of TMPDIR. JMH names another command than './massif jmh'.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-out=${OUT:-$root/docs/benchmarks/appends.md}
+out=${OUT:-$root/benchmarks/target/appends.md}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-appends.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 

@@ -8,7 +8,7 @@
 set -euo pipefail
 # shellcheck source=transfers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/transfers.sh"
-out=$root/docs/benchmarks/bank.md
+out=$root/benchmarks/target/bank.md
 seconds=15
 rounds=3
 warm_up=240
@@ -63,6 +63,6 @@ massif_stop
     echo "| ${case/ / | } | $(paste -sd' ' "$theirs") | $(paste -sd' ' "$ours") | $(ratio "$ours" "$theirs") |"
   done
   echo
-  echo "On 10 accounts MassifDB does $(ratio "$work/rates massif 10 32" "$work/rates massif 10 8") times as much at 32 connections as at 8; [contention.md](contention.md) has more runs of that. Where the time goes: [hot-path.md](hot-path.md)."
+  echo "On 10 accounts MassifDB does $(ratio "$work/rates massif 10 32" "$work/rates massif 10 8") times as much at 32 connections as at 8; contention.sh makes more runs of that."
 } >"$out"
 echo "wrote $out"

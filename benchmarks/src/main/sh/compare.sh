@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Three processes of MassifDB beside PostgreSQL 15 with two synchronous standbys, all on loopback and on one disk. Both are
-# up all the time and take turns. Writes docs/benchmarks/sql.md; the exit code is 1 if a load failed. Needs psql, pgbench
+# up all the time and take turns. Writes benchmarks/target/sql.md; the exit code is 1 if a load failed. Needs psql, pgbench
 # and sysbench.
 #
 #   benchmarks/src/main/sh/compare.sh [--out FILE] [--passes N] [OPTION...]
@@ -15,7 +15,7 @@
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-out=$root/docs/benchmarks/sql.md
+out=$root/benchmarks/target/sql.md
 passes=1
 read -ra options <<<"${COMPARE_OPTIONS:-} ${LOADS:+--loads $LOADS}"
 usage() {
@@ -62,12 +62,10 @@ for ((pass = 1; pass <= passes; pass++)); do
 done
 
 cat >"$out" <<EOF
-# SQL beside PostgreSQL 15
-
 Made by \`benchmarks/src/main/sh/compare.sh --passes $passes${options[*]:+ ${options[*]}}\` on $(date -u +%F) in $((SECONDS / 60)) min $((SECONDS % 60)) s, $(massif_version), PostgreSQL $version.
-Machine: $(machine); one disk, a synced write of 4 KiB takes $synced_write. Absolute figures hold for this machine only; ratios are what to look at.
+Machine: $(machine); one disk, a synced write of 4 KiB takes $synced_write.
 
-Three nodes of MassifDB stand beside a primary with two synchronous standbys ($settings). In both, a commit is synced on two of the three servers. Ratios are MassifDB's rate over PostgreSQL's. The columns from "retries" on are per operation, summed over the three servers; a dash is a figure that cannot be had. [The method](method.md) explains loads and columns.
+PostgreSQL's settings: $settings.
 
 $(cat "$work/table.md")
 EOF

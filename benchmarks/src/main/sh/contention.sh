@@ -8,7 +8,7 @@
 set -euo pipefail
 # shellcheck source=transfers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/transfers.sh"
-out=$root/docs/benchmarks/contention.md
+out=$root/benchmarks/target/contention.md
 pairs=${1:-6}
 seconds=${2:-12}
 

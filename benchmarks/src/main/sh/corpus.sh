@@ -8,7 +8,7 @@
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-out=$root/docs/benchmarks/corpus.md
+out=$root/benchmarks/target/corpus.md
 share=2
 while [ $# -gt 0 ]; do
   case $1 in

@@ -37,6 +37,11 @@ POM
   echo "| \`$2\` | ${#jars[@]} | $(cat "${jars[@]}" | wc -c | awk '{printf "%.1f", $1 / 1e6}') |"
 }
 
+echo "MassifDB of commit $(git -C "$root" rev-parse --short HEAD); $(nproc) cores."
+for archive in "$repository"/../massif-*.tar.gz; do
+  [ ! -f "$archive" ] || printf '\nThe archive has %d MB.\n' $((($(wc -c <"$archive") + 500000) / 1000000))
+done
+echo
 echo '| artifact | jars | MB |'
 echo '|---|--:|--:|'
 resolve io.massifdb embedded "$version"

@@ -49,6 +49,6 @@ for ((round = 0; round < rounds; round++)); do
 done
 
 echo "$(massif_version); $(machine)"
-printf '| per second | plain | encrypted | cost |\n|---|--:|--:|--:|\n'
+printf '\n| per second | plain | encrypted | cost |\n|---|--:|--:|--:|\n'
 paste -d ' ' "$work/plain.rates" "$work/encrypted.rates" |
   awk '{ printf "| %s | %.2f | %.2f | %.0f %% |\n", $1, $2, $4, 100 * (1 - $4 / $2) }' | sort -s -k2,2

@@ -5,7 +5,7 @@
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-out=${1:-$root/docs/benchmarks/flows.md}
+out=${1:-$root/benchmarks/target/flows.md}
 sql() { psql -XqAt -v ON_ERROR_STOP=1 "postgresql://massif@${hosts%%,*}/massif" "$@"; }
 
 massif_start 3

@@ -10,7 +10,7 @@
 set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
-out=${1:-$root/docs/benchmarks/growth.md}
+out=${1:-$root/benchmarks/target/growth.md}
 rows=${ROWS:-1000000}
 sizes=${NODES:-3 9}
 many_connections=${CONNECTIONS:-1000}
@@ -158,7 +158,7 @@ write() {
     cat "$work/table"
     echo
     echo "All nodes share the machine's cores, so the rates say nothing of how throughput grows with nodes."
-    echo "[Large clusters](../operations/large-clusters.md) has the messages behind these times."
+    echo "docs/operations/large-clusters.md has the messages behind these times."
   } >"$out"
 }
 

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# The JMH benchmarks, and docs/benchmarks/micro.md made of them. Arguments go to JMH (-i, -r, -f, a regular expression ...).
+# The JMH benchmarks, and benchmarks/target/micro.md made of them. Arguments go to JMH (-i, -r, -f, a regular expression ...).
 # JMH names another command than './massif jmh'. The Raft log's own are in appends.sh.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
-out=${OUT:-$root/docs/benchmarks/micro.md}
+out=${OUT:-$root/benchmarks/target/micro.md}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-micro.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 # shellcheck disable=SC2086  # a command with words

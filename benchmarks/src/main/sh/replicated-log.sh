@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # Three members of our Raft log (production loop, log and transport; no SQL) beside three members of etcd, each in
 # processes of their own on loopback and on one disk, with fsync as it is by default; proposers in a separate process.
-# Writes docs/benchmarks/replicated-log.md (OUT names another file). LOG_OPTIONS goes to 'massif workload log-load'.
+# Writes benchmarks/target/replicated-log.md (OUT names another file). LOG_OPTIONS goes to 'massif workload log-load'.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../.." && pwd)
 massif=${MASSIF:-$root/massif}
-out=${OUT:-$root/docs/benchmarks/replicated-log.md}
+out=${OUT:-$root/benchmarks/target/replicated-log.md}
 work=$(mktemp -d "${TMPDIR:-/tmp}/massif-log.XXXXXX")
 pids=()
 stop_all() {

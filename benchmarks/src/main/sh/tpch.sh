@@ -12,7 +12,7 @@ set -euo pipefail
 # shellcheck source=servers.sh
 . "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 usage() { sed -n '2,10s/^# \{0,1\}//p' "$0"; exit 2; }
-out=$root/docs/benchmarks/tpch.md
+out=$root/benchmarks/target/tpch.md
 scale=0.1
 runs=3
 chosen=single,cluster
@@ -107,20 +107,28 @@ millis() { # QUERY NAME PASS
   awk -F'\t' -v q="$1" 'q == "sum" || $1 == q {s += $2} END {printf "%.1f", s}' "$work/$2.$3.tsv"
 }
 
+sums() { # NAME
+  local pass
+  for pass in cold:cold warm:warm "written:beside $writes writes a second"; do
+    awk -v load="TPC-H's 22 queries on ${titles[$1],}, ${pass#*:}" \
+      -v p="$(millis sum postgres "${pass%%:*}")" -v m="$(millis sum "$1" "${pass%%:*}")" \
+      'BEGIN {printf "| %s | %.1f | %.1f | %.2f |\n", load, p / 1000, m / 1000, m / p}'
+  done
+}
+
 table() { # NAME
   local q pass answers
-  printf '\n## %s\n\nLoading, indexes and ANALYZE took %s s, and %s s on PostgreSQL.\n\n' "${titles[$1]}" "${loading[$1]}" "${loading[postgres]}"
+  printf '\n### %s\n\nLoading, indexes and ANALYZE took %s s, and %s s on PostgreSQL.\n\n' "${titles[$1]}" "${loading[$1]}" "${loading[postgres]}"
   printf '%s\n\n' "${sizes[$1]}"
   printf 'The writer committed %s transactions per second, and %s on PostgreSQL.\n\n' "$(write_rate "$1")" "$(write_rate postgres)"
   echo "| query | cold: PostgreSQL | MassifDB | ratio | warm: PostgreSQL | MassifDB | ratio | beside a writer: PostgreSQL | MassifDB | ratio | answers |"
   echo "|---|---|---|---|---|---|---|---|---|---|---|"
-  for q in $(seq 22) sum; do
+  for q in $(seq 22); do
     printf '| %s ' "$q"
     for pass in cold warm written; do
       awk -v p="$(millis "$q" postgres $pass)" -v m="$(millis "$q" "$1" $pass)" 'BEGIN {printf "| %.0f | %.0f | %.2f ", p, m, m / p}'
     done
-    answers=
-    [ "$q" = sum ] || answers="$(same "$q" "$1" cold), $(same "$q" "$1" warm), $(same "$q" "$1" written)"
+    answers="$(same "$q" "$1" cold), $(same "$q" "$1" warm), $(same "$q" "$1" written)"
     echo "| $answers |"
   done
 }
@@ -139,18 +147,13 @@ done
 
 {
   cat <<TEXT
-# TPC-H beside PostgreSQL 15
-
 Made by \`benchmarks/src/main/sh/tpch.sh --scale $scale --runs $runs --systems $chosen --timeout $timeout --writes $writes${memory:+ --memory $memory}\` on $(date -u +%F), $(massif_version), $version.
 Machine: $(machine).
 
-Times are milliseconds, one query after the other on one connection; a ratio is MassifDB's time over PostgreSQL's. The data is
-the generator's, with primary keys, an index on each foreign key and ANALYZE. All settings${memory:+ but the memory of the nodes} are at their defaults. Cold is the
-first pass over the queries after a restart of the servers, which keeps the kernel's page cache. Warm is the median of $runs more.
-Beside a writer is the same again while a second connection aims at $writes transactions per second. Each of them updates a random
-order and its lines, in columns that no query reads.
-A query that failed or ran into the timeout counts with the time until then.
+| load | PostgreSQL, s | MassifDB, s | ratio |
+|---|--:|--:|--:|
 TEXT
+  for name in "${systems[@]}"; do sums "$name"; done
   for name in "${systems[@]}"; do table "$name"; done
 } >"$out"
 echo "wrote $out after $SECONDS s"

@@ -126,6 +126,13 @@ record Case(String name, String label, Stage stage, double aim, Subject subject)
             Stage.TRANSACTIONS,
             NO_AIM,
             new BankLoad(10, false)),
+        // The first row of the table of "read" and "update", which come earlier and so fill it.
+        of(
+            "hot-row",
+            "update of one row by all clients",
+            Stage.TRANSACTIONS,
+            NO_AIM,
+            new KeyValueLoad(true, 1)),
         of(
             "batch",
             "rows in INSERTs of 128",
