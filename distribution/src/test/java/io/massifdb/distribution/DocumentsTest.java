@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Documents name types, files and modules that exist.
+/// Documents name types and files that exist, and users' pages describe releases.
 class DocumentsTest {
   /// A type in backquotes, with members or nested types after it: `Raft.Node#step(x)`.
   private static final Pattern TYPE =
@@ -27,6 +27,29 @@ class DocumentsTest {
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern DECLARATION =
       Pattern.compile("\\b(?:class|interface|record|enum)\\s+([A-Z][A-Za-z0-9]*)");
+
+  private static final Pattern PAGE_FOR_USERS =
+      Pattern.compile(
+          "(README|CHANGELOG|SECURITY|examples/README)\\.md"
+              + "|docs/(?!(glossary|internals|releasing|testing)\\.md)[^/]*"
+              + "|docs/operations/.*"
+              + "|docs/sql/(?!conformance|coverage|generated-).*");
+
+  /// The releases from before version numbers.
+  private static final List<String> RELEASED_COMMITS = List.of("99cae5f", "8b3906b9");
+
+  private static final Pattern TEST_CLASS = Pattern.compile("(?<![@.\\w])[A-Z]\\w*[a-z0-9](Test|IT)\\b");
+  private static final Pattern COMMIT =
+      Pattern.compile("(?<![\\w.-])(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}\\b");
+  private static final Pattern UNRELEASED_FORMAT =
+      Pattern.compile("(?i)\\b(format|version) ([7-9]|1[0-3])\\b(?!\\.\\d)");
+  private static final Pattern PAST_RUN =
+      Pattern.compile("(?i)\\b(figures are|that is|are) (of |from )?one run\\b|\\btook \\d");
+
+  /// A row of the README's figures: load, page, unit, PostgreSQL's figure and ours.
+  private static final Pattern HEADLINE =
+      Pattern.compile(
+          "(?m)^\\| \\[(.*)]\\((docs/benchmarks/.*)\\) \\| [^|]* \\| (\\S+) \\| (\\S+) \\|$");
 
   /// Words in backquotes that are somebody else's types, or no types at all.
   private static final Set<String> FOREIGN =
@@ -138,6 +161,45 @@ class DocumentsTest {
         .filteredOn(file -> !status.matcher(Repository.read(file)).find())
         .as("decisions without the line '**Status.** Accepted.' below their title")
         .isEmpty();
+  }
+
+  @Test
+  void pagesForUsersNameNoTestsRunsOrUnreleasedBuilds() {
+    List<Path> pages =
+        Repository.files(".md").stream()
+            .filter(file -> PAGE_FOR_USERS.matcher(Repository.name(file)).matches())
+            .toList();
+    List<String> wrong = new ArrayList<>();
+    for (Path page : pages) {
+      Stream.of(TEST_CLASS, COMMIT, UNRELEASED_FORMAT, PAST_RUN)
+          .flatMap(pattern -> pattern.matcher(prose(page)).results())
+          .map(MatchResult::group)
+          .filter(found -> !RELEASED_COMMITS.contains(found))
+          .forEach(found -> wrong.add(Repository.name(page) + ": " + found));
+    }
+    assertThat(pages)
+        .map(Repository::name)
+        .contains("README.md", "docs/limits.md", "docs/operations/backup.md", "docs/sql/copy.md");
+    assertThat(wrong).isEmpty();
+  }
+
+  /// `measure.sh readme` copies them.
+  @Test
+  void theReadmeHasTheFiguresOfThePages() {
+    String readme = Repository.read(Repository.root().resolve("README.md"));
+    String table = readme.split("<!-- figures: readme -->|<!-- end of figures -->", -1)[1].strip();
+    List<MatchResult> headlines = HEADLINE.matcher(table).results().toList();
+    assertThat(headlines).isNotEmpty().hasSize((int) table.lines().count() - 2);
+    for (MatchResult row : headlines) {
+      String load = Pattern.quote(row.group(1));
+      String theirs = Pattern.quote("| " + row.group(3) + " ");
+      String ours = Pattern.quote("| " + row.group(4) + " |");
+      String sideBySide = "\\| " + load + " " + theirs + ours;
+      String inTwoRows = load + "\\*\\* \\| PostgreSQL " + theirs + ".*\n\\|  \\| MassifDB[^|]*" + ours;
+      assertThat(Repository.read(Repository.root().resolve(row.group(2))))
+          .as(row.group())
+          .containsPattern(sideBySide + "|" + inTwoRows);
+    }
   }
 
   /// As GitHub derives them from the headings.
