@@ -38,7 +38,8 @@ class DocumentsTest {
   /// The releases from before version numbers.
   private static final List<String> RELEASED_COMMITS = List.of("99cae5f", "8b3906b9");
 
-  private static final Pattern TEST_CLASS = Pattern.compile("(?<![@.\\w])[A-Z]\\w*[a-z0-9](Test|IT)\\b");
+  private static final Pattern TEST_CLASS =
+      Pattern.compile("(?<![@.\\w])[A-Z]\\w*[a-z0-9](Test|IT)\\b");
   private static final Pattern COMMIT =
       Pattern.compile("(?<![\\w.-])(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}\\b");
   private static final Pattern UNRELEASED_FORMAT =
@@ -195,7 +196,8 @@ class DocumentsTest {
       String theirs = Pattern.quote("| " + row.group(3) + " ");
       String ours = Pattern.quote("| " + row.group(4) + " |");
       String sideBySide = "\\| " + load + " " + theirs + ours;
-      String inTwoRows = load + "\\*\\* \\| PostgreSQL " + theirs + ".*\n\\|  \\| MassifDB[^|]*" + ours;
+      String inTwoRows =
+          load + "\\*\\* \\| PostgreSQL " + theirs + ".*\n\\|  \\| MassifDB[^|]*" + ours;
       assertThat(Repository.read(Repository.root().resolve(row.group(2))))
           .as(row.group())
           .containsPattern(sideBySide + "|" + inTwoRows);
