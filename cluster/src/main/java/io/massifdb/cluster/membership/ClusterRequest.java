@@ -54,8 +54,8 @@ public sealed interface ClusterRequest {
 
   /// Moves a node to the first key of its key file or command. The receiver forwards the request.
   record RotateKey(NodeId node) implements ClusterRequest {
-    /// Longer than a key command may take.
-    public static final Duration TIME_MAX = Duration.ofSeconds(60);
+    /// Longer than two runs of a key command may take.
+    public static final Duration TIME_MAX = Duration.ofSeconds(90);
   }
 
   record Finalize() implements ClusterRequest {}

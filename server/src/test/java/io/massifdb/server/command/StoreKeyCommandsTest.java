@@ -14,6 +14,7 @@ import io.massifdb.server.embedded.storage.FolderStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
@@ -73,11 +74,26 @@ class StoreKeyCommandsTest {
     putKeys("three", "two");
     massif(START + " --store-key-file @key").start().close();
     assertThat(massif(START + " --store-key-file @two").fails(1)).contains("wrong store key");
+    putCommand("cat three");
     Map<String, String> environment =
-        Map.of("MASSIF_STORE_KEY_COMMAND", "cat '" + folder.resolve("three") + "'");
+        Map.of("MASSIF_STORE_KEY_COMMAND", "'" + folder.resolve("command") + "'");
     try (StartedNode node = new Massif(folder, environment, START).start()) {
       assertThat(ask(node, "SELECT count(*) FROM t")).isEqualTo("2");
+      putNewKeyEachTime();
+      assertThat(rotate(node).fails(1)).contains("was not rotated", "another key each time");
     }
+    refused(START + " --store-key-command @command", 1, "another key each time");
+  }
+
+  /// The number of its process makes the first key differ, and the second opens the directory.
+  private void putNewKeyEachTime() throws IOException {
+    putCommand("printf '%064d\\n' $$; cat three");
+  }
+
+  private void putCommand(String line) throws IOException {
+    Path script =
+        Files.writeString(folder.resolve("command"), "#!/bin/sh\ncd \"${0%/*}\"\n" + line + "\n");
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
   }
 
   private void refuseToConvert() throws IOException {
@@ -96,6 +112,8 @@ class StoreKeyCommandsTest {
     Files.delete(before);
 
     refused(START + " --store-key-file @absent", 1, "does not exist");
+    putNewKeyEachTime();
+    refused(START + " --store-key-command @command", 1, "another key each time");
     refused(START + " --store-key-command false", 1, "exit code 1");
     refused(START + " --store-key-file @one --store-key-command true", 2, "exclude each other");
   }

@@ -2,14 +2,17 @@ package io.massifdb.server.command.cert;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.massifdb.rangestore.engine.Folders;
 import io.massifdb.server.seam.FileFailures;
 import io.massifdb.server.security.PemFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.PrivateKey;
@@ -77,6 +80,10 @@ final class CertificateFiles {
       Path temporary = Files.createTempFile(directory, ".new", "");
       try {
         Files.write(temporary, content);
+        // Else a power failure could leave an empty file in the place of the authority's key.
+        try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+          channel.force(true);
+        }
         if (posix) {
           Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString(mode));
         }
@@ -84,6 +91,9 @@ final class CertificateFiles {
           Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } else {
           Files.move(temporary, file);
+        }
+        if (posix) {
+          Folders.sync(directory);
         }
       } finally {
         Files.deleteIfExists(temporary);

@@ -7,6 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.massifdb.kvapi.encryption.EncryptionException;
 import io.massifdb.kvapi.encryption.WrappingKey;
 import io.massifdb.kvapi.seam.RandomSource;
+import io.massifdb.rangestore.engine.Folders;
 import io.massifdb.server.seam.FileFailures;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +36,7 @@ public final class KeySource {
   private final Content content;
   private final @Nullable Path file;
   private volatile @Nullable List<WrappingKey> latest;
+  private volatile @Nullable WrappingKey confirmed;
 
   private KeySource(String name, Content content, @Nullable Path file) {
     this.name = name;
@@ -101,7 +103,7 @@ public final class KeySource {
     return new WrappingKey(key);
   }
 
-  /// Returns the keys as last read, so that a start asks a pipe or a command only once.
+  /// Returns the keys as last read, so that the steps of a start agree, and read a pipe once.
   List<WrappingKey> keys() throws EncryptionException {
     List<WrappingKey> known = latest;
     return known == null ? readAgain() : known;
@@ -111,6 +113,34 @@ public final class KeySource {
     List<WrappingKey> keys = List.copyOf(KeyText.decode(content.read(), name));
     latest = keys;
     return keys;
+  }
+
+  /// Makes sure that the next start will find this key, before a directory comes to depend on it. A
+  /// command may make a new key at each call, and a power failure may undo the edit of a file.
+  void confirm(WrappingKey key) throws EncryptionException {
+    if (key.equals(confirmed)) {
+      return;
+    }
+    if (file != null) {
+      sync(file);
+    } else if (KeyText.decode(content.read(), name).stream().noneMatch(it -> it.id() == key.id())) {
+      throw new EncryptionException(
+          name + " is another key each time: the command must print a stored key, not make one");
+    }
+    confirmed = key;
+  }
+
+  private static void sync(Path file) {
+    try {
+      if (Files.isRegularFile(file)) {
+        Path real = file.toRealPath();
+        Folders.sync(real);
+        Folders.sync(real.resolveSibling("."));
+        Folders.sync(file.resolveSibling("."));
+      }
+    } catch (IOException _) {
+      // A mount of secrets may not support this, and the node may not be allowed to open the folder.
+    }
   }
 
   boolean liesIn(Path directory) throws IOException {

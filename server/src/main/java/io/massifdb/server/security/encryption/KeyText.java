@@ -7,13 +7,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.massifdb.kvapi.encryption.EncryptionException;
 import io.massifdb.kvapi.encryption.WrappingKey;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /// Store keys as a file holds them or a command prints them: one on each line, in hexadecimal or
-/// Base64, or the 32 bytes of a single key. No message quotes the content.
+/// Base64, and the last one perhaps as its 32 bytes. No message quotes the content.
 final class KeyText {
   static final int BYTES_MAX = 64 << 10;
 
@@ -38,9 +39,6 @@ final class KeyText {
     if (content.length > BYTES_MAX) {
       throw new EncryptionException(origin + " is too long to be a list of keys");
     }
-    if (content.length == WrappingKey.BYTES && !isText(content)) {
-      return List.of(new WrappingKey(content));
-    }
     List<WrappingKey> keys = new ArrayList<>();
     int number = 0;
     // Joining two files leaves a byte order mark in the middle.
@@ -64,13 +62,37 @@ final class KeyText {
     return keys;
   }
 
-  /// Windows PowerShell saves text as UTF-16.
+  /// A rotation appends the old file to the line of the new key, so behind any line the content may
+  /// go on as a raw key, or in UTF-16, as Windows PowerShell saves text.
   private static String text(byte[] content) {
-    boolean marked =
-        content.length >= 2
-            && ((content[0] == (byte) 0xFF && content[1] == (byte) 0xFE)
-                || (content[0] == (byte) 0xFE && content[1] == (byte) 0xFF));
-    return new String(content, marked ? UTF_16 : UTF_8);
+    for (int at = 0; at < content.length; at++) {
+      if (at > 0 && content[at - 1] != '\n') {
+        continue;
+      }
+      if (content.length - at == WrappingKey.BYTES) {
+        byte[] raw = Arrays.copyOfRange(content, at, content.length);
+        String before = new String(content, 0, at, UTF_8);
+        // A comment in another encoding must never become the first key.
+        if (!isText(raw) && (at == 0 || hasKeyLine(before))) {
+          return before + HexFormat.of().formatHex(raw);
+        }
+      }
+      if (isUtf16(content, at)) {
+        return new String(content, 0, at, UTF_8)
+            + new String(content, at, content.length - at, UTF_16);
+      }
+    }
+    return new String(content, UTF_8);
+  }
+
+  private static boolean hasKeyLine(String text) {
+    return text.lines().anyMatch(line -> !line.strip().startsWith("#") && holdsKey(line));
+  }
+
+  private static boolean isUtf16(byte[] content, int at) {
+    return content.length - at >= 2
+        && ((content[at] == (byte) 0xFF && content[at + 1] == (byte) 0xFE)
+            || (content[at] == (byte) 0xFE && content[at + 1] == (byte) 0xFF));
   }
 
   /// A password or a short key of 32 bytes must not pass for a key. Random bytes are as good as

@@ -68,12 +68,16 @@ public final class StoreEncryption {
         }
         var _ = source.keys();
       }
-      if (hasKeys(data)) {
-        var _ = read(data, source);
-      }
+      WrappingKey present = hasKeys(data) ? read(data, source).storeKey() : null;
       if (source != null && Files.isDirectory(data) && protection(data) == Protection.PLAIN) {
         requireFinalized(data);
         Conversion.requirePossible(data);
+      }
+      if (source != null) {
+        WrappingKey first = source.keys().getFirst();
+        if (present == null || present.id() != first.id()) {
+          source.confirm(first);
+        }
       }
     } catch (IOException e) {
       throw refusal(e);
@@ -205,6 +209,7 @@ public final class StoreEncryption {
             "%s begins with store key %s, which is in use: put the new key on its first line"
                 .formatted(source, first));
       }
+      source.confirm(first);
       moveTo(first);
     } finally {
       rotating.unlock();

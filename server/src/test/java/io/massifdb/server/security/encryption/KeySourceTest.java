@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.kvapi.encryption.EncryptionException;
 import io.massifdb.kvapi.encryption.WrappingKey;
 import io.massifdb.testkit.SeededRandom;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,14 @@ class KeySourceTest {
             ("\uFEFF" + HEX + "\r\n").getBytes(UTF_16LE),
             ("# of May\n  " + Base64.getEncoder().encodeToString(KEY) + " \n").getBytes(UTF_8))) {
       assertThat(read(content)).extracting(WrappingKey::id).containsExactly(ID);
+      // The manual's rotation appends the old file to a generated one.
+      byte[] next = HexFormat.of().parseHex("ab".repeat(32));
+      var joined = new ByteArrayOutputStream();
+      joined.write(KeyText.encode(next));
+      joined.write(content);
+      assertThat(read(joined.toByteArray()))
+          .extracting(WrappingKey::id)
+          .containsExactly(new WrappingKey(next).id(), ID);
     }
     assertThat(read((HEX + "\n\uFEFF" + "ab".repeat(32)).getBytes(UTF_8))).hasSize(2);
   }
