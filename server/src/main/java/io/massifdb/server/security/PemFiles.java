@@ -25,15 +25,16 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Reads certificates, keys and revocation lists. A file may also hold comments and other blocks.
-/// Each failure is an [IllegalArgumentException] that names the file and the cause.
+/// Reads certificates, keys and revocation lists. A file may also hold comments and other blocks,
+/// and a block need not begin a line, as behind a byte order mark. Each failure is an
+/// [IllegalArgumentException] that names the file and the cause.
 public final class PemFiles {
   private static final Pattern CERTIFICATE =
       Pattern.compile("-+BEGIN\\s[^-]*CERTIFICATE[^-]*-+([A-Za-z0-9+/=\\s]+)-+END");
   private static final Pattern LIST =
       Pattern.compile("-+BEGIN\\s+X509 CRL-+([A-Za-z0-9+/=\\s]+)-+END");
-  private static final Pattern BEGIN = Pattern.compile("(?m)^-+BEGIN\\s");
-  private static final Pattern END = Pattern.compile("(?m)^-+END\\s[^-]*-");
+  private static final Pattern BEGIN = Pattern.compile("--BEGIN\\s");
+  private static final Pattern END = Pattern.compile("--END\\s[^-]*-");
   private static final Pattern KEY =
       Pattern.compile("-+BEGIN\\s+([A-Z]*)\\s*PRIVATE\\s+KEY-+([^-]*)");
   private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS", "DSA");

@@ -74,6 +74,8 @@ class StoreKeyCommandsTest {
     putKeys("three", "two");
     massif(START + " --store-key-file @key").start().close();
     assertThat(massif(START + " --store-key-file @two").fails(1)).contains("wrong store key");
+    Files.delete(folder.resolve("data/format"));
+    refused(START, 1, "is encrypted: give store key");
     putCommand("cat three");
     Map<String, String> environment =
         Map.of("MASSIF_STORE_KEY_COMMAND", "'" + folder.resolve("command") + "'");

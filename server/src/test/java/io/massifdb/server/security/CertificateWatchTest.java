@@ -115,6 +115,22 @@ class CertificateWatchTest {
   }
 
   @Test
+  void filesAreTakenAsEditorsSaveThem() throws Exception {
+    cert("renew @a/node.crt --certs @ca");
+    cert("revoke @b/node.crt --certs @ca");
+    copy("ca/ca.crl", "a/ca.crl");
+    for (String name : List.of("a/ca.crt", "a/ca.crl", "a/node.crt", "a/node.key")) {
+      Files.writeString(folder.resolve(name), "\uFEFF" + text(name).replace("\n", "\r\n"));
+    }
+    settle(a);
+    assertThat(a.refusals()).isEmpty();
+    assertThat(a.tls().inForce().node().certificate().getSerialNumber())
+        .isEqualTo(
+            PemFiles.certificates(folder.resolve("a/node.crt")).getFirst().getSerialNumber());
+    assertThat(a.tls().inForce().revocations().count()).isEqualTo(1);
+  }
+
+  @Test
   void unfitFilesLeaveTheEarlierOnesInForce() throws Exception {
     Credentials before = a.tls().inForce().node();
     take("a", "good");

@@ -139,7 +139,8 @@ public final class KeySource {
         Folders.sync(file.resolveSibling("."));
       }
     } catch (IOException _) {
-      // A mount of secrets may not support this, and the node may not be allowed to open the folder.
+      // A mount of secrets may not support this, and the node may not be allowed to open the
+      // folder.
     }
   }
 

@@ -70,7 +70,10 @@ public final class StoreEncryption {
       }
       WrappingKey present = hasKeys(data) ? read(data, source).storeKey() : null;
       if (source != null && Files.isDirectory(data) && protection(data) == Protection.PLAIN) {
-        requireFinalized(data);
+        // A directory that has keys has passed this check, even if it has lost its file `format`.
+        if (present == null) {
+          requireFinalized(data);
+        }
         Conversion.requirePossible(data);
       }
       if (source != null) {
