@@ -100,6 +100,12 @@ public final class StoreRepair {
     }
   }
 
+  /// Names the corrupt file as the cause of a failure, if one was found. Once a compaction has met
+  /// it, every write fails, and the node stops before it has handed over its leases.
+  public String explain(String failure) {
+    return damage.isDone() ? "a file is corrupt: " + failure : failure;
+  }
+
   /// Whether a new start of the node may help.
   public boolean wantsRestart() {
     return damage.isDone() && !hopeless;
@@ -172,7 +178,7 @@ public final class StoreRepair {
             keepsFiles
                 && !isDone(() -> folder.kept().isEmpty() || finishRebuilding(repairs, asksOthers));
         if (clock.await(damage, LOOK) && !closed && isDone(() -> prepareForRestart(repairs))) {
-          stop.accept("a file is corrupt: " + damage.join());
+          stop.accept(explain(damage.join()));
           return;
         }
       }

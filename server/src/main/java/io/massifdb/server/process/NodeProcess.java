@@ -436,7 +436,7 @@ public final class NodeProcess implements AutoCloseable {
             metrics,
             (message, cause) -> {
               LOG.error("the store stops: {}", message, cause);
-              fail(message);
+              fail(repair.explain(message));
               if (cause instanceof Error) {
                 failure.threadDied();
               }
