@@ -120,9 +120,16 @@ public final class AddressExchange implements AutoCloseable {
     AddressClaim prepared = AddressClaim.of(identity.clusterId(), self, known);
     own = self;
     claim = prepared;
-    if (prepared.isNew()) {
+    if (prepared.isNew() && !isAlone()) {
       requireNoObjection(prepared);
     }
+  }
+
+  /// A node without other members or a join list calls nobody. So its copy is a database of its own,
+  /// and may run beside it.
+  private boolean isAlone() {
+    return join.stream().noneMatch(this::isElsewhere)
+        && addresses.all().stream().allMatch(member -> member.id().equals(own.id()));
   }
 
   private void requireNoObjection(AddressClaim prepared) throws InterruptedException {

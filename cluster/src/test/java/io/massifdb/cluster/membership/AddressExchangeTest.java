@@ -49,7 +49,11 @@ class AddressExchangeTest {
     String stopped = "";
 
     Machine(String clusterId, int number) {
-      identity = new Identity(clusterId, new NodeId(number), FOUNDERS);
+      this(new Identity(clusterId, new NodeId(number), FOUNDERS));
+    }
+
+    Machine(Identity identity) {
+      this.identity = identity;
       machines.add(this);
     }
 
@@ -105,7 +109,7 @@ class AddressExchangeTest {
     }
 
     Machine copy() throws IOException {
-      Machine copy = new Machine("c", identity.self().value());
+      Machine copy = new Machine(identity);
       new ReplyFile(copy.disk, "addresses").write(new ReplyFile(disk, "addresses").read());
       return copy;
     }
@@ -243,6 +247,22 @@ class AddressExchangeTest {
       assertThat(copy.stopped).contains("node 2 of this cluster already runs at old2");
       copy.stop();
     }
+  }
+
+  @Test
+  void aCopyOfASingleNodeRunsBesideItUnlessItWouldCallIt() throws IOException {
+    Machine single = new Machine(new Identity("s", new NodeId(1), List.of(descriptor(1, "single"))));
+    single.start("single");
+    settle();
+    Machine trial = single.copy();
+    Machine joining = single.copy();
+    trial.start("trial");
+    joining.start("joining", "single");
+    settle();
+    assertThat(single.stopped).isEmpty();
+    assertThat(trial.stopped).isEmpty();
+    assertThat(trial.addresses.rpcAddress(new NodeId(1))).contains("trial");
+    assertThat(joining.stopped).contains("already runs at single");
   }
 
   @Test
