@@ -79,7 +79,7 @@ public final class NodeCommand {
           node.locality().equals(Locality.NONE) ? "-" : node.locality());
     }
     keys.notices().forEach(notice -> System.out.printf("%n%s%n", notice));
-    ruleWarnings(report).forEach(warning -> System.out.println("warning: " + warning));
+    ruleWarnings(report).forEach(warning -> System.out.printf("%nwarning: %s%n", warning));
     MaintenanceCalls.printPendingUpgrade(versions);
     return 0;
   }
