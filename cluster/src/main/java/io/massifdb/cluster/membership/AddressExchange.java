@@ -125,8 +125,8 @@ public final class AddressExchange implements AutoCloseable {
     }
   }
 
-  /// A node without other members or a join list calls nobody. So its copy is a database of its own,
-  /// and may run beside it.
+  /// A node without other members or a join list calls nobody. So its copy is a database of its
+  /// own, and may run beside it.
   private boolean isAlone() {
     return join.stream().noneMatch(this::isElsewhere)
         && addresses.all().stream().allMatch(member -> member.id().equals(own.id()));

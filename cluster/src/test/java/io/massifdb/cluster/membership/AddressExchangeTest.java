@@ -251,7 +251,8 @@ class AddressExchangeTest {
 
   @Test
   void aCopyOfASingleNodeRunsBesideItUnlessItWouldCallIt() throws IOException {
-    Machine single = new Machine(new Identity("s", new NodeId(1), List.of(descriptor(1, "single"))));
+    Machine single =
+        new Machine(new Identity("s", new NodeId(1), List.of(descriptor(1, "single"))));
     single.start("single");
     settle();
     Machine trial = single.copy();

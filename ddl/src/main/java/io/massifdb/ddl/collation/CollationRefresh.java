@@ -47,14 +47,12 @@ public final class CollationRefresh {
       context.requireOwner("collation", name, database.owner());
     }
     CatalogSnapshot catalog = context.catalog();
-    List<Relation> relations = RecordedVersions.relations(catalog, database.id());
-    Map<String, String> stale =
-        RecordedVersions.of(catalog.schemas(database.id()), relations).stale();
+    Map<String, String> stale = RecordedVersions.of(catalog, database.id()).stale();
     if (statement.ofDatabase() ? stale.isEmpty() : !stale.containsKey(name)) {
       return SchemaChange.nothing(catalog, "00000", "version has not changed");
     }
     requireAllowed(database, context);
-    SchemaChange change = refreshed(relations, context);
+    SchemaChange change = refreshed(RecordedVersions.relations(catalog, database.id()), context);
     for (Map.Entry<String, String> it : stale.entrySet()) {
       change =
           change.with(
@@ -103,7 +101,8 @@ public final class CollationRefresh {
     }
     for (Relation relation : relations) {
       Relation fresh = Recollation.REFRESH.of(relation);
-      if (fresh instanceof TableDescriptor table && NamedCollations.areStale(table)) {
+      if (fresh instanceof TableDescriptor table
+          && NamedCollations.areStale(table, context.catalog())) {
         fresh = withActualVersion(table);
       }
       if (!fresh.equals(relation)) {
@@ -118,8 +117,12 @@ public final class CollationRefresh {
   public static SchemaChange withVersionsRecorded(SchemaChange change, CatalogSnapshot before) {
     CatalogSnapshot catalog = change.catalog();
     for (TableDescriptor table : change.catalog().tablesChangedSince(before)) {
-      if (NamedCollations.areStale(table)
-          && before.table(table.id()).map(NamedCollations::of).orElse(Set.of()).isEmpty()) {
+      if (NamedCollations.areStale(table, change.catalog())
+          && before
+              .table(table.id())
+              .map(it -> NamedCollations.withRoutines(it, before))
+              .orElse(Set.of())
+              .isEmpty()) {
         catalog = catalog.with(withActualVersion(table));
       }
     }

@@ -38,6 +38,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// Finds what another ICU has computed in the tables of a database. It rebuilds their keys, and has
 /// the rows checked against the constraints and partition bounds that depend on a collation.
@@ -61,8 +62,15 @@ final class StaleRows {
             relations,
             it ->
                 it instanceof RoutineDescriptor routine
-                    ? routine.body().source().toLowerCase(Locale.ROOT).contains("collate")
+                    ? mayCollate(routine)
                     : it instanceof TypeDescriptor type && Recollation.isStale(type.type()));
+  }
+
+  private static boolean mayCollate(RoutineDescriptor routine) {
+    return Stream.concat(
+            Stream.of(routine.body().source()),
+            Definition.of(routine).stream().map(Definition::text))
+        .anyMatch(it -> it.toLowerCase(Locale.ROOT).contains("collate"));
   }
 
   /// @param refreshed the catalog in which all collations have this node's version
@@ -97,7 +105,7 @@ final class StaleRows {
   }
 
   private boolean isAffected(Definition definition, TableDescriptor table) {
-    return (!NamedCollations.of(definition).isEmpty() && NamedCollations.areStale(table))
+    return (!NamedCollations.of(definition).isEmpty() && NamedCollations.areStale(table, before))
         || Each.any(definition.references(), it -> isAffected(it, table));
   }
 

@@ -41,8 +41,10 @@ public final class CollationDerivation {
         }
         said = one;
       } else if (one != null) {
-        differ |= implied != null && !implied.equals(one);
-        implied = one;
+        differ |= implied != null && !implied.refreshed().equals(one.refreshed());
+        // Two versions of one collation do not conflict, which would mean code point order. The
+        // stale one wins, and refuses to compare.
+        implied = implied != null && implied.isStale() ? implied : one;
       }
     }
     if (said == null && differ && required) {

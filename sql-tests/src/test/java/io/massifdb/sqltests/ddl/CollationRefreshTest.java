@@ -293,6 +293,67 @@ class CollationRefreshTest {
     refused("INSERT INTO named VALUES ('ä')", "23505", "named_w_idx");
   }
 
+  @Test
+  void functionsThatNameACollationPutTheirIndexesOutOfDate() throws SQLException {
+    sql(
+        "CREATE FUNCTION early(w text) RETURNS boolean IMMUTABLE LANGUAGE plpgsql"
+            + " AS $$BEGIN RETURN w < 'm' collate \"sv-x-icu\"; END$$",
+        "CREATE FUNCTION outer_call(w text) RETURNS boolean IMMUTABLE LANGUAGE sql"
+            + " AS 'SELECT EARLY(w)'",
+        "CREATE FUNCTION folded(w text) RETURNS text IMMUTABLE LANGUAGE sql"
+            + " RETURN lower(w COLLATE \"tr-x-icu\")",
+        "CREATE FUNCTION unrelated(w text) RETURNS text IMMUTABLE LANGUAGE sql"
+            + " RETURN lower(w COLLATE \"C\")",
+        "CREATE TABLE plain (w text)",
+        "CREATE INDEX ON plain (unrelated(w))");
+    assertThat(
+            rows(
+                session,
+                "SELECT FROM pg_database WHERE datname = current_database() AND datcollversion IS"
+                    + " NULL"))
+        .hasSize(1);
+    sql(
+        "CREATE TABLE called (w text)",
+        "CREATE INDEX ON called (w) WHERE outer_call(w)",
+        "CREATE INDEX ON called (folded(w))",
+        "INSERT INTO called VALUES ('ä')",
+        // The index now lacks a row, as it does when ICU changes the order.
+        "CREATE OR REPLACE FUNCTION early(w text) RETURNS boolean IMMUTABLE LANGUAGE plpgsql"
+            + " AS $$BEGIN RETURN w < 'm' collate \"de-x-icu\"; END$$");
+    age();
+
+    assertThat(rows(session, "CHECK TABLE called")).isNotEmpty();
+    assertThat(databaseVersions()).containsExactly("72.1|76.1");
+    assertThat(rows(session, MISMATCHES)).containsExactly("de-x-icu|72.1", "tr-x-icu|72.1");
+    sql("ALTER TABLE called ADD n int");
+    assertThat(databaseVersions()).containsExactly("72.1|76.1");
+    sql(refresh());
+    assertThat(databaseVersions()).containsExactly("76.1|76.1");
+    assertThat(rows(session, "CHECK TABLE called")).isEmpty();
+  }
+
+  @Test
+  void twoVersionsOfACollationNeverSortByCodePoints() throws SQLException {
+    sql("CREATE TABLE old (w text COLLATE \"de-x-icu\")", "INSERT INTO old VALUES ('ä'), ('b')");
+    age();
+    sql(
+        "CREATE TABLE fresh (w text COLLATE \"de-x-icu\" PRIMARY KEY)",
+        "INSERT INTO fresh VALUES ('b'), ('Z')");
+    List<String> queries =
+        List.of(
+            "TABLE old UNION TABLE fresh ORDER BY 1",
+            "TABLE fresh UNION TABLE old ORDER BY 1",
+            "SELECT coalesce(old.w, fresh.w) FROM old FULL JOIN fresh USING (w) ORDER BY 1");
+    for (String query : queries) {
+      refused(query, "55000", "has version mismatch");
+    }
+    refused("SELECT FROM fresh JOIN old ON fresh.w < old.w", "55000", "has version mismatch");
+    sql(refresh());
+    for (String query : queries) {
+      assertThat(rows(session, query)).as(query).containsExactly("ä", "b", "Z");
+    }
+  }
+
   /// Makes all that the database has stored the work of another ICU.
   private void age() {
     Node node = requireNonNull(CLUSTER.running().nodes().getFirst().node());
@@ -310,7 +371,8 @@ class CollationRefreshTest {
     }
     for (Relation relation : RecordedVersions.relations(catalog, id)) {
       Relation older = OLDER.of(relation);
-      if (older instanceof TableDescriptor table && !NamedCollations.of(table).isEmpty()) {
+      if (older instanceof TableDescriptor table
+          && !NamedCollations.withRoutines(table, catalog).isEmpty()) {
         older = table.withProperties(table.properties().withCollationVersion("72.1"));
       }
       aged = aged.with(older.withVersion(relation.version() + 1));

@@ -23,11 +23,13 @@ public record RecordedVersions(SortedMap<String, String> byName) {
     return catalog.derived(
         RecordedVersions.class,
         databaseId,
-        plain -> of(plain.schemas(databaseId), relations(plain, databaseId)));
+        plain -> of(plain, plain.schemas(databaseId), relations(plain, databaseId)));
   }
 
   public static RecordedVersions of(
-      Collection<SchemaDescriptor> schemas, Collection<Relation> relations) {
+      CatalogSnapshot catalog,
+      Collection<SchemaDescriptor> schemas,
+      Collection<Relation> relations) {
     RecordedVersions found = new RecordedVersions(new TreeMap<>());
     Recollation visitor = Recollation.collecting(it -> found.add(it.name(), it.version()));
     for (SchemaDescriptor schema : schemas) {
@@ -36,7 +38,7 @@ public record RecordedVersions(SortedMap<String, String> byName) {
     for (Relation relation : relations) {
       var _ = visitor.of(relation);
       if (relation instanceof TableDescriptor table) {
-        NamedCollations.of(table)
+        NamedCollations.withRoutines(table, catalog)
             .forEach(name -> found.add(name, table.properties().collationVersion()));
       }
     }

@@ -73,7 +73,8 @@ final class RestoredCollations {
 
   /// Warns of restored objects that hold the keys of another ICU.
   static List<String> remarks(Selection selection) {
-    return RecordedVersions.of(selection.chosen().schemas(), selection.chosen().relations())
+    return RecordedVersions.of(
+            selection.source(), selection.chosen().schemas(), selection.chosen().relations())
         .stale()
         .entrySet()
         .stream()

@@ -1,5 +1,6 @@
 package io.massifdb.sqlfrontend.bind.scope;
 
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
@@ -27,11 +28,7 @@ public final class NamedCollations {
   /// Empty for a definition whose results the table does not store or vouch for.
   public static Set<String> of(Definition definition) {
     Set<String> names = new TreeSet<>();
-    Definition.Kind kind = definition.kind();
-    if ((kind == Definition.Kind.INDEXED
-            || kind == Definition.Kind.GENERATED
-            || kind == Definition.Kind.CHECK)
-        && definition.text().toLowerCase(Locale.ROOT).contains("collate")) {
+    if (isStored(definition) && definition.text().toLowerCase(Locale.ROOT).contains("collate")) {
       Trees.forEach(
           SqlParser.parseExpression(definition.text()).node(),
           node -> {
@@ -44,9 +41,28 @@ public final class NamedCollations {
     return names;
   }
 
+  private static boolean isStored(Definition definition) {
+    Definition.Kind kind = definition.kind();
+    return kind == Definition.Kind.INDEXED
+        || kind == Definition.Kind.GENERATED
+        || kind == Definition.Kind.CHECK;
+  }
+
+  /// Returns all names for which the table records its version: also those in the routines that its
+  /// definitions call.
+  public static Set<String> withRoutines(TableDescriptor table, CatalogSnapshot catalog) {
+    Set<String> names = of(table);
+    for (Definition definition : Definition.of(table)) {
+      if (isStored(definition)) {
+        names.addAll(RoutineCollations.of(definition, catalog));
+      }
+    }
+    return names;
+  }
+
   /// Whether another ICU than this node's computed the table's definitions.
-  public static boolean areStale(TableDescriptor table) {
-    return !of(table).isEmpty()
+  public static boolean areStale(TableDescriptor table, CatalogSnapshot catalog) {
+    return !withRoutines(table, catalog).isEmpty()
         && !table.properties().collationVersion().equals(Collation.actualVersion());
   }
 
