@@ -1,7 +1,10 @@
 package io.massifdb.server.command;
 
 import io.massifdb.kvapi.encryption.EncryptedDisk;
+import io.massifdb.kvapi.encryption.EncryptionException;
+import io.massifdb.kvapi.encryption.KeyRing;
 import io.massifdb.kvapi.seam.Disk;
+import io.massifdb.rangestore.engine.FileHeaders;
 import io.massifdb.rangestore.log.FileDisk;
 import io.massifdb.rangestore.log.LogInspection;
 import io.massifdb.server.seam.SecureRandomSource;
@@ -87,9 +90,7 @@ public final class DebugCommand {
     RaftLogPrinter printer = new RaftLogPrinter(out, range, summary);
     try {
       KeySource keys = storeKey.resolve(Invocation.environmentOf(line.getCommandSpec()));
-      Disk disk =
-          EncryptedDisk.over(
-              new FileDisk(parent), StoreEncryption.ringOf(parent, keys, new SecureRandomSource()));
+      Disk disk = EncryptedDisk.over(new FileDisk(parent), ringOf(log, parent, keys));
       List<String> damage = new LogInspection(disk, String.valueOf(log.getFileName())).run(printer);
       if (!printer.end()) {
         err.println("massif debug raft-log: no Raft log in " + directory);
@@ -103,5 +104,21 @@ public final class DebugCommand {
     } finally {
       out.flush();
     }
+  }
+
+  /// Without its keys, an encrypted log would pass for a damaged one. The log that a recovery has
+  /// set aside lies one folder deeper in its data directory.
+  private static @Nullable KeyRing ringOf(Path log, Path parent, @Nullable KeySource keys)
+      throws IOException {
+    KeyRing ring = StoreEncryption.ringOf(parent, keys, new SecureRandomSource());
+    if (ring != null || FileHeaders.usage(log).byKey().isEmpty()) {
+      return ring;
+    }
+    ring = StoreEncryption.ringOf(parent.resolve(".."), keys, new SecureRandomSource());
+    if (ring == null) {
+      throw new EncryptionException(
+          log + " is encrypted: put the node's files 'format' and 'keys' into " + parent);
+    }
+    return ring;
   }
 }

@@ -68,6 +68,7 @@ class StoreKeyCommandsTest {
     refuseWrongKeys();
 
     massif("debug raft-log @data --summary --store-key-file @two").succeeds();
+    inspectCopiesOfTheLog();
     massif("node recover collect --data @data --out @survey --store-key-file @two").succeeds();
 
     // A start rotates too, and an old key is of no use afterwards.
@@ -96,6 +97,15 @@ class StoreKeyCommandsTest {
     Path script =
         Files.writeString(folder.resolve("command"), "#!/bin/sh\ncd \"${0%/*}\"\n" + line + "\n");
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  private void inspectCopiesOfTheLog() throws IOException {
+    Path kept = folder.resolve("data/before-recovery.1");
+    Folders.copy(folder.resolve("data/raft"), kept.resolve("raft"));
+    massif("debug raft-log @data/before-recovery.1 --summary --store-key-file @two").succeeds();
+    Folders.move(kept, folder.resolve("copy"));
+    assertThat(massif("debug raft-log @copy --store-key-file @two").fails(2))
+        .contains("is encrypted: put the node's files");
   }
 
   private void refuseToConvert() throws IOException {
