@@ -29,7 +29,7 @@ class CorpusDownloadTest {
   @Test
   void launcherAndBuildNameTheSameVersion() {
     String version = Path.of(CorpusDownload.JAR).getParent().getFileName().toString();
-    assertThat(Repository.read(Repository.root().resolve("massif")))
+    assertThat(Repository.read(Repository.root().resolve("distribution/src/main/launcher/massif")))
         .containsPattern("(?m)^corpus_version=" + Pattern.quote(version) + "$");
     assertThat(Repository.read(Repository.root().resolve("pom.xml")))
         .contains("<sql-logic-test.version>" + version + "<");
