@@ -50,7 +50,7 @@ public record NodeDescriptor(
     return new NodeDescriptor(number, rpcAddress, sqlAddress, httpAddress, version);
   }
 
-  /// Of two descriptors of one node, returns that of the later generation, or else the second.
+  /// Returns the node's descriptor with the later generation, or the second if they are equal.
   public static NodeDescriptor newer(NodeDescriptor first, NodeDescriptor second) {
     return first.generation > second.generation ? first : second;
   }

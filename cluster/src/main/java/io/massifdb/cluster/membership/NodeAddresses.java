@@ -137,7 +137,7 @@ public final class NodeAddresses implements AddressBook {
     }
   }
 
-  /// Of two members with one address, the one that is known to be there owns it. Otherwise the
+  /// If two members have one address, the one that is known to be there owns it. Otherwise the
   /// later one does, which has usually replaced the other.
   private NodeId owner(String address, NodeId earlier, NodeId later) {
     boolean isThere = earlier.equals(self) || earlier.equals(occupants.get(address));

@@ -170,7 +170,7 @@ final class SupportFunctions {
         .call(values, new CallSite(site.context(), target.arguments(), target.result()));
   }
 
-  /// Of two equal values PostgreSQL returns the second, except for `character`.
+  /// If the values are equal, PostgreSQL returns the second, except for `character`.
   private static Code extreme(int sign, SqlType type) {
     int least = type.kind() == TypeKind.CHAR ? 0 : 1;
     return new Code(
