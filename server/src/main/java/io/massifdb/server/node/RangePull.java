@@ -60,12 +60,15 @@ final class RangePull implements RangeScatter {
     StatusReport report = status.get();
     RangeReport range =
         report.ranges().stream().filter(it -> it.start().equals(start)).findFirst().orElse(null);
-    if (range == null || !range.learners().isEmpty() || !takesRanges()) {
+    if (range == null || !takesRanges()) {
       return;
     }
-    List<NodeId> voters = range.replicas();
+    // If the restore split a range that was being moved, every piece has its learner. The voters of
+    // such a piece cannot change now, but its lease can move.
+    List<NodeId> voters =
+        range.replicas().stream().filter(it -> !range.learners().contains(it)).toList();
     if (!voters.contains(self)) {
-      List<NodeId> wanted = withSelf(voters, report);
+      List<NodeId> wanted = range.learners().isEmpty() ? withSelf(voters, report) : voters;
       if (!wanted.contains(self)
           || !(sender.send(new Request.Upkeep.ChangeVoters(start, voters, wanted), BUDGET)
               instanceof Answer.Done)) {
