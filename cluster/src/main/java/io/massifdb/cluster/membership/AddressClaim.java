@@ -59,7 +59,7 @@ record AddressClaim(String clusterId, NodeDescriptor last, NodeDescriptor wanted
 
   private static String runs(NodeDescriptor node) {
     return ("node %d of this cluster already runs at %s, so this data directory is a copy: stop"
-                + " that node first, or start with an empty directory")
+            + " that node first, or start with an empty directory")
         .formatted(node.id().value(), node.rpcAddress());
   }
 

@@ -47,7 +47,7 @@ final class ConnectionFailures {
     }
     if (message.contains("Received fatal alert")) {
       return "it does not accept our certificate, or has none that we accept: compare ca.crt,"
-                 + " ca.crl and the clocks of both sides ("
+          + " ca.crl and the clocks of both sides ("
           + message
           + ")";
     }
