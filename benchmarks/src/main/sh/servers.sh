@@ -105,6 +105,7 @@ massif_start() { # COUNT
   done
   local IFS=,
   local joined="${join[*]}"
+  # shellcheck disable=SC2034  # not every script that sources this file connects by itself
   hosts="${addresses[*]}"
   unset IFS
   rm -rf "$work"/massif[0-9]*
