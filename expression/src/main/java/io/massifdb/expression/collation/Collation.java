@@ -62,14 +62,18 @@ public record Collation(
   /// partitions and constraints hold results of the other version's rules.
   void requireThisVersion() {
     if (isStale()) {
-      throw new SqlException(
+      throw versionMismatch();
+    }
+  }
+
+  public SqlException versionMismatch() {
+      return new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
           "collation \"" + name + "\" has version mismatch",
           "The data was stored under ICU %s, but this node has ICU %s."
               .formatted(version, IcuOrder.VERSION),
           "When all nodes have the same ICU, run ALTER DATABASE ... REFRESH COLLATION VERSION,"
               + " which rebuilds the affected indexes.");
-    }
   }
 
   /// Returns a collation of ICU's with another version. Code point order has none.

@@ -3,6 +3,7 @@ package io.massifdb.expression.tree;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.call.Function.Flag;
 import io.massifdb.expression.call.RoutinePort;
+import io.massifdb.expression.collation.Collation;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.RowType;
@@ -52,6 +53,26 @@ public final class RoutineFunctions {
         code,
         new Function.Origin.Routine(id, name),
         FormatFeature.BASE);
+  }
+
+  /// Returns the routine as another ICU computed it. Calls fail with 55000, and the name differs so
+  /// that no query matches an index over them.
+  public static Function refusing(Function routine, Collation stale) {
+    Function.Scalar code =
+        (_, _) -> {
+          throw stale.versionMismatch();
+        };
+    return new Function(
+        routine.name() + " ICU " + stale.version(),
+        List.of(),
+        0,
+        routine.result(),
+        Function.Kind.SCALAR,
+        false,
+        Set.of(Flag.GATEWAY_ONLY),
+        code,
+        routine.origin(),
+        routine.feature());
   }
 
   private static RoutinePort port(Function.CallSite site, Set<Flag> flags) {

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -319,16 +320,34 @@ class CollationRefreshTest {
         "INSERT INTO called VALUES ('ä')",
         // The index now lacks a row, as it does when ICU changes the order.
         "CREATE OR REPLACE FUNCTION early(w text) RETURNS boolean IMMUTABLE LANGUAGE plpgsql"
-            + " AS $$BEGIN RETURN w < 'm' collate \"de-x-icu\"; END$$");
+            + " AS $$BEGIN RETURN w < 'm' collate \"de-x-icu\"; END$$",
+        "CREATE TABLE checked (w text CHECK (early(w)))",
+        "CREATE TABLE computed (w text, f text GENERATED ALWAYS AS (folded(w)) STORED)",
+        "CREATE TABLE parts (w text) PARTITION BY LIST (early(w))",
+        "CREATE TABLE parts_all PARTITION OF parts DEFAULT",
+        "SET enable_seqscan = off");
+    String search = "SELECT w FROM called WHERE outer_call(w)";
+    assertThat(rows(session, search)).isEmpty();
     age();
 
-    assertThat(rows(session, "CHECK TABLE called")).isNotEmpty();
+    assertThat(rows(session, search)).containsExactly("ä");
+    List<String> writes =
+        Stream.of("called", "checked", "computed", "parts")
+            .map("INSERT INTO %s VALUES ('b')"::formatted)
+            .toList();
+    writes.forEach(it -> refused(it, "55000", "has version mismatch"));
+    refused("DELETE FROM called", "55000", "has version mismatch");
+    assertThat(rows(session, "SELECT indexdef FROM pg_indexes WHERE tablename = 'called'"))
+        .anyMatch(it -> it.endsWith("WHERE outer_call(w)"));
+    sql("INSERT INTO plain VALUES ('a')", "ANALYZE");
     assertThat(databaseVersions()).containsExactly("72.1|76.1");
     assertThat(rows(session, MISMATCHES)).containsExactly("de-x-icu|72.1", "tr-x-icu|72.1");
     sql("ALTER TABLE called ADD n int");
     assertThat(databaseVersions()).containsExactly("72.1|76.1");
     sql(refresh());
     assertThat(databaseVersions()).containsExactly("76.1|76.1");
+    sql(writes.toArray(String[]::new));
+    assertThat(rows(session, search)).containsExactlyInAnyOrder("ä", "b");
     assertThat(rows(session, "CHECK TABLE called")).isEmpty();
   }
 

@@ -29,6 +29,7 @@ import io.massifdb.sqlfrontend.bind.scope.AccessLog;
 import io.massifdb.sqlfrontend.bind.scope.Binding;
 import io.massifdb.sqlfrontend.bind.scope.Clause;
 import io.massifdb.sqlfrontend.bind.scope.Errors;
+import io.massifdb.sqlfrontend.bind.scope.NamedCollations;
 import io.massifdb.sqlfrontend.bind.scope.Scope;
 import io.massifdb.sqlfrontend.bind.scope.Value;
 import io.massifdb.sqlfrontend.parser.SqlParser;
@@ -260,6 +261,11 @@ final class RoutineCalls {
     FunctionCalls.requirePlain(call);
     if (call.has(Expr.Call.Flag.ARGUMENTS)) {
       return packed(routine, inputs, result);
+    }
+    Collation stale = NamedCollations.staleIn(routine, expressions.scope());
+    if (stale != null) {
+      Function refusing = RoutineFunctions.refusing(function(routine, result), stale);
+      return binding.call(result, true, new ResolvedOperator(refusing), operands);
     }
     // A generated column must be immutable. A function not declared so passes if its body is.
     RoutineOptions.Volatility promise =

@@ -2,6 +2,7 @@ package io.massifdb.sqlfrontend.bind.scope;
 
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
+import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.expression.collation.BuiltInCollations;
 import io.massifdb.expression.collation.Collation;
@@ -12,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The collations that a table's index expressions, generated columns and checks name by COLLATE.
 /// The text of a definition holds no version of ICU, so the table records one for all of them.
@@ -62,19 +65,38 @@ public final class NamedCollations {
 
   /// Whether another ICU than this node's computed the table's definitions.
   public static boolean areStale(TableDescriptor table, CatalogSnapshot catalog) {
-    return !withRoutines(table, catalog).isEmpty()
-        && !table.properties().collationVersion().equals(Collation.actualVersion());
+    return !table.properties().collationVersion().equals(Collation.actualVersion())
+        && !withRoutines(table, catalog).isEmpty();
   }
 
   /// Returns the collation that a COLLATE clause means in the scope. In a table's own definition it
   /// has the table's version, so that no other ICU extends the table's indexes, and no query of
   /// another ICU matches their expressions.
   public static Collation meant(Collation collation, Scope scope) {
-    List<RangeEntry> entries = scope.names().entries();
-    boolean ofTable = scope.clause() == Clause.GENERATED || scope.clause() == Clause.CHECK;
-    TableDescriptor table = ofTable && entries.size() == 1 ? entries.getFirst().table() : null;
+    TableDescriptor table = definingTable(scope);
     return table == null || collation.isByCodePoints() || of(table).isEmpty()
         ? collation
         : collation.withVersion(table.properties().collationVersion());
+  }
+
+  /// Returns a collation that the routine names, with the table's version, if the scope is a
+  /// definition that another ICU computed. The routine itself would follow this node's ICU.
+  public static @Nullable Collation staleIn(RoutineDescriptor routine, Scope scope) {
+    TableDescriptor table = definingTable(scope);
+    CatalogSnapshot catalog = scope.binding().context().catalog();
+    if (table == null || !areStale(table, catalog)) {
+      return null;
+    }
+    return RoutineCollations.of(List.of(routine), catalog).stream()
+        .flatMap(name -> Stream.ofNullable(BuiltInCollations.find(name)))
+        .map(it -> it.withVersion(table.properties().collationVersion()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static @Nullable TableDescriptor definingTable(Scope scope) {
+    List<RangeEntry> entries = scope.names().entries();
+    boolean ofTable = scope.clause() == Clause.GENERATED || scope.clause() == Clause.CHECK;
+    return ofTable && entries.size() == 1 ? entries.getFirst().table() : null;
   }
 }

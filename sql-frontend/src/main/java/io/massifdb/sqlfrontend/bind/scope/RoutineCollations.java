@@ -46,9 +46,13 @@ final class RoutineCollations {
   private RoutineCollations() {}
 
   static Set<String> of(Definition definition, CatalogSnapshot catalog) {
+    return of(referenced(definition, catalog), catalog);
+  }
+
+  static Set<String> of(List<RoutineDescriptor> called, CatalogSnapshot catalog) {
     Set<String> names = new TreeSet<>();
     Set<Long> seen = new HashSet<>();
-    Deque<RoutineDescriptor> open = new ArrayDeque<>(referenced(definition, catalog));
+    Deque<RoutineDescriptor> open = new ArrayDeque<>(called);
     for (RoutineDescriptor routine = open.poll(); routine != null; routine = open.poll()) {
       if (seen.add(routine.id())) {
         names.addAll(named(routine.body().source()));
