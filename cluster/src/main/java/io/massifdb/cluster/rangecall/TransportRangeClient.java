@@ -36,7 +36,8 @@ public final class TransportRangeClient implements RangeClient {
   /// How long a report of progress counts: one lost poll does not fail the batch.
   private static final Duration PROGRESS_VALID = Duration.ofSeconds(3);
 
-  private static final Duration LAST_ANSWER = Duration.ofMillis(50);
+  private static final Duration LAST_ANSWER_MIN = Duration.ofMillis(50);
+  private static final Duration LAST_ANSWER_MAX = Duration.ofMillis(500);
 
   private final Transport transport;
   private final RangeService local;
@@ -186,12 +187,17 @@ public final class TransportRangeClient implements RangeClient {
   private BatchResult interrupted(
       NodeId node, CallId id, CompletableFuture<byte[]> answer, long awayNanos) {
     String why = "interrupted while waiting for " + node;
-    if (awayNanos < LAST_ANSWER.toNanos()) {
+    if (awayNanos < LAST_ANSWER_MIN.toNanos()) {
       return giveUp(node, id, answer, why);
     }
     transport.send(node, Channel.KV_CONTROL, CallCodec.cancel(id));
+    // A busy node answers late. The wait at most doubles a short statement timeout.
+    Duration patience =
+        peers.seemsSilent(node)
+            ? LAST_ANSWER_MIN
+            : Duration.ofNanos(Math.min(awayNanos, LAST_ANSWER_MAX.toNanos()));
     try {
-      if (clock.await(answer, LAST_ANSWER) && !answer.isCompletedExceptionally()) {
+      if (clock.await(answer, patience) && !answer.isCompletedExceptionally()) {
         BatchResult last = CallCodec.result(answer.resultNow());
         if (isCancelledWait(last)) {
           return last;

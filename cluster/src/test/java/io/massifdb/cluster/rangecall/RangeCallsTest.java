@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.BatchRequest;
 import io.massifdb.kvapi.BatchResult;
+import io.massifdb.kvapi.Contention;
 import io.massifdb.kvapi.Key;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
+import io.massifdb.kvapi.Waits;
 import io.massifdb.kvapi.admission.Account;
 import io.massifdb.kvapi.admission.Admission;
 import io.massifdb.kvapi.admission.AdmissionSettings;
@@ -61,6 +63,7 @@ class RangeCallsTest {
   private final RangeClient.Tries tries;
   private Runnable evaluation = () -> {};
   private Answer answer = new Answer.Done();
+  private List<Contention> contention = List.of();
   private int running;
   private int runningMax;
 
@@ -83,7 +86,7 @@ class RangeCallsTest {
     runningMax = Math.max(runningMax, ++running);
     try {
       evaluation.run();
-      return new BatchResult.Answers(List.of(answer));
+      return new BatchResult.Answers(List.of(answer), null, Waits.NONE, contention);
     } finally {
       running--;
     }
@@ -154,6 +157,25 @@ class RangeCallsTest {
     run(20);
     assertThat(running).isZero();
     assertThat(results).singleElement().isInstanceOf(BatchResult.Ambiguous.class);
+  }
+
+  @Test
+  void aCancelledWaitNamesItsBlockerAlthoughTheRangeAnswersLate() {
+    CompletableFuture<Boolean> scheduled = new CompletableFuture<>();
+    evaluation = scheduled::join;
+    answer = new Answer.Refused(Answer.Reason.CANCELLED, "cancelled");
+    contention =
+        List.of(new Contention(Contention.Kind.GAVE_UP, new Key(new byte[] {1}), null, false, false, 1));
+    Scheduler.Task task = send(1);
+    run(1_000);
+    task.interrupt();
+    run(200);
+    scheduled.complete(true);
+    run(20);
+    assertThat(results)
+        .singleElement()
+        .isInstanceOfSatisfying(
+            BatchResult.Answers.class, it -> assertThat(it.contention()).isEqualTo(contention));
   }
 
   @Test
