@@ -76,6 +76,9 @@ public enum FormatFeature {
   /// Tables of any size share ranges, which older nodes would split again.
   LARGE_RANGES(11),
 
+  /// Leases gather on a home node. An older leaseholder does not report the load that keeps them.
+  HOME_NODES(11),
+
   /// A row that moves away from its key leaves a deletion under a reserved index id.
   MOVE_TRACES(11),
 

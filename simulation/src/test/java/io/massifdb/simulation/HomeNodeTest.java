@@ -22,6 +22,8 @@ class HomeNodeTest {
   private SimulatedClient admin;
   private int generation;
 
+  private int rangesInUse = RANGES;
+
   private void play(int nodes, Runnable script) {
     world = new ScriptedCluster(nodes, NodeSettings.DEFAULT);
     world.play(() -> {
@@ -59,7 +61,7 @@ class HomeNodeTest {
           () -> {
             try (SimulatedClient client = world.connect(machine(node), "client")) {
               for (long i = 0; generation == own; i++) {
-                client.query("SELECT v FROM t WHERE id = $1", i % RANGES);
+                client.query("SELECT v FROM t WHERE id = $1", i % rangesInUse);
                 world.sleep(Duration.ofMillis(22));
               }
             }
@@ -107,6 +109,20 @@ class HomeNodeTest {
           clientsAt(other, other, other);
           sleep(10);
           assertRestAt(new NodeId(other));
+        });
+  }
+
+  @Test
+  void rangesThatAreIdleForAWhileStayAtTheirHome() {
+    play(
+        3,
+        () -> {
+          clientsAt(1, 2, 3, 1, 2, 3);
+          sleep(15);
+          NodeId home = world.cluster().oracle().id();
+          rangesInUse = 2;
+          sleep(30);
+          assertRestAt(home);
         });
   }
 

@@ -6,6 +6,7 @@ import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.kvapi.Answer;
 import io.massifdb.kvapi.NodeDescriptor;
+import io.massifdb.kvapi.FormatFeature;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
@@ -149,7 +150,9 @@ public final class Allocator implements AutoCloseable {
     double homeLoad =
         Thresholds.homeLoad(
             surroundings.settings(), surroundings.hosts().getAsInt(), surroundings.processors());
-    Homes.Decision decision = homes.round(view, survey.uses(report, view), homeLoad, lookedNanos);
+    Map<String, DatabaseLoad> uses =
+        surroundings.isActive().test(FormatFeature.HOME_NODES) ? survey.uses(report, view) : Map.of();
+    Homes.Decision decision = homes.round(view, uses, homeLoad, lookedNanos);
     published = new Published(decision.ofDatabases(), lookedNanos);
     List<Move> moves = Allocation.decide(view.withHomes(decision.ofRanges()), settings, underWay);
     quiet =

@@ -32,6 +32,7 @@ final class Homes {
 
   private static final long SETTLED_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long OUTGROWN_NANOS = Duration.ofMinutes(5).toNanos();
+  private static final long IDLE_NANOS = Duration.ofMinutes(5).toNanos();
 
   /// @param isSettled whether the home has lasted long enough to be worth moving a replica
   record Home(NodeId node, boolean isSettled) {}
@@ -41,6 +42,9 @@ final class Homes {
 
   private record Choice(NodeId node, long sinceNanos) {}
 
+  private record LastUse(String database, long nanos) {}
+
+  private final Map<Long, LastUse> lastUses = new HashMap<>();
   private Map<String, Choice> choices = Map.of();
   private final Map<String, Long> outgrownNanos = new HashMap<>();
 
@@ -81,7 +85,24 @@ final class Homes {
       }
     });
     choices = next;
+    keepIdleRanges(view, uses, nowNanos, decision.ofRanges);
     return decision;
+  }
+
+  /// A range reports no load between rare uses. If it left its home for that, the balance of lease
+  /// counts and its next use would send it back and forth.
+  private void keepIdleRanges(
+      ClusterView view, Map<String, DatabaseLoad> uses, long nowNanos, Map<Long, Home> into) {
+    uses.forEach((database, use) ->
+        use.ranges().forEach(range -> lastUses.put(range.id(), new LastUse(database, nowNanos))));
+    lastUses.values().removeIf(last -> nowNanos - last.nanos > IDLE_NANOS);
+    for (Range range : view.ranges()) {
+      LastUse last = lastUses.get(range.id());
+      Choice choice = last == null ? null : choices.get(last.database);
+      if (choice != null && choice.node.equals(range.leaseholder()) && range.wantedBy() == null) {
+        into.putIfAbsent(range.id(), new Home(choice.node, false));
+      }
+    }
   }
 
   private @Nullable Choice choose(
