@@ -5,17 +5,13 @@ stall_seconds_max=5
 
 # The threads of all nodes show who waits for what. The kernel's pressure shows whether the machine is to blame.
 collect_evidence() {
-  local folder node process
+  local folder node
   folder=$work/stall-$(date -u +%H%M%S)
   mkdir -p "$folder"
   grep -s . /proc/pressure/{cpu,io,memory} /proc/loadavg >"$folder/pressure" || true
-  for node in "${nodes[@]}"; do
-    for process in $(ip netns pids "$bridge-$node"); do
-      timeout 8 "$(dirname "$(readlink "/proc/$process/exe")")/jcmd" -J-XX:TieredStopAtLevel=1 -J-Xmx32m "$process" \
-        Thread.dump_to_file "$folder/threads$node.txt" >/dev/null 2>&1 &
-    done
+  for node in "${steady_nodes[@]}"; do
+    ! timeout 20 "$massif" debug bundle "$folder/bundle.zip" --rpc "${rpc[$node]}" "${security[@]}" || break
   done
-  wait
 }
 
 watch_stalls() { # LOADS

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -32,10 +33,12 @@ public final class NodeDiagnostics {
   private final NodeConfiguration configuration;
   private final Metrics metrics;
   private final Supplier<@Nullable Node> member;
+  private final Supplier<List<Thread>> threads;
 
   /// @param member gives null until the node belongs to a cluster
   public NodeDiagnostics(
-      NodeConfiguration configuration, Metrics metrics, Supplier<@Nullable Node> member) {
+      NodeConfiguration configuration, Metrics metrics, Supplier<@Nullable Node> member, Supplier<List<Thread>> threads) {
+    this.threads = threads;
     this.configuration = configuration;
     this.metrics = metrics;
     this.member = member;
@@ -49,7 +52,7 @@ public final class NodeDiagnostics {
     files.put("options.txt", read(this::options));
     files.put("log.txt", read(ProcessLog::recent));
     files.put("metrics.txt", read(() -> new String(metrics.text(), UTF_8)));
-    files.put("threads.txt", read(() -> ThreadDump.take(FILE_CHARS_MAX)));
+    files.put("threads.txt", read(() -> ThreadDump.take(threads.get(), FILE_CHARS_MAX)));
     files.put("files.txt", read(() -> DataFiles.list(configuration.data())));
     if (node != null) {
       files.put("replicas.txt", read(() -> replicas(node)));

@@ -1,54 +1,51 @@
 package io.massifdb.server.diagnostics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
-import java.io.IOException;
-import java.io.InputStream;
-import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
-/// The stacks of this process.
+/// The stacks of all platform threads, and of the node's virtual threads.
+///
+/// It asks each thread for its own stack. The JDK's dump of all threads can crash Java 25 while a
+/// virtual thread mounts or unmounts (JDK-8364343).
 final class ThreadDump {
   private ThreadDump() {}
 
-  /// The text may be longer than `bytesMax` by one byte, if it is cut.
-  static String take(int bytesMax) {
-    try {
-      return ofAllThreads(bytesMax);
-    } catch (IOException | UnsupportedOperationException _) {
-      return "Virtual threads are missing: no temporary file could be written.\n\n"
-          + ofPlatformThreads();
-    }
-  }
-
-  /// Sessions and requests are virtual threads, which the JDK dumps only to a file.
-  private static String ofAllThreads(int bytesMax) throws IOException {
-    Path folder = Files.createTempDirectory("massif-threads-").toAbsolutePath();
-    Path file = folder.resolve("threads.txt");
-    try {
-      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-          .dumpThreads(file.toString(), HotSpotDiagnosticMXBean.ThreadDumpFormat.TEXT_PLAIN);
-      try (InputStream in = Files.newInputStream(file)) {
-        return new String(in.readNBytes(bytesMax + 1), UTF_8);
-      }
-    } finally {
-      Files.deleteIfExists(file);
-      Files.delete(folder);
-    }
-  }
-
-  private static String ofPlatformThreads() {
+  /// Stops after the first thread that makes the text longer than `charsMax`.
+  static String take(List<Thread> ofNode, int charsMax) {
+    List<Thread> threads =
+        Stream.concat(platformThreads(), ofNode.stream().filter(Thread::isVirtual))
+            .sorted(Comparator.comparingLong(Thread::threadId))
+            .toList();
     StringBuilder text = new StringBuilder();
-    Thread.getAllStackTraces()
-        .forEach((thread, frames) -> {
-          text.append("\"%s\" %s\n".formatted(thread.getName(), thread.getState()));
-          for (StackTraceElement frame : frames) {
-            text.append("    at ").append(frame).append('\n');
-          }
-          text.append('\n');
-        });
+    for (int i = 0; i < threads.size() && text.length() <= charsMax; i++) {
+      append(threads.get(i), text);
+    }
     return text.toString();
+  }
+
+  private static Stream<Thread> platformThreads() {
+    ThreadGroup root = Thread.currentThread().getThreadGroup();
+    while (root.getParent() != null) {
+      root = root.getParent();
+    }
+    // Further threads may start between the two calls.
+    Thread[] threads = new Thread[2 * root.activeCount() + 16];
+    return Arrays.stream(threads, 0, root.enumerate(threads));
+  }
+
+  private static void append(Thread thread, StringBuilder text) {
+    text.append(
+        "#%d \"%s\"%s %s\n"
+            .formatted(
+                thread.threadId(),
+                thread.getName(),
+                thread.isVirtual() ? " virtual" : "",
+                thread.getState()));
+    for (StackTraceElement frame : thread.getStackTrace()) {
+      text.append("    at ").append(frame).append('\n');
+    }
+    text.append('\n');
   }
 }

@@ -222,7 +222,7 @@ public final class NodeProcess implements AutoCloseable {
             random,
             self,
             configuration.join(),
-            new NodeDiagnostics(configuration, metrics, this::node)::collect);
+            new NodeDiagnostics(configuration, metrics, this::node, scheduler::threads)::collect);
     StoreEncryption keys = encryption;
     if (keys != null) {
       membership.encrypted(() -> rotate(keys));

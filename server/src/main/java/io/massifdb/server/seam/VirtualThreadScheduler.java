@@ -1,6 +1,9 @@
 package io.massifdb.server.seam;
 
 import io.massifdb.kvapi.seam.Scheduler;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,6 +13,12 @@ public class VirtualThreadScheduler implements Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(VirtualThreadScheduler.class);
 
   private final NodeFailure failure = new NodeFailure();
+  private final Set<Thread> running = ConcurrentHashMap.newKeySet();
+
+  /// Returns the threads that this scheduler started and that have not ended.
+  public List<Thread> threads() {
+    return List.copyOf(running);
+  }
 
   /// Where the death of a [vital][#vital] thread is reported.
   public NodeFailure failure() {
@@ -36,18 +45,21 @@ public class VirtualThreadScheduler implements Scheduler {
     Carriers.add(count);
   }
 
-  private static Runnable guarded(String name, Runnable body) {
+  private Runnable guarded(String name, Runnable body) {
     return () -> {
+      running.add(Thread.currentThread());
       try {
         body.run();
       } catch (RuntimeException | Error e) {
         LOG.error("{} ended with a failure", name, e);
         throw e;
+      } finally {
+        running.remove(Thread.currentThread());
       }
     };
   }
 
-  protected static Task start(Thread.Builder builder, String name, Runnable body) {
+  protected final Task start(Thread.Builder builder, String name, Runnable body) {
     Thread thread = builder.name(name).start(guarded(name, body));
     return new Task() {
       @Override
