@@ -5,8 +5,8 @@ import io.massifdb.cluster.membership.NodeStanding;
 import io.massifdb.cluster.meta.LeaderTask;
 import io.massifdb.cluster.settings.MemberSettings;
 import io.massifdb.kvapi.Answer;
-import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.FormatFeature;
+import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.Request;
@@ -151,7 +151,9 @@ public final class Allocator implements AutoCloseable {
         Thresholds.homeLoad(
             surroundings.settings(), surroundings.hosts().getAsInt(), surroundings.processors());
     Map<String, DatabaseLoad> uses =
-        surroundings.isActive().test(FormatFeature.HOME_NODES) ? survey.uses(report, view) : Map.of();
+        surroundings.isActive().test(FormatFeature.HOME_NODES)
+            ? survey.uses(report, view)
+            : Map.of();
     Homes.Decision decision = homes.round(view, uses, homeLoad, lookedNanos);
     published = new Published(decision.ofDatabases(), lookedNanos);
     List<Move> moves = Allocation.decide(view.withHomes(decision.ofRanges()), settings, underWay);

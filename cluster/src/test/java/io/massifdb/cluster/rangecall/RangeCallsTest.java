@@ -165,7 +165,9 @@ class RangeCallsTest {
     evaluation = scheduled::join;
     answer = new Answer.Refused(Answer.Reason.CANCELLED, "cancelled");
     contention =
-        List.of(new Contention(Contention.Kind.GAVE_UP, new Key(new byte[] {1}), null, false, false, 1));
+        List.of(
+            new Contention(
+                Contention.Kind.GAVE_UP, new Key(new byte[] {1}), null, false, false, 1));
     Scheduler.Task task = send(1);
     run(1_000);
     task.interrupt();

@@ -67,13 +67,13 @@ public record Collation(
   }
 
   public SqlException versionMismatch() {
-      return new SqlException(
-          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
-          "collation \"" + name + "\" has version mismatch",
-          "The data was stored under ICU %s, but this node has ICU %s."
-              .formatted(version, IcuOrder.VERSION),
-          "When all nodes have the same ICU, run ALTER DATABASE ... REFRESH COLLATION VERSION,"
-              + " which rebuilds the affected indexes.");
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "collation \"" + name + "\" has version mismatch",
+        "The data was stored under ICU %s, but this node has ICU %s."
+            .formatted(version, IcuOrder.VERSION),
+        "When all nodes have the same ICU, run ALTER DATABASE ... REFRESH COLLATION VERSION,"
+            + " which rebuilds the affected indexes.");
   }
 
   /// Returns a collation of ICU's with another version. Code point order has none.

@@ -37,7 +37,10 @@ public final class NodeDiagnostics {
 
   /// @param member gives null until the node belongs to a cluster
   public NodeDiagnostics(
-      NodeConfiguration configuration, Metrics metrics, Supplier<@Nullable Node> member, Supplier<List<Thread>> threads) {
+      NodeConfiguration configuration,
+      Metrics metrics,
+      Supplier<@Nullable Node> member,
+      Supplier<List<Thread>> threads) {
     this.threads = threads;
     this.configuration = configuration;
     this.metrics = metrics;

@@ -42,7 +42,7 @@ final class ClusterPart {
                 storage.addresses::hosts,
                 settings.admission().slots(),
                 storage.placements::databaseOf,
-storage.version::isActive),
+                storage.version::isActive),
             storage.sender,
             storage.localRanges,
             seams.clock(),

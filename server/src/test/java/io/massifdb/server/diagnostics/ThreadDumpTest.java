@@ -18,7 +18,9 @@ class ThreadDumpTest {
   @Test
   void threadsThatKeepMountingAreDumpedAndGoOn() throws InterruptedException {
     VirtualThreadScheduler scheduler =
-        InlineScheduler.obstacle().isEmpty() ? InlineScheduler.start() : new VirtualThreadScheduler();
+        InlineScheduler.obstacle().isEmpty()
+            ? InlineScheduler.start()
+            : new VirtualThreadScheduler();
     AtomicBoolean done = new AtomicBoolean();
     CountDownLatch started = new CountDownLatch(THREADS);
     Runnable body =
