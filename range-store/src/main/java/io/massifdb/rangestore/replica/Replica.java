@@ -449,6 +449,11 @@ public final class Replica {
     if (!group.isLeader()) {
       return notLeaseholder();
     }
+    // A sender that has missed a split means the range on its right. The epoch does not matter.
+    RangeState state = applier.stateOrNull();
+    if (state != null && !state.span().contains(transfer.key())) {
+      return mismatch();
+    }
     if (transfer.target().equals(services.node())) {
       return BatchResult.done();
     }

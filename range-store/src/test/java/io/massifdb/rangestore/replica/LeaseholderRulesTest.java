@@ -13,6 +13,7 @@ import io.massifdb.kvapi.BatchResult;
 import io.massifdb.kvapi.CommitForm;
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.LockStrength;
+import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.RangeEpoch;
 import io.massifdb.kvapi.RangeId;
 import io.massifdb.kvapi.RecordState;
@@ -367,6 +368,19 @@ class LeaseholderRulesTest {
                     100)))
         .isInstanceOf(BatchResult.RangeMismatch.class);
     assertThat(replica.range()).isEqualTo(new RangeId(2));
+  }
+
+  @Test
+  void aTransferThatMeansAnotherRangeIsAMismatch() {
+    Replica replica = h.at(key("a"));
+    for (int node : List.of(1, 2)) {
+      List<Request> transfer = List.of(new Request.TransferLease(key("z"), new NodeId(node)));
+      assertThat(
+              replica.execute(
+                  new BatchRequest(replica.range(), new RangeEpoch(1, 1), null, transfer, 100)))
+          .isInstanceOf(BatchResult.RangeMismatch.class);
+    }
+    assertThat(replica.isLeaseholder()).isTrue();
   }
 
   @Test
