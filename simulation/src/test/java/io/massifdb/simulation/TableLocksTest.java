@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Table locks between sessions of three nodes, in virtual time.
 @Tag("slow")
@@ -278,6 +280,36 @@ class TableLocksTest {
       s.world.sleep(Duration.ofSeconds(2));
       assertThat(s.another(2).rows("TABLE t")).hasSize(3);
       assertThat(s.a.start("CREATE INDEX ON t (v)").get()).isEqualTo("ok");
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"pause", "crash", "restart", "link"})
+  void aChangeThatWaitsForAFailedNodeBlocksNoOne(String fault) {
+    ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
+    s.play(() -> {
+      List<SimulatedMachine> machines = s.world.cluster().machines();
+      SimulatedMachine failed = machines.get(2);
+      s.world.sleep(Duration.ofSeconds(1));
+      switch (fault) {
+        case "pause" -> failed.pause();
+        case "link" -> s.world.cluster().network().cut(machines.get(1).id(), failed.id());
+        default -> failed.crash();
+      }
+      if (fault.equals("restart")) {
+        failed.start(false);
+      }
+      s.world.sleep(Duration.ofSeconds(1));
+      Supplier<String> change = s.b.start("ALTER TABLE t ADD COLUMN note text");
+
+      s.a.run("SET lock_timeout = '300ms'");
+      for (int i = 0; i < 60; i++) {
+        assertThat(s.a.outcome("UPDATE t SET v = v + 1 WHERE id = 1")).isEqualTo("ok");
+        s.world.sleep(Duration.ofMillis(200));
+      }
+      s.world.cluster().network().heal();
+      assertThat(change.get()).isEqualTo("ok");
+      assertThat(s.a.rows("SELECT v, note FROM t WHERE id = 1")).containsExactly("61|null");
     });
   }
 }

@@ -32,6 +32,23 @@ final class Acquisition {
     this.sinceNanos = services.nanos();
   }
 
+  /// Waits until each live gateway could grant a barrier. A claim that waited for a failed gateway
+  /// inside the queue would block the table's users until that gateway's lease ends.
+  void awaitGateways(LocalClaim localClaim) {
+    if (manager.gateways.haveJustAnswered()) {
+      return;
+    }
+    Drain rollCall = Drain.rollCall(manager.gateways, services);
+    if (!rollCall.ask(Duration.ZERO, this::checkBeforeWait)) {
+      try (LockWait wait = new LockWait(services, holder, localClaim.request, localClaim)) {
+        do {
+          checkBeforeWait();
+        } while (!rollCall.ask(wait.nextRound(), this::checkBeforeWait));
+      }
+    }
+    manager.gateways.noteAllAnswered();
+  }
+
   /// Enqueues the claims in one command, and returns how many leading ones are granted at once.
   int enter(List<LocalClaim> batch, boolean waits) {
     List<QueueWriter.Change> entries = Each.map(batch, it -> entry(it, waits));

@@ -43,6 +43,15 @@ final class Drain {
     return drain;
   }
 
+  /// Creates a drain that blocks no one. No transaction is older than version 0 of the catalog, so
+  /// it waits only for gateways that are silent, or whose previous process may still commit.
+  static Drain rollCall(Gateways gateways, LockServices services) {
+    return new Drain(
+        gateways,
+        services.waits(),
+        patience -> new LockCall.Older(0, 0, false, 0, services.self(), 0, patience));
+  }
+
   /// Asks the gateways that are not clear yet, and returns whether all are clear now.
   boolean ask(Duration patience, Runnable cancelled) {
     if (silence) {

@@ -25,6 +25,7 @@ final class Gateways {
   private final NodeLeases leases;
   private final Function<LockCall, LockAnswer> local;
   private volatile Sighting lastSeen;
+  private volatile long allAnsweredNanos;
 
   private record Sighting(Set<NodeId> live, long nanos) {}
 
@@ -33,6 +34,16 @@ final class Gateways {
     this.leases = new NodeLeases(new MetaEntries(services.sender()));
     this.local = local;
     this.lastSeen = new Sighting(Set.of(), services.nanos());
+    this.allAnsweredNanos = services.nanos() - LIVENESS_NANOS;
+  }
+
+  /// Whether a roll call ended a moment ago. It spares a migration one for each statement.
+  boolean haveJustAnswered() {
+    return services.nanos() - allAnsweredNanos < LIVENESS_NANOS;
+  }
+
+  void noteAllAnswered() {
+    allAnsweredNanos = services.nanos();
   }
 
   /// Returns the nodes that hold a lease. Any other node can no longer commit under locks that it

@@ -122,6 +122,12 @@ public final class LockOwner implements AutoCloseable {
         new ArrayDeque<>(
             Each.map(batch, it -> manager.localClaims.issue(it, holder.number, lease.node())));
     try {
+      if (waits) {
+        open.stream()
+            .filter(it -> it.request.needsBarrier())
+            .findFirst()
+            .ifPresent(acquisition::awaitGateways);
+      }
       for (int granted = acquisition.enter(List.copyOf(open), waits); granted > 0; granted--) {
         keep(open.removeFirst(), lease, ofSession);
       }
