@@ -179,4 +179,4 @@ report_levels || status=1
 report_stalls tpcc append || status=1
 ! grep -a -A3 ' ERROR ' "$work"/node*.log | head -40 | grep . || status=1
 [ "$status" = 0 ] || fail "see the reports above"
-passed "memory, threads and files level off; no stall above $stall_seconds_max s; no error in the logs"
+passed "memory, threads and files level off; each stall above $stall_seconds_max s has a known cause; no error in the logs"

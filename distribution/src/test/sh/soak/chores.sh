@@ -39,10 +39,14 @@ migrations=(
 )
 
 migrate() {
-  local statement
+  local statement begun
   until [ -e "$work/end" ]; do
     for statement in "${migrations[@]}"; do
+      begun=$(now_millis)
       repeat "$statement"
+      if [[ $statement == 'ALTER TABLE tpcc_'* && $statement != *VALIDATE* ]]; then
+        printf '%s\t%s\n' "$begun" "$(now_millis)" >>"$work/tpcc.locks"
+      fi
       rest 12 || true
     done
   done
@@ -61,6 +65,8 @@ back_up() {
 
 start_chores() {
   mkdir "$work/backups"
+  # These say when a migration locked a table of each load.
+  touch "$work"/{tpcc,append}.locks
   migrate >"$work/migrations.log" 2>&1 &
   helpers["migrations"]=$!
   back_up >"$work/backups.log" 2>&1 &
