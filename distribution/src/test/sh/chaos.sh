@@ -22,6 +22,7 @@ disk_node=${nodes[-1]}
 
 inflict() { # FAULT NODE
   require_helpers
+  require_nodes
   timed "$1" "fault_$1" "$2"
   sleep "$recovery_seconds"
 }
@@ -60,6 +61,7 @@ sleep 4
 : >"$work/faults"
 run_faults $((SECONDS + total_seconds))
 finish_loads append bank
+require_nodes
 grep -h '^append:\|^bank:' "$work/append.log" "$work/bank.log"
 fault_table "$work/gaps" | tee "$root/distribution/target/chaos.md" 2>/dev/null
 echo "full disk: the node stopped by itself $disk_stops times of $(grep -c ^disk "$work/faults")"

@@ -214,6 +214,14 @@ require_helpers() {
   done
 }
 
+# With a node that died unnoticed, the next fault would take the majority and look like a stall.
+require_nodes() {
+  local node
+  for node in "${nodes[@]}"; do
+    kill -0 "${pid[$node]}" 2>/dev/null || fail "node $node ended by itself"
+  done
+}
+
 finish_loads() { # NAMES
   local name status
   touch "$work/end"

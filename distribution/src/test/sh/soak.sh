@@ -99,6 +99,7 @@ rotate_key() {
 
 event() { # NAME NODE COMMAND
   require_helpers
+  require_nodes
   echo "$(date -u +%T) $1 $2"
   timed "$1" "${@:3}"
   echo "$2" >>"$work/fault-nodes"
