@@ -138,20 +138,22 @@ class EncryptedFilesTest {
             .formatted(PASSWORD));
   }
 
-  /// Waits until node 2 has all ranges. It deletes each staged snapshot when it has installed it,
-  /// so a link keeps the file.
+  /// Waits until all nodes vote, since a learner may still lack its snapshot. Node 2 deletes each
+  /// staged snapshot when it has installed it, so a link keeps the file.
   private void keepSnapshots(Cluster cluster) throws Exception {
     Path staged = Files.createDirectory(directory.resolve("staged"));
     Thread keeper =
         Thread.ofPlatform().start(() -> link(cluster.data(2).resolve("snapshots"), staged));
     try {
       cluster.await(
-          "node 2 has a replica of each range",
+          "each range has three voters",
           Duration.ofSeconds(90),
           () ->
               cluster
                   .query(
-                      1, "SELECT bool_and(2 = ANY (replicas)) FROM massif_internal.massif_ranges")
+                      1,
+                      "SELECT bool_and(cardinality(replicas) = 3 AND state = 'ok')"
+                          + " FROM massif_internal.massif_ranges")
                   .startsWith("t"));
     } finally {
       keeper.interrupt();
