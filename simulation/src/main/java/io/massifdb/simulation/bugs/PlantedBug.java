@@ -390,6 +390,8 @@ public enum PlantedBug {
       case COMMIT_BENEATH_READERS -> rules + "r3ReaderPushesAPendingTransactionAndReadsBeneath";
       case NO_LEASE_CHECK_AFTER_READ -> rules + "r7WhoHasWaitedLooksAtTheLeaseAgain";
       case NO_LOW_WATER_MARK -> rules + "r7ANewLeaseAllocatesItsLowWaterMark";
+      case WRITE_BELOW_NEWER_VERSION ->
+          rules + "r4WriteOfARowReadIsRefusedWhenAForeignVersionIsNewer";
       case COMMAND_OF_OLD_TERM -> rules + "r8ACommandAppliesOnceAndOnlyInItsTermAndEpoch";
       case EXPIRY_NOT_CHECKED -> rules + "r5CommitAtOrAboveTheExpiryIsRefused";
       case EVERYBODY_SILENT -> rules + "r10HeartbeatsKeepARecordAlive";
