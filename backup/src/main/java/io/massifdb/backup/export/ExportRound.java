@@ -72,8 +72,8 @@ final class ExportRound {
       piecesLeft += ofRange.size();
     });
     work(queues);
-    // Concurrent checkpoints may have stored their totals out of order.
-    run.checkpoint(new byte[0], new JobProgress(1, rows, bytes));
+    // A node of an older release may have run the job before, and left totals that are too low.
+    run.checkpoint(new byte[0], _ -> new JobProgress(1, rows, bytes));
     done.sort(Comparator.comparing(exported -> exported.span().start()));
     return done;
   }
@@ -132,7 +132,8 @@ final class ExportRound {
           run.check();
           Exported exported = calls.export(node, spec, piece);
           piece = ExportPart.within(piece, new KeySpan(exported.span().end(), Key.MAX));
-          run.checkpoint(BackupJobCodec.encode(exported), add(exported, piece.isEmpty()));
+          JobProgress step = add(exported, piece.isEmpty());
+          run.checkpoint(BackupJobCodec.encode(exported), stored -> stored.plus(step));
         }
       }
       return Optional.empty();
@@ -144,14 +145,17 @@ final class ExportRound {
     }
   }
 
+  /// Returns the rows and bytes of this export alone, with an estimate for the whole job.
   private JobProgress add(Exported exported, boolean endsPiece) {
+    long newRows = exported.sizes().stream().mapToLong(ObjectSize::rows).sum();
+    long newBytes = exported.files().stream().mapToLong(DataFile::bytes).sum();
     lock.lock();
     try {
       done.add(exported);
       piecesLeft -= endsPiece ? 1 : 0;
-      rows += exported.sizes().stream().mapToLong(ObjectSize::rows).sum();
-      bytes += exported.files().stream().mapToLong(DataFile::bytes).sum();
-      return new JobProgress((double) done.size() / (done.size() + piecesLeft), rows, bytes);
+      rows += newRows;
+      bytes += newBytes;
+      return new JobProgress((double) done.size() / (done.size() + piecesLeft), newRows, newBytes);
     } finally {
       lock.unlock();
     }

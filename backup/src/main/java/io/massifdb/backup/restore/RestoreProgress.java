@@ -41,7 +41,7 @@ final class RestoreProgress {
     void done(int number, Loaded loaded) {
       note(number, loaded);
       ByteBuffer entry = ByteBuffer.allocate(1 + Integer.BYTES + Loaded.ENCODED_BYTES);
-      run.checkpoint(entry.put(tag).putInt(number).put(loaded.encode()).array(), shown());
+      run.checkpoint(entry.put(tag).putInt(number).put(loaded.encode()).array(), _ -> shown());
     }
 
     private void note(int number, Loaded loaded) {

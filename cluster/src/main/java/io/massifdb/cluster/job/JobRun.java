@@ -44,12 +44,18 @@ public final class JobRun {
   }
 
   /// Adds a checkpoint durably. The checkpoint may have been stored even if the call throws.
-  public void checkpoint(byte[] entry, JobProgress progress) {
+  ///
+  /// @param advance changes the stored progress. It takes effect once and with the entry, so
+  ///   concurrent checkpoints may commit in any order.
+  public void checkpoint(byte[] entry, UnaryOperator<JobProgress> advance) {
     long number = numbers.incrementAndGet();
-    store.change(transaction -> {
-      update(transaction, stored -> stored.with(progress));
-      store.addCheckpoint(transaction, job, number, entry);
-    });
+    store.change(transaction ->
+        update(
+            transaction,
+            stored -> {
+              boolean isNew = store.addCheckpoint(transaction, job, number, entry);
+              return isNew ? stored.with(advance.apply(stored.progress())) : stored;
+            }));
     advanced = true;
   }
 

@@ -120,8 +120,12 @@ final class JobStore {
         .toList();
   }
 
-  void addCheckpoint(Transaction transaction, Job job, long number, byte[] content) {
-    transaction.put(entry(job.id(), job.claim().epoch(), number), content, null);
+  /// Returns false if an earlier attempt, whose outcome was unknown, has stored the checkpoint.
+  boolean addCheckpoint(Transaction transaction, Job job, long number, byte[] content) {
+    Key key = entry(job.id(), job.claim().epoch(), number);
+    boolean isNew = transaction.getNewest(key, LockStrength.EXCLUSIVE).value() == null;
+    transaction.put(key, content, null);
+    return isNew;
   }
 
   /// Changes an unfinished job in its own transaction. Returns empty if there is none.
