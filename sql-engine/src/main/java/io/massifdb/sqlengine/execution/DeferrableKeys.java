@@ -126,7 +126,7 @@ record DeferrableKeys(InternalExecutor statements, CatalogSnapshot catalog) {
       String sql, KeyMatch match, TableDescriptor table, IndexDescriptor index) {
     var _ =
         statements.guard(
-            RunAs.forKeyOf(table),
+            table,
             sql,
             match,
             cursor -> {

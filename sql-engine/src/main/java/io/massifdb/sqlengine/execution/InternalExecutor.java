@@ -4,6 +4,7 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.TableLayout;
 import io.massifdb.catalog.privilege.Rights;
+import io.massifdb.ddl.lease.StaleCatalogException;
 import io.massifdb.execution.Executor;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.access.DataAccess;
@@ -163,17 +164,17 @@ public final class InternalExecutor {
     return executor.triggers();
   }
 
-  /// Runs a statement that enforces a constraint, so its reads are validated at commit. At READ
-  /// COMMITTED the caller arranges that with `Transaction.checkRepeatably`.
+  /// Runs a statement that enforces a constraint of the table, so its reads are validated at
+  /// commit. At READ COMMITTED the caller arranges that with `Transaction.checkRepeatably`.
   public <T extends @Nullable Object> T guard(
-      RunAs role, String sql, KeyMatch match, Function<ResultCursor, T> reader) {
-    return read(role, sql, match, () -> new ReferenceEvents(triggers()), reader);
+      TableDescriptor table, String sql, KeyMatch match, Function<ResultCursor, T> reader) {
+    return read(table, sql, match, () -> new ReferenceEvents(triggers()), reader);
   }
 
   /// Like [#guard], for the action of a foreign key. Its triggers fire with those of the statement
   /// that caused it.
   public void act(
-      RunAs role,
+      TableDescriptor table,
       String sql,
       KeyMatch match,
       StatementTriggers ofCause,
@@ -185,13 +186,13 @@ public final class InternalExecutor {
             .run(
                 () ->
                     read(
-                        role,
+                        table,
                         sql,
                         match,
                         () -> new ReferenceEvents(triggers(), ofCause),
                         cursor -> {
                           reader.accept(cursor);
-                          return role;
+                          return table;
                         }),
                 () -> ofCause.rowsKept() == kept,
                 ofCause.restorer());
@@ -200,7 +201,7 @@ public final class InternalExecutor {
   /// The events must be created after the statement begins, or its own writes would count as
   /// another statement's.
   private <T extends @Nullable Object> T read(
-      RunAs role,
+      TableDescriptor table,
       String sql,
       KeyMatch match,
       Supplier<ReferenceEvents> events,
@@ -210,9 +211,14 @@ public final class InternalExecutor {
         stored == null
             ? plans.withoutPolicies(sql, match.parameterTypes())
             : plans.over(stored, sql);
+    if (!plan.tables().contains(table.id())) {
+      // A schema can be renamed without a lock on its tables, while the plan waits for a partition.
+      throw new StaleCatalogException(
+          "the name of a constraint's table now refers to another table", table.id());
+    }
     ExecutionContext context = beginGuarding(plan, match).withReferences(events.get());
     return roles.<T>get(
-        role,
+        RunAs.forKeyOf(table),
         () -> {
           if (plan.plan() instanceof PhysicalPlan.Mutation) {
             executor.requireRights(Each.filter(plan.accesses(), InternalExecutor::changesRows));

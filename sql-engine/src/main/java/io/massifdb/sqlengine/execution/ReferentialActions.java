@@ -8,6 +8,8 @@ import io.massifdb.catalog.name.CatalogExtensions;
 import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
+import io.massifdb.ddl.lock.LockMode;
+import io.massifdb.ddl.lock.LockName;
 import io.massifdb.execution.ResultCursor;
 import io.massifdb.execution.reference.KeyEvents;
 import io.massifdb.execution.reference.ReferenceEvents;
@@ -20,7 +22,6 @@ import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.kvapi.admission.Work;
-import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.transaction.CheckedKeys;
 import io.massifdb.sqlengine.transaction.DeferredReferences;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
@@ -70,6 +71,14 @@ public final class ReferentialActions {
     List<String> childColumns() {
       return quoted(child, key.columnIds());
     }
+
+    ForeignKey.Action actionOn(KeyEvents keys) {
+      return switch (keys.kind()) {
+        case MISSING, PARTLY_NULL, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
+        case DELETED -> key.onDelete();
+        case UPDATED -> key.onUpdate();
+      };
+    }
   }
 
   private static List<String> quoted(TableDescriptor table, List<Integer> columnIds) {
@@ -117,17 +126,11 @@ public final class ReferentialActions {
         && queue.stream().noneMatch(later -> later.removesKeysOf(keys.keyOid()))) {
       return;
     }
-    Reference reference = find(keys.keyOid());
+    Reference reference = findForAction(keys);
     if (reference == null) {
       return;
     }
-    ForeignKey.Action action =
-        switch (keys.kind()) {
-          case MISSING, PARTLY_NULL, WRITTEN, CLAIMED -> ForeignKey.Action.NO_ACTION;
-          case DELETED -> reference.key().onDelete();
-          case UPDATED -> reference.key().onUpdate();
-        };
-    switch (action) {
+    switch (reference.actionOn(keys)) {
       case NO_ACTION -> {
         DeferredReferences deferred = transaction.deferredReferences();
         boolean isDeferred = deferred.isDeferred(keys.keyOid(), reference.key().timing());
@@ -161,6 +164,27 @@ public final class ReferentialActions {
         unchecked.add(keys);
       }
     }
+  }
+
+  /// Returns the keys' constraint as it is once the child has the lock that its action needs.
+  private @Nullable Reference findForAction(KeyEvents keys) {
+    Reference unlocked = find(keys.keyOid());
+    if (unlocked == null || unlocked.actionOn(keys) == ForeignKey.Action.NO_ACTION) {
+      return unlocked;
+    }
+    boolean writes = unlocked.actionOn(keys) != ForeignKey.Action.RESTRICT;
+    lockChild(keys, writes ? LockMode.ROW_EXCLUSIVE : LockMode.ROW_SHARE);
+    return find(keys.keyOid());
+  }
+
+  /// Locks the child by its id. The internal statements name it, and while they waited for the lock
+  /// another table could take that name.
+  private void lockChild(KeyEvents keys, LockMode mode) {
+    transaction
+        .catalog()
+        .tableOfForeignKey(keys.keyOid())
+        .map(child -> List.of(LockName.object(child.id()).in(mode)))
+        .ifPresent(transaction.locks()::takeInStatement);
   }
 
   private void withDetachingCopies(Reference reference, Consumer<Reference> work) {
@@ -235,11 +259,7 @@ public final class ReferentialActions {
         match.keys(),
         () ->
             statements.act(
-                RunAs.forKeyOf(reference.child()),
-                sql,
-                match,
-                triggers,
-                cursor -> drain(reference, cursor)));
+                reference.child(), sql, match, triggers, cursor -> drain(reference, cursor)));
   }
 
   /// Runs the statements that enforce the keys' constraint. At READ COMMITTED it also registers the
@@ -283,6 +303,8 @@ public final class ReferentialActions {
   void check(KeyEvents keys) {
     if (keys.kind() == KeyEvents.Kind.CLAIMED) {
       new DeferrableKeys(statements, transaction.catalog()).lock(keys);
+    } else if (keys.kind().removes()) {
+      lockChild(keys, LockMode.ROW_SHARE);
     }
     guarded(keys, () -> verify(keys, awaitsChildren()));
   }
@@ -350,8 +372,7 @@ public final class ReferentialActions {
       String sql =
           "SELECT 1 FROM %s AS child_row%s AND pg_catalog.num_nulls(%s) OPERATOR(pg_catalog.>) 0 LIMIT 1"
               .formatted(child(reference), match.clauses(", "), own);
-      if (statements.guard(
-          RunAs.forKeyOf(reference.child()), sql, match, it -> it.next() != null)) {
+      if (statements.guard(reference.child(), sql, match, it -> it.next() != null)) {
         throw refused(
             reference, "MATCH FULL does not allow mixing of null and nonnull key values.");
       }
@@ -390,7 +411,7 @@ public final class ReferentialActions {
                 absent,
                 locks ? " FOR KEY SHARE OF child_row" : "");
     return statements.<@Nullable List<Object>>guard(
-        RunAs.forKeyOf(reference.child()),
+        reference.child(),
         sql,
         match,
         cursor -> {
