@@ -58,7 +58,7 @@ record Interleaving(String isolation, List<Step> steps) {
         && steps.stream()
             .anyMatch(step ->
                 step.connection() == end.connection()
-                    && step.sql().matches("CREATE (TABLE|VIEW) item.*"));
+                    && step.sql().matches("CREATE (TABLE|VIEW) (item|child).*"));
   }
 
   boolean mentions(String text) {

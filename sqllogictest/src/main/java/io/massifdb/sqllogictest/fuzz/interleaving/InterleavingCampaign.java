@@ -79,6 +79,10 @@ public final class InterleavingCampaign {
     InterleavingComparison comparison = new InterleavingComparison(tested, expected, actual);
     List<CrossDifference> differences =
         new ArrayList<>(tested.isComparable() ? comparison.differences() : List.of());
+    if (!differences.isEmpty() && comparison.upsertsHiddenRow() && postgres.upsertsHiddenRows()) {
+      count.accept("cases not compared because this PostgreSQL upserts a row that a view hides");
+      differences.clear();
+    }
     if (!differences.isEmpty()
         && !expected.isLike(InterleavingOracle.decide(postgres, tested, _ -> {}))) {
       count.accept("cases not compared because PostgreSQL does not repeat itself");

@@ -29,6 +29,16 @@ record InterleavingComparison(
     return found;
   }
 
+  /// Whether only MassifDB has refused to change a row that a view with a condition hides.
+  boolean upsertsHiddenRow() {
+    return tested.mentions("AS SELECT id, v FROM item WHERE")
+        && actual.events().stream()
+            .anyMatch(event ->
+                event.step().sql().matches("INSERT INTO item_view .* DO UPDATE .*")
+                    && event.state().equals("55000")
+                    && !expected.events().get(event.place()).state().equals("55000"));
+  }
+
   private Optional<CrossDifference> first(IntFunction<Optional<CrossDifference>> check) {
     return IntStream.range(0, tested.steps().size())
         .mapToObj(check)

@@ -220,6 +220,8 @@ final class InterleavingGenerator {
                   : choices.any(
                       alteration(table()),
                       "ALTER TABLE child DROP CONSTRAINT child_p_fkey",
+                      "ALTER TABLE child RENAME TO former; CREATE TABLE child (id int PRIMARY KEY,"
+                          + " v int, p int); INSERT INTO child SELECT id, v, p FROM former",
                       "TRUNCATE parent CASCADE",
                       "DROP TABLE child");
           case NEW_KEYS ->

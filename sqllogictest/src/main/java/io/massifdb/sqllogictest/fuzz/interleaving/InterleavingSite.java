@@ -120,6 +120,12 @@ public final class InterleavingSite implements AutoCloseable {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
+  /// PostgreSQL 15.18 lets an upsert change a row that its view hides. 15.20 and MassifDB refuse.
+  boolean upsertsHiddenRows() throws CrossDifference {
+    String version = CrossDifference.require(observer, "SHOW server_version_num").getFirst();
+    return Integer.parseInt(version) < 150_020;
+  }
+
   List<String> rows(Interleaving tested) {
     List<String> lines = new ArrayList<>();
     for (String name : InterleavingSchema.names(tested)) {
