@@ -20,17 +20,19 @@ timed() { # TABLE PSQL-ARGUMENTS...: prints rows per second
   started=$(date +%s%6N)
   ask "$@"
   echo $((rows * 1000000 / ($(date +%s%6N) - started)))
-  [ "$(ask -c "SELECT count(*) FROM $table")" = "$rows" ] || { echo "$table lacks rows" >&2; exit 1; }
+  [ "$(ask -c "SELECT count(*) FROM $table WHERE id > 0")" = "$rows" ] || { echo "$table lacks rows" >&2; exit 1; }
 }
 
 measure() {
-  ask -c "CREATE TABLE existing $columns" -c "CREATE TABLE batched $columns" -c "CREATE TABLE selected $columns"
+  ask -c "CREATE TABLE existing $columns" -c "CREATE TABLE batched $columns" -c "CREATE TABLE selected $columns" \
+    -c "CREATE TABLE filled $columns" -c "INSERT INTO filled VALUES (0, 0, '')"
   timed fresh -1 -c "CREATE TABLE fresh $columns" -c "\\copy fresh FROM '$work/rows'"
   timed existing -c "\\copy existing FROM '$work/rows'"
   timed batched -f "$work/inserts"
   timed fresh -c 'CREATE INDEX ON fresh (n)'
   timed selected -c 'INSERT INTO selected SELECT * FROM existing'
   timed existing -c 'UPDATE existing SET n = n + 1'
+  timed filled -c "\\copy filled FROM '$work/rows'"
 }
 
 free_port port
@@ -47,6 +49,6 @@ massif_stop
 echo "Rows per second, $rows rows, one client, no warm-up; $(massif_version); $(machine)."
 printf '\n| load | PostgreSQL, 2 standbys | MassifDB, 3 nodes | ratio |\n|---|--:|--:|--:|\n'
 printf '%s\n' 'COPY into a table of the same transaction' 'COPY into an existing table' 'INSERT, 128 rows each' 'CREATE INDEX' \
-  'INSERT … SELECT into an existing table' 'UPDATE of all rows' |
+  'INSERT … SELECT into an existing table' 'UPDATE of all rows' 'COPY into a table with rows' |
   paste - "$work/postgres.rates" "$work/massif.rates" | awk -F'\t' '{ printf "| %s | %d | %d | %.2f |\n", $1, $2, $3, $3 / $2 }' |
   sed -E ':more; s/([0-9])([0-9]{3}[ ,])/\1,\2/; t more'

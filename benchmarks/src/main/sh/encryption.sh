@@ -1,54 +1,81 @@
 #!/usr/bin/env bash
-# The cost of encryption at rest: the same loads on three nodes without and with a store key, in turns.
+# The cost of encryption at rest: two clusters of three nodes, one with a store key, take turns at the same loads.
 # The cache is smaller than the table, so scans and lookups read and decrypt files. Needs psql and pgbench.
 #
-#   encryption.sh [ROWS [SECONDS [ROUNDS]]]     (1000000 20 2)
+#   encryption.sh [ROWS [SECONDS [ROUNDS]]]     (1000000 4 7)
 set -euo pipefail
-rows=${1:-1000000} seconds=${2:-20} rounds=${3:-2}
+rows=${1:-1000000} seconds=${2:-4} rounds=${3:-7}
 [[ "$rows $seconds $rounds" =~ ^([1-9][0-9]*( |$)){3}$ ]] || { echo "usage: encryption.sh [ROWS [SECONDS [ROUNDS]]]" >&2; exit 2; }
-# shellcheck source=transfers.sh
-. "$(dirname "${BASH_SOURCE[0]}")/transfers.sh"
+# shellcheck source=servers.sh
+. "$(dirname "${BASH_SOURCE[0]}")/servers.sh"
 "$massif" node generate-key "$work/store.key" >/dev/null
 awk -v rows="$rows" 'BEGIN {
   srand(1)
   for (i = 1; i <= rows; i++) { printf "%d\t", i; for (j = 0; j < 20; j++) printf "%09d", rand() * 1e9; print "" }
 }' >"$work/rows"
-printf '\\set id random(1, %d)\nSELECT t FROM wide WHERE id = :id\n' "$rows" >"$work/lookup.sql"
-echo "SELECT count(*) FROM wide WHERE t LIKE 'x%'" >"$work/scan.sql"
+copied_rows=$(((rows + 3) / 4))
+head -n "$copied_rows" "$work/rows" >"$work/some-rows"
+printf '\\set id random(1, %d)\nSELECT t FROM wide WHERE id = :id\n' "$rows" >"$work/lookups.sql"
+echo "SELECT count(*) FROM wide WHERE t LIKE 'x%'" >"$work/scans.sql"
+cat >"$work/transfers.sql" <<'SQL'
+\set from random(1, 5000)
+\set to random(5001, 10000)
+BEGIN ISOLATION LEVEL SERIALIZABLE;
+UPDATE accounts SET balance = balance - 1 WHERE id = :from;
+UPDATE accounts SET balance = balance + 1 WHERE id = :to;
+COMMIT;
+SQL
 
-ask() { psql -XAtq -v ON_ERROR_STOP=1 -h 127.0.0.1 -p "${hosts##*:}" -U massif -d massif "$@"; }
+declare -A port_of
+ask() { psql -XAtq -v ON_ERROR_STOP=1 -h 127.0.0.1 -p "${port_of[$kind]}" -U massif -d massif "$@"; }
 
-rate() { # SCRIPT CONNECTIONS
-  pgbench -n -M prepared -h 127.0.0.1 -p "${hosts##*:}" -U massif -f "$work/$1.sql" -c "$2" -T "$seconds" massif |
-    awk '/^tps/ { print $3 }' | grep .
+# Prints the operations per second of one turn of the cluster $kind.
+rate() { # LOAD
+  local started connections=8
+  if [ "$1" = copied-rows ]; then
+    started=$(date +%s%6N)
+    ask -c "CREATE TABLE copy$round (id int PRIMARY KEY, t text)" -c "\\copy copy$round FROM '$work/some-rows'"
+    echo $((copied_rows * 1000000 / ($(date +%s%6N) - started)))
+    return
+  fi
+  [ "$1" != scans ] || connections=1
+  pgbench -n -M prepared --max-tries 10 -h 127.0.0.1 -p "${port_of[$kind]}" -U massif -f "$work/$1.sql" -c "$connections" \
+    -T "$seconds" massif | awk '/^tps/ { print $3 }' | grep .
 }
 
-# Prints a line for each load. Each is run once before, so that it is compiled.
-measure() {
-  local started
-  bank "jdbc:massif://$hosts/massif" "$seconds" 10000 8 >/dev/null
-  bank "jdbc:massif://$hosts/massif" "$seconds" 10000 8 | sed 's/^/transfers /'
-  ask -c 'CREATE TABLE warm (id int PRIMARY KEY, t text)' -c "\\copy warm FROM '$work/rows'"
-  started=$(date +%s%6N)
-  ask -c 'CREATE TABLE wide (id int PRIMARY KEY, t text)' -c "\\copy wide FROM '$work/rows'"
-  echo "copied-rows $((rows * 1000000 / ($(date +%s%6N) - started)))"
-  rate scan 1 >/dev/null
-  rate scan 1 | sed 's/^/scans /'
-  rate lookup 8 >/dev/null
-  rate lookup 8 | sed 's/^/lookups /'
-}
-
-for ((round = 0; round < rounds; round++)); do
-  for kind in plain encrypted; do
-    start_options="--cache 64MiB"
-    [ "$kind" = plain ] || start_options+=" --store-key-file $work/store.key"
-    massif_start 3
-    measure >>"$work/$kind.rates"
-    massif_kill
+# The first half of the rounds only warms the JVMs up. The clusters begin a round in turn, so that a drift favours neither.
+measure() { # LOAD
+  local round kind order
+  for ((round = 0; round < 2 * rounds; round++)); do
+    order=(plain encrypted)
+    [ $((round % 2)) = 0 ] || order=(encrypted plain)
+    for kind in "${order[@]}"; do rate "$1" >>"$work/$1.$kind"; done
   done
+}
+
+median() { sort -g | awk '{ value[NR] = $1 } END { print (value[int((NR + 1) / 2)] + value[int(NR / 2) + 1]) / 2 }'; }
+
+report() { # LOAD
+  local costs
+  costs=$(paste "$work/$1.plain" "$work/$1.encrypted" | tail -n "$rounds" | awk '{ print 100 * (1 - $2 / $1) }' | sort -g)
+  printf '| %s | %.1f | %.1f | %.0f %% | %.0f to %.0f %% |\n' "$1" \
+    "$(tail -n "$rounds" "$work/$1.plain" | median)" "$(tail -n "$rounds" "$work/$1.encrypted" | median)" \
+    "$(median <<<"$costs")" "$(head -n 1 <<<"$costs")" "$(tail -n 1 <<<"$costs")"
+}
+
+for kind in plain encrypted; do
+  start_options="--cache 64MiB"
+  [ "$kind" = plain ] || start_options+=" --store-key-file $work/store.key"
+  mkdir "$work/$kind"
+  work=$work/$kind massif_start 3
+  port_of[$kind]=${hosts##*:}
+  ask -c 'CREATE TABLE wide (id int PRIMARY KEY, t text)' -c "\\copy wide FROM '$work/rows'" \
+    -c 'CREATE TABLE accounts (id int PRIMARY KEY, balance int)' -c 'INSERT INTO accounts SELECT generate_series(1, 10000), 0'
 done
 
-echo "$(massif_version); $(machine)"
-printf '\n| per second | plain | encrypted | cost |\n|---|--:|--:|--:|\n'
-paste -d ' ' "$work/plain.rates" "$work/encrypted.rates" |
-  awk '{ printf "| %s | %.2f | %.2f | %.0f %% |\n", $1, $2, $4, 100 * (1 - $4 / $2) }' | sort -s -k2,2
+loads=(scans lookups transfers copied-rows)
+for load in "${loads[@]}"; do measure "$load"; done
+
+echo "$(massif_version); $(machine)."
+printf '\n| per second | plain | encrypted | cost | cost in single rounds |\n|---|--:|--:|--:|--:|\n'
+for load in "${loads[@]}"; do report "$load"; done

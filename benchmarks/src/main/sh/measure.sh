@@ -18,7 +18,7 @@ declare -A commands=(
   [tpch]='tpch.sh --scale 1 --runs 1 --systems cluster --timeout 60'
   [bulk]='bulk.sh 500000'
   [backup]='backup.sh 10 5'
-  [encryption]='encryption.sh 1000000 8 2'
+  [encryption]='encryption.sh 1000000 4 7'
   [start-up]='start-up.sh 3'
   [embedded]='embedded-start.sh 5'
 )
@@ -57,6 +57,7 @@ sql|read by secondary index|per second
 sql|update of one row by all clients|per second
 sql|pgbench, scale 10, each table in its own range|per second
 sql|tables of a schema of 300|per second
+bulk|COPY into a table with rows|rows per second
 bulk|UPDATE of all rows|rows per second
 bulk|INSERT … SELECT into an existing table|rows per second
 bulk|CREATE INDEX|rows per second
@@ -86,16 +87,22 @@ measure() { # PART
 }
 
 # In sql.md, PostgreSQL and MassifDB have a row each. The other pages have them side by side.
+# The rows are sorted by how MassifDB compares, the best first.
 headline_table() {
   local page load unit
   printf '| load | unit | PostgreSQL 15 | MassifDB |\n|---|---|--:|--:|\n'
   while IFS='|' read -r page load unit; do
     awk -F' *[|] *' -v page="$page" -v load="$load" -v unit="$unit" '
-      function row(theirs, ours) { printf "| [%s](docs/benchmarks/%s.md) | %s | %s | %s |\n", load, page, unit, theirs, ours; found = 1 }
+      function number(text) { gsub(/,/, "", text); return text + 0 }
+      function row(theirs, ours) {
+        printf "%f ", unit == "seconds" ? number(theirs) / number(ours) : number(ours) / number(theirs)
+        printf "| [%s](docs/benchmarks/%s.md) | %s | %s | %s |\n", load, page, unit, theirs, ours
+        found = 1
+      }
       $2 == load { row($3, $4) }
       $2 == "**" load "**" && $3 == "PostgreSQL" { theirs = $4; getline; row(theirs, $4) }
       END { exit !found }' "$manual/docs/benchmarks/$page.md" || echo "$page.md has no row '$load'" >&2
-  done <<<"$headlines"
+  done <<<"$headlines" | LC_ALL=C sort -s -k1,1gr | cut -d ' ' -f 2-
 }
 
 failed=()
