@@ -80,6 +80,42 @@ class SubscriptionTest {
     }
   }
 
+  @Test
+  void aTruncationOfLeavesPassesTheForeignKeyOfTheirTable() throws Exception {
+    try (SubscriptionPair pair = pair("leaves")) {
+      pair.both(
+          "CREATE TABLE parent (id int PRIMARY KEY)",
+          "CREATE TABLE child (id int PRIMARY KEY REFERENCES parent) PARTITION BY LIST (id)",
+          "CREATE TABLE one PARTITION OF child FOR VALUES IN (1)",
+          "CREATE TABLE rest PARTITION OF child DEFAULT PARTITION BY LIST (id)",
+          "CREATE TABLE rest_all PARTITION OF rest DEFAULT",
+          "CREATE TABLE no_leaves (id int REFERENCES child) PARTITION BY LIST (id)");
+      run(pair.source(), "INSERT INTO parent VALUES (1), (2)", "INSERT INTO child TABLE parent");
+      pair.subscribe("FOR ALL TABLES", "");
+      pair.assertSame("parent", "child");
+      run(
+          pair.source(),
+          "TRUNCATE parent CASCADE",
+          "INSERT INTO parent VALUES (3)",
+          "INSERT INTO child TABLE parent");
+      pair.assertSame("parent", "child");
+
+      // The rows of a partition that only the subscriber has must stay.
+      run(
+          pair.target(),
+          "CREATE TABLE own PARTITION OF child FOR VALUES IN (9)",
+          "INSERT INTO parent VALUES (9)",
+          "INSERT INTO child VALUES (9)");
+      run(pair.source(), "TRUNCATE parent CASCADE");
+      while (rows(
+              pair.target(), "SELECT 1 FROM pg_stat_subscription_stats WHERE apply_error_count > 0")
+          .isEmpty()) {
+        Thread.sleep(20);
+      }
+      assertThat(rows(pair.target(), "TABLE child")).containsExactlyInAnyOrder("3", "9");
+    }
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"40001", "40P01"})
   void transactionsThatAreRolledBackTogetherAreAppliedOneByOne(String state) throws Exception {

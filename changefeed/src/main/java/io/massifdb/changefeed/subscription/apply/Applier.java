@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +74,7 @@ public final class Applier {
     statement(
         "APPLY CHANGES",
         () -> {
-          lock(relations.values(), LockMode.ROW_EXCLUSIVE);
+          lockForWrites(relations.values());
           Map<Target, NetBatch> batches = new LinkedHashMap<>();
           for (Change change : changes) {
             Target target = blaming(change, () -> target(change));
@@ -106,18 +105,14 @@ public final class Applier {
     }
   }
 
-  private void lock(Collection<Message.Relation> relations, LockMode mode) {
+  private void lockForWrites(Collection<Message.Relation> relations) {
     writes.lock(
         catalog ->
             relations.stream()
                 .flatMap(it -> catalog.table(databaseId, it.schema(), it.name()).stream())
                 .filter(it -> byId.containsKey(it.id()))
-                .flatMap(it ->
-                    mode == LockMode.ROW_EXCLUSIVE
-                        ? Stream.of(it)
-                        : PartitionTree.subtree(catalog, it).stream())
                 .toList(),
-        mode);
+        LockMode.ROW_EXCLUSIVE);
   }
 
   private void add(Target target, Change change, Map<Target, NetBatch> batches) {
@@ -266,11 +261,15 @@ public final class Applier {
       writes.statement(
           "APPLY TRUNCATE",
           () -> {
-            for (LockMode mode : List.of(LockMode.ROW_EXCLUSIVE, LockMode.ACCESS_EXCLUSIVE)) {
-              lock(Each.filter(relations, it -> subscribed(it, lsn) != null), mode);
-            }
-            relations.forEach(
-                it -> Optional.ofNullable(subscribed(it, lsn)).ifPresent(tables::add));
+            lockForWrites(Each.filter(relations, it -> subscribed(it, lsn) != null));
+            writes.lock(
+                catalog ->
+                    toTruncate(relations, lsn).stream()
+                        .flatMap(it -> PartitionTree.subtree(catalog, it).stream())
+                        .distinct()
+                        .toList(),
+                LockMode.ACCESS_EXCLUSIVE);
+            tables.addAll(toTruncate(relations, lsn));
           });
       if (!tables.isEmpty()) {
         truncate(tables, restartIdentity, run);
@@ -279,6 +278,12 @@ public final class Applier {
       String list = String.join(", ", Each.map(relations, it -> "\"" + it.qualified() + "\""));
       throw ApplyException.isAboutChange(e) ? new ApplyException(e, lsn, "TRUNCATE of " + list) : e;
     }
+  }
+
+  private List<TableDescriptor> toTruncate(List<Message.Relation> relations, long lsn) {
+    List<TableDescriptor> named = new ArrayList<>();
+    relations.forEach(it -> Optional.ofNullable(subscribed(it, lsn)).ifPresent(named::add));
+    return TruncatedTables.complete(named, writes.catalog());
   }
 
   /// Tables that refer to each other must be emptied by one statement, so one role runs all their
