@@ -19,6 +19,8 @@ public final class Server implements AutoCloseable {
   /// Rows of a result beyond this limit are not read.
   static final int ROWS_MAX = 20_000;
 
+  private static final String UNKNOWN_TYPE = "a type that pg_type lacks";
+
   private final String url;
   private final String searchPath;
   private final Properties properties;
@@ -90,7 +92,7 @@ public final class Server implements AutoCloseable {
   }
 
   private static String type(ResultSetMetaData data, int column) throws SQLException {
-    String name = data.getColumnTypeName(column);
+    String name = typeName(data, column);
     return switch (name) {
       case "numeric" -> name + "(" + data.getPrecision(column) + "," + data.getScale(column) + ")";
       case "varchar", "bpchar" -> name + "(" + data.getPrecision(column) + ")";
@@ -98,6 +100,15 @@ public final class Server implements AutoCloseable {
           name + "(" + data.getScale(column) + ")";
       default -> name;
     };
+  }
+
+  /// For an oid that `pg_type` lacks, PgJDBC returns null, or fails an assertion if those are on.
+  private static String typeName(ResultSetMetaData data, int column) throws SQLException {
+    try {
+      return Objects.requireNonNullElse(data.getColumnTypeName(column), UNKNOWN_TYPE);
+    } catch (AssertionError _) {
+      return UNKNOWN_TYPE;
+    }
   }
 
   private Statement open() throws SQLException {
