@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The cost of encryption at rest: two clusters of three nodes, one with a store key, take turns at the same loads.
-# The cache is smaller than the table, so scans and lookups read and decrypt files. Needs psql and pgbench.
+# The block cache is smaller than the table, so lookups read and decrypt files. Needs psql and pgbench.
 #
 #   encryption.sh [ROWS [SECONDS [ROUNDS]]]     (1000000 4 7)
 set -euo pipefail
