@@ -298,6 +298,10 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
     return services.history().visited().sum();
   }
 
+  public long rowCacheBytes() {
+    return services.rows().bytes();
+  }
+
   /// Batches that replicas without a lease served, since they were opened.
   public long followerReads() {
     return replicas.values().stream().mapToLong(Replica::followerReads).sum();

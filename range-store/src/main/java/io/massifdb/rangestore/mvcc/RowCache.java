@@ -83,6 +83,16 @@ public final class RowCache {
     return new NewestVersions(versions, new AbsentKeys(filters, range));
   }
 
+  /// Returns the estimated memory of the blocks and of what is cached for single keys.
+  public long bytes() {
+    lock.lock();
+    try {
+      return bytes + singleKeyBytes();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   long singleKeyBytes() {
     return versions.bytes() + filters.bytes();
   }

@@ -81,8 +81,11 @@ class RowCacheTest {
     for (int number = 0; number < KEYS; number++) {
       write(number, "v" + number);
     }
+    long empty = cache.bytes();
     scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {});
+    long full = cache.bytes();
     write(10, "new");
+    assertThat(cache.bytes()).isStrictlyBetween(empty, full);
     assertThat(scan(KeySpans.of(all()), now, Integer.MAX_VALUE, () -> {})).contains("10=new");
     assertThat(rowsOfBlocks).isEqualTo(KEYS - 4);
   }

@@ -19,6 +19,10 @@ public record ReplicaMetrics(Store store) implements MetricSource {
         "massif_range_merges_total",
         "Merges that replicas of this node have applied",
         store.activity().count(Event.MERGE));
+    scrape.gauge(
+        "massif_row_cache_bytes",
+        "Estimate of the heap that cached rows and Bloom filters of keys take",
+        store.rowCacheBytes());
     if (scrape.wants("massif_follower")) {
       scrape.gauge(
           "massif_follower_reads",
