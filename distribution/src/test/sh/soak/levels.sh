@@ -4,12 +4,14 @@
 samples_per_node=30
 
 sample() { # NODE
-  local process=${pid[$1]} heap resident threads files
+  local process=${pid[$1]} heap cached resident threads files
   "$(dirname "$(readlink "/proc/$process/exe")")/jcmd" -J-XX:TieredStopAtLevel=1 -J-Xmx32m "$process" GC.run >/dev/null || return 0
   heap=$(sed -n 's/.*Pause Full.*->\([0-9]*\)M(.*/\1/p' "$work/gc$1.${runs[$1]}.txt" | tail -1)
+  # The row cache has a limit of its own, and grows and shrinks with the leases that the node holds.
+  cached=$(http_get "${http[$1]}" /metrics | awk '$1 == "massif_row_cache_bytes" { print int($2 / 1048576) }' | grep .) || return 0
   read -r resident threads < <(awk '/^VmRSS/ { kib = $2 } /^Threads/ { print int(kib / 1024), $2 }' "/proc/$process/status")
   files=$(find "/proc/$process/fd" -mindepth 1 2>/dev/null | wc -l || true)
-  printf '%s\t%s\t%s\t%s\t%s\n' "$1" "$heap" $((resident - heap_mib)) "$threads" "$files"
+  printf '%s\t%s\t%s\t%s\t%s\n' "$1" $((heap - cached)) $((resident - heap_mib)) "$threads" "$files"
 }
 
 watch_levels() { # SECONDS
@@ -45,7 +47,7 @@ judge_levels() {
       for (c = 2; c <= 5; c++) value[$1, c, count[$1]] = $c + 0
     }
     END {
-      split("|live heap, MiB|native memory, MiB|threads|open files", name, "|")
+      split("|live heap without the row cache, MiB|native memory, MiB|threads|open files", name, "|")
       split("|5|10|4|10", swing, "|")
       print "| node | median of | first third | second third | last third |\n|---|---|---|---|---|"
       for (k = 1; k <= nodes; k++) {
