@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Timeout;
 
 /// Schemas of a fixed seed that cross features, on an embedded node and on PostgreSQL.
 ///
-/// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.schemas=K` runs others.
+/// `-Dmassif.fuzz.seed=N -Dmassif.fuzz.schemas=K` runs others, and `-Dmassif.fuzz.batch=B` begins
+/// with the schema of that number.
 @Tag("slow")
 class GeneratedSchemasTest {
   private static ThrowawayPostgres postgres;
@@ -56,11 +58,12 @@ class GeneratedSchemasTest {
   void behaveAsInPostgresql() {
     Report report =
         fuzz(
+            System.out::print,
             "--seed=" + System.getProperty("massif.fuzz.seed", "1"),
+            "--batch=" + System.getProperty("massif.fuzz.batch", "0"),
             "--schemas=" + System.getProperty("massif.fuzz.schemas", "40"),
             "--sample=10",
             "--shrink-attempts=40");
-    System.out.print(report.text());
     assertThat(report.exit()).as(report.text()).isZero();
     assertThat(report.text())
         .contains(
@@ -77,7 +80,7 @@ class GeneratedSchemasTest {
   void aDifferenceIsReportedAsAShortScript() throws SQLException {
     inPostgres("template1", "CREATE DOMAIN t1 AS int");
     try {
-      Report report = fuzz("--schemas=1", "--sample=0", "--shrink-attempts=40");
+      Report report = fuzz(_ -> {}, "--schemas=1", "--sample=0", "--shrink-attempts=40");
       assertThat(report.exit()).isOne();
       assertThat(report.text())
           .contains("DIFFERENT: CREATE TABLE: no failure 42710")
@@ -88,8 +91,16 @@ class GeneratedSchemasTest {
     }
   }
 
-  private static Report fuzz(String... options) {
-    ByteArrayOutputStream text = new ByteArrayOutputStream();
+  /// @param echo gets each difference at once, so that a run that is cut short does not lose them
+  private static Report fuzz(Consumer<String> echo, String... options) {
+    ByteArrayOutputStream text =
+        new ByteArrayOutputStream() {
+          @Override
+          public synchronized void write(byte[] bytes, int offset, int length) {
+            super.write(bytes, offset, length);
+            echo.accept(new String(bytes, offset, length, StandardCharsets.UTF_8));
+          }
+        };
     Stream<String> common =
         Stream.of(
             "--url=jdbc:massif://127.0.0.1:" + cluster.sqlPort(0) + "/massif?user=massif",
