@@ -91,6 +91,14 @@ class SubscriptionTest {
           "CREATE TABLE rest_all PARTITION OF rest DEFAULT",
           "CREATE TABLE no_leaves (id int REFERENCES child) PARTITION BY LIST (id)");
       run(pair.source(), "INSERT INTO parent VALUES (1), (2)", "INSERT INTO child TABLE parent");
+      run(
+          pair.target(),
+          "CREATE TABLE fired (what text)",
+          "CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN"
+              + " INSERT INTO public.fired VALUES (TG_NAME); RETURN NULL; END $$",
+          "CREATE TRIGGER ordinary AFTER TRUNCATE ON child EXECUTE FUNCTION note()",
+          "CREATE TRIGGER replicated AFTER TRUNCATE ON child EXECUTE FUNCTION note()",
+          "ALTER TABLE child ENABLE REPLICA TRIGGER replicated");
       pair.subscribe("FOR ALL TABLES", "");
       pair.assertSame("parent", "child");
       run(
@@ -99,6 +107,7 @@ class SubscriptionTest {
           "INSERT INTO parent VALUES (3)",
           "INSERT INTO child TABLE parent");
       pair.assertSame("parent", "child");
+      assertThat(rows(pair.target(), "TABLE fired")).containsExactly("replicated");
 
       // The rows of a partition that only the subscriber has must stay.
       run(
