@@ -98,6 +98,12 @@ final class CrossAllowances {
               CrossAllowances::concernsARow,
               Effect.CHANGE),
           new Leniency(
+              "PostgreSQL refuses a pattern class under a nondeterministic collation",
+              "CREATE INDEX .*",
+              "0A000 .*nondeterministic collations are not supported for operator class.*",
+              _ -> false,
+              Effect.CHANGE),
+          new Leniency(
               "PostgreSQL refuses to reindex a partitioned table in a transaction block",
               "REINDEX .*",
               "25001 .*",
