@@ -125,6 +125,11 @@ final class CrossAllowances {
   private static final Pattern TRIGGER_MODE =
       Pattern.compile("ALTER TABLE (\\w+) (DISABLE|ENABLE ALWAYS) TRIGGER \\w+");
 
+  private static final Pattern DENIED_ACTION =
+      Pattern.compile(
+          "permission denied for table (\\w+)\\s+Where: SQL statement \"(UPDATE|DELETE) [^\n]*"
+              + "OPERATOR\\(pg_catalog");
+
   private CrossAllowances() {}
 
   /// Names the documented limit for which MassifDB refused the statement.
@@ -157,10 +162,26 @@ final class CrossAllowances {
     if (actual instanceof Failure second) {
       return bothRefuse(sql, first, second).map(name -> new Allowance(name, Effect.NONE));
     }
+    Matcher action = DENIED_ACTION.matcher(first.message());
+    if (action.find() && ownerLacksOnlySelect(action.group(1), action.group(2), massif)) {
+      return Optional.of(
+          new Allowance(
+              "PostgreSQL runs no action for an owner that has revoked its own SELECT",
+              Effect.KEYS_TO_CHECK));
+    }
     Matcher mode = TRIGGER_MODE.matcher(sql);
     return mode.matches() && first.state().equals("42704") && hasNoTriggers(mode.group(1), massif)
         ? Optional.of(new Allowance("MassifDB only warns of a missing trigger", Effect.NONE))
         : Optional.empty();
+  }
+
+  /// PostgreSQL's error does not name the privilege, and MassifDB must still demand the other one.
+  private static boolean ownerLacksOnlySelect(String table, String privilege, Server massif)
+      throws CrossDifference {
+    String query =
+        "SELECT relname FROM pg_class WHERE oid = '%s'::regclass AND has_table_privilege(relowner,"
+            + " oid, '%s') AND NOT has_table_privilege(relowner, oid, 'SELECT')";
+    return !CrossDifference.require(massif, query.formatted(table, privilege)).isEmpty();
   }
 
   private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {
