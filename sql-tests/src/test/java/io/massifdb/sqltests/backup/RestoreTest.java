@@ -372,6 +372,75 @@ class RestoreTest {
   }
 
   @Test
+  void theRowsOutliveAKeyOrAnExpressionThatNeedsATemporaryFunction() throws SQLException {
+    run(
+        session,
+        "CREATE FUNCTION pg_temp.next(int) RETURNS int IMMUTABLE RETURN $1 + 1",
+        "CREATE FUNCTION second(int) RETURNS int IMMUTABLE RETURN pg_temp.next($1) + 1",
+        "CREATE TABLE t (n int UNIQUE, g int GENERATED ALWAYS AS (pg_temp.next(n)) STORED)",
+        "CREATE INDEX ON t (second(n))",
+        "CREATE INDEX ON t (g) WHERE pg_temp.next(n) > 0",
+        "CREATE INDEX negated ON t ((-n))",
+        "CREATE TABLE whole (n int) PARTITION BY LIST (pg_temp.next(n))",
+        "CREATE TABLE part PARTITION OF whole DEFAULT",
+        "INSERT INTO t VALUES (1)",
+        "INSERT INTO whole VALUES (1)");
+    backUp("");
+    run(
+        session,
+        "RESTORE DATABASE " + database + latest + " WITH new_db_name = 'plainer'",
+        "CREATE DATABASE plainer_clone TEMPLATE " + database);
+    for (String name : List.of("plainer", "plainer_clone")) {
+      try (Connection copy = CLUSTER.connect(2, "massif", name)) {
+        run(copy, "INSERT INTO t VALUES (5, 0)", "INSERT INTO part VALUES (5)");
+        assertThat(rows(copy, "TABLE t")).containsExactlyInAnyOrder("1|2", "5|0");
+        assertThat(rows(copy, "TABLE part")).containsExactlyInAnyOrder("1", "5");
+        assertThat(rows(copy, "SELECT indexname FROM pg_indexes WHERE schemaname = 'public'"))
+            .containsExactlyInAnyOrder("t_n_key", "negated");
+        assertThat(rows(copy, "SELECT 1 FROM pg_proc WHERE proname = 'second'")).isEmpty();
+        assertThat(rows(copy, "CHECK TABLE t, part")).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void aPolicyThatNeedsATemporaryObjectLetsNoRowPass() throws SQLException {
+    run(
+        session,
+        "CREATE ROLE visitor",
+        "CREATE TEMP TABLE allowed AS SELECT 1 AS n",
+        "CREATE VIEW allowed_too AS TABLE allowed",
+        "CREATE TABLE hidden AS SELECT generate_series(1, 2) AS n",
+        "CREATE POLICY everybody ON hidden USING (true)",
+        "CREATE POLICY few ON hidden AS RESTRICTIVE USING (n IN (TABLE allowed))"
+            + " WITH CHECK (n IN (TABLE allowed_too))",
+        "CREATE TABLE closed AS TABLE hidden",
+        "CREATE POLICY few ON closed USING (n = 2) WITH CHECK (n IN (TABLE allowed))",
+        "ALTER TABLE hidden ENABLE ROW LEVEL SECURITY",
+        "ALTER TABLE closed ENABLE ROW LEVEL SECURITY",
+        "GRANT ALL ON hidden, closed TO visitor");
+    backUp("");
+    run(
+        session,
+        "RESTORE DATABASE " + database + latest + " WITH new_db_name = 'barred'",
+        "CREATE DATABASE barred_clone TEMPLATE " + database,
+        "DROP TABLE hidden, closed",
+        "RESTORE TABLE hidden, closed" + latest);
+    for (String name : List.of("barred", "barred_clone", database)) {
+      try (Connection copy = CLUSTER.connect(2, "massif", name)) {
+        assertThat(rows(copy, "TABLE hidden")).containsExactlyInAnyOrder("1", "2");
+        assertThat(rows(copy, "SELECT qual, with_check FROM pg_policies WHERE policyname = 'few'"))
+            .containsExactlyInAnyOrder("false|false", "(n = 2)|false");
+        run(copy, "SET ROLE visitor");
+        assertThat(rows(copy, "TABLE hidden")).isEmpty();
+        assertThat(rows(copy, "TABLE closed")).containsExactly("2");
+        assertThatThrownBy(() -> run(copy, "INSERT INTO closed VALUES (1)"))
+            .hasMessageContaining("row-level security");
+      }
+    }
+  }
+
+  @Test
   void arraysOfDomainsAndOfIdsFollowTheNewIds() throws SQLException {
     run(
         session,

@@ -5,13 +5,18 @@ import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.CheckConstraint;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.ForeignKey;
+import io.massifdb.catalog.descriptor.IndexDescriptor;
+import io.massifdb.catalog.descriptor.Policy;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
+import io.massifdb.catalog.descriptor.RowSecurity;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.descriptor.TypeDescriptor;
+import io.massifdb.ddl.column.ExpressionColumns;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
@@ -26,14 +31,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles references from restored relations to relations that are not restored. It removes them
 /// if an option says so, else binds them to existing relations, and else refuses them. Anything
-/// that needs a temporary object is always removed, as it would be when that object's session ends.
+/// that needs a temporary object is removed, as it would be when that object's session ends. But no
+/// stored value is lost that way, and no row is revealed.
 final class MissingObjects {
   private final CatalogSnapshot source;
   private final RestoreRequest request;
   private final SortedMap<Long, Relation> chosen;
   private final List<String> remarks;
 
-  /// Views that were left out because of a temporary object.
+  /// Relations that were left out because of a temporary object.
   private final Set<Long> gone = new TreeSet<>();
 
   private final Map<Long, Long> bound = new TreeMap<>();
@@ -55,6 +61,7 @@ final class MissingObjects {
     for (int before = -1; before != chosen.size(); ) {
       before = chosen.size();
       List.copyOf(chosen.values()).forEach(this::settleView);
+      List.copyOf(chosen.values()).forEach(this::settleTemporaryNeeds);
     }
     for (Relation relation : List.copyOf(chosen.values())) {
       chosen.put(
@@ -96,6 +103,29 @@ final class MissingObjects {
         }
       }
     }
+  }
+
+  /// A routine goes as a whole. So does a partitioned table without its key, whose partitions keep
+  /// the rows.
+  private void settleTemporaryNeeds(Relation relation) {
+    Definition.of(relation).stream()
+        .filter(it -> relation instanceof RoutineDescriptor || isPartitionKey(it))
+        .flatMap(it -> it.references().stream())
+        .map(StoredText.Reference::objectId)
+        .filter(id -> isGone(id) && !isAvailable(id, null))
+        .findFirst()
+        .ifPresent(missing -> {
+          leaveOut(describe(relation), missing, null);
+          chosen.remove(relation.id());
+          gone.add(relation.id());
+        });
+  }
+
+  private static boolean isPartitionKey(Definition definition) {
+    return definition.kind() == Definition.Kind.INDEXED
+        && definition.owner() instanceof TableDescriptor table
+        && table.isPartitioned()
+        && table.partitioning().keyColumnIds().contains(definition.number());
   }
 
   /// A sequence that has outlived its table no longer belongs to a column.
@@ -189,13 +219,41 @@ final class MissingObjects {
       leaveOut("trigger \"" + trigger.name() + "\" of " + describe(table), missing, null);
       return table.withTriggers(table.triggers().without(it -> it.oid() == trigger.oid()));
     }
-    // Without one of its policies a table could reveal more rows.
-    if (!isGone(missing) || definition.isOfPolicy()) {
+    if (!isGone(missing)) {
       throw refusal(describe(owner), missing, null);
     }
-    // Stored values depend on it, and the rows matter more than the definition.
+    if (owner instanceof TableDescriptor table && definition.isOfPolicy()) {
+      return withFalseCondition(definition, table);
+    }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.GENERATED) {
+      String name = table.column(number).name();
+      leaveOut("the expression of column \"" + name + "\" of " + describe(table), missing, null);
+      return table.withColumn(
+          number, it -> it.withFilling(ColumnDescriptor.Filling.DEFAULT).withDefault(null));
+    }
+    if (owner instanceof TableDescriptor table && definition.kind() == Definition.Kind.INDEXED) {
+      for (IndexDescriptor index : Each.filter(table.indexes(), it -> it.uses(number))) {
+        leaveOut("index \"" + index.name() + "\" of " + describe(table), missing, null);
+      }
+      return ExpressionColumns.without(
+          table.withIndexes(Each.filter(table.indexes(), it -> !it.uses(number))),
+          table.column(number));
+    }
+    // The columns of a domain have copies of its definitions. ALTER DOMAIN removes them all.
     remarks.add(describe(owner) + " refers to a temporary object, which is not restored");
     return owner;
+  }
+
+  /// The policy stays, because a table could reveal more rows without it.
+  private TableDescriptor withFalseCondition(Definition condition, TableDescriptor table) {
+    RowSecurity security = table.properties().security();
+    Policy policy = security.policies().get(condition.number());
+    boolean using = condition.kind() == Definition.Kind.POLICY_USING;
+    remarks.add(
+        "%s of policy \"%s\" of %s is now false: it needs a temporary object"
+            .formatted(using ? "USING" : "WITH CHECK", policy.name(), describe(table)));
+    String never = StoredText.resolved("false");
+    return security.with(using ? policy.withUsing(never) : policy.withCheck(never)).on(table);
   }
 
   private SequenceDescriptor settleOwner(SequenceDescriptor sequence) {

@@ -179,9 +179,10 @@ final class CrossAllowances {
   private static boolean ownerLacksOnlySelect(String table, String privilege, Server massif)
       throws CrossDifference {
     String query =
-        "SELECT relname FROM pg_class WHERE oid = '%s'::regclass AND has_table_privilege(relowner,"
-            + " oid, '%s') AND NOT has_table_privilege(relowner, oid, 'SELECT')";
-    return !CrossDifference.require(massif, query.formatted(table, privilege)).isEmpty();
+        ("SELECT relname FROM pg_class WHERE oid = '%s'::regclass AND has_table_privilege(relowner,"
+                + " oid, '%s') AND NOT has_table_privilege(relowner, oid, 'SELECT')")
+            .formatted(table, privilege);
+    return !CrossDifference.require(massif, query).isEmpty();
   }
 
   private static boolean hasNoTriggers(String table, Server massif) throws CrossDifference {

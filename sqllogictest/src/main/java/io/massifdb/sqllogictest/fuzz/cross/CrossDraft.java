@@ -45,6 +45,9 @@ final class CrossDraft {
   private final Map<String, String> defined = new HashMap<>();
   private int names;
 
+  /// Whether the case is compared with a copy, which has no temporary tables.
+  boolean isCopied;
+
   CrossDraft(Choices choices) {
     this.choices = choices;
     for (Feature feature : Feature.values()) {

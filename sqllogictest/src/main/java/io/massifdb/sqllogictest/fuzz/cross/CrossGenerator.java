@@ -49,6 +49,7 @@ final class CrossGenerator {
   }
 
   List<Tree> steps(Copy copy) {
+    draft.isCopied = copy != Copy.NONE;
     for (int i = choices.any(1, 2, 2, 3); i > 0; i--) {
       table();
     }

@@ -191,7 +191,11 @@ final class CrossRules {
 
   private String visible() {
     return switch (choices.below(5)) {
-      case 0 -> "k <= (SELECT max(level) FROM " + routines.config() + ")";
+      case 0 ->
+          "k <= (SELECT max(level) FROM "
+              + (draft.isCopied ? "public." : "")
+              + routines.config()
+              + ")";
       case 1, 2 -> condition() + " OR " + condition();
       default -> condition();
     };
