@@ -5,6 +5,7 @@ import io.massifdb.catalog.descriptor.DefinedConfiguration;
 import io.massifdb.catalog.descriptor.DefinedDictionary;
 import io.massifdb.catalog.descriptor.Installations;
 import io.massifdb.catalog.descriptor.Owner;
+import io.massifdb.catalog.descriptor.SchemaDescriptor;
 import io.massifdb.catalog.descriptor.SearchObject;
 import io.massifdb.catalog.descriptor.SearchObject.Header;
 import io.massifdb.catalog.descriptor.SearchObject.Kind;
@@ -55,8 +56,19 @@ public final class SearchObjects {
         noun + " \"" + String.join(".", name.names) + "\" does not exist");
   }
 
+  /// These objects belong to the database, so one would outlive its temporary schema.
+  private static long schemaOf(SqlIdentifier name, DdlContext context) {
+    SchemaDescriptor schema = context.targetSchema(name);
+    if (schema.isTemporary()) {
+      throw new SqlException(
+          SqlState.FEATURE_NOT_SUPPORTED,
+          "a text search object in a temporary schema is not supported");
+    }
+    return schema.id();
+  }
+
   private static Header header(SqlIdentifier name, DdlContext context) {
-    long schema = context.targetSchema(name).id();
+    long schema = schemaOf(name, context);
     // After a restore from another cluster, the next id may be taken here.
     long highest =
         context.database().installations().searchObjects().stream()
@@ -135,7 +147,7 @@ public final class SearchObjects {
             SqlIdentifier moved =
                 new SqlIdentifier(
                     List.of(it.schema(), old.name()), alter.name().getParserPosition());
-            yield old.with(old.header().withName(context.targetSchema(moved).id(), old.name()));
+            yield old.with(old.header().withName(schemaOf(moved, context), old.name()));
           }
           case ExtensionChange.SetOwner it -> {
             String owner = context.roleName(it.owner());

@@ -8,6 +8,7 @@ import io.massifdb.catalog.descriptor.TableProperties;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.ddl.Names;
 import io.massifdb.ddl.cascade.Dependencies;
+import io.massifdb.ddl.grant.DefaultGrants;
 import io.massifdb.ddl.store.CatalogStore;
 import io.massifdb.ddl.table.KeyChange;
 import io.massifdb.execution.spill.SpillSpace;
@@ -149,6 +150,6 @@ public final class TemporaryTables {
       rest = Dependencies.without(relation.id(), 0, contexts.withoutSearchPath(rest));
     }
     KeyChange.requireNoneDropped(catalog, rest);
-    return rest.withoutSchema(schema.id());
+    return DefaultGrants.withoutSchema(rest.withoutSchema(schema.id()), schema);
   }
 }
