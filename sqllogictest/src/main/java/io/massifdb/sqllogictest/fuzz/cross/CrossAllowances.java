@@ -104,6 +104,12 @@ final class CrossAllowances {
               _ -> false,
               Effect.CHANGE),
           new Leniency(
+              "PostgreSQL keeps the plan of an SQL function after a column is dropped",
+              ".*",
+              "42703 [^\n]*attribute \\d+ of type \\w+ has been dropped\\s+Where: SQL function.*",
+              CrossAllowances::concernsARow,
+              Effect.CHANGE),
+          new Leniency(
               "PostgreSQL refuses to reindex a partitioned table in a transaction block",
               "REINDEX .*",
               "25001 .*",
