@@ -42,7 +42,12 @@ final class CrossAllowances {
               "a MERGE beside a pruned partition without a replica identity",
               "MERGE .*",
               "55000",
-              "does not have a replica identity"));
+              "does not have a replica identity"),
+          new Limit(
+              "a write through a view that prunes a partition without a replica identity",
+              "(UPDATE|DELETE FROM) t\\d+_v\\d+ .*",
+              "55000",
+              "_p\\w+\" because it does not have a replica identity"));
 
   /// The state that a statement leaves behind if MassifDB accepts it and PostgreSQL does not.
   enum Effect {
