@@ -87,8 +87,7 @@ class LockHandOverTest {
   void aTransferWithoutLocksSaysSo() {
     int before = h.group("a").proposals.get();
     transfer("a");
-    // The first of the two commands only tests the target.
-    assertThat(h.group("a").proposals).hasValue(before + 2);
+    assertThat(h.group("a").proposals).hasValue(before + 1);
   }
 
   @Test

@@ -14,7 +14,6 @@ import io.massifdb.rangestore.replication.ReplicaChange;
 import io.massifdb.rangestore.replication.ReplicaGroup;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -185,11 +184,7 @@ final class SynchronousGroup implements ReplicaGroup {
 
   @Override
   public SortedMap<Long, PeerProgress> progress() {
-    long applied = appliedIndex();
-    PeerProgress upToDate =
-        new PeerProgress(
-            applied, applied + 1, PeerProgress.State.REPLICATE, false, true, false, 0, 0, false);
-    return new TreeMap<>(Map.of(2L, upToDate));
+    return new TreeMap<>();
   }
 
   @Override
