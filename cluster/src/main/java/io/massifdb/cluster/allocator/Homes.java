@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses a home for each database in use: the node on which its leases gather, and the oracle
@@ -78,15 +79,25 @@ final class Homes {
           decision.ofRanges.put(RangeId.SYSTEM.value(), home);
         }
       } else {
-        // A new allocator must not scatter the leases that its predecessor gathered.
-        use.ranges().stream()
-            .filter(range -> choice.node.equals(range.leaseholder()) && range.wantedBy() == null)
-            .forEach(range -> decision.ofRanges.put(range.id(), new Home(choice.node, false)));
+        keepGathered(use, choice.node, view, allLoad, decision.ofRanges);
       }
     });
     choices = next;
     keepIdleRanges(view, uses, nowNanos, decision.ofRanges);
     return decision;
+  }
+
+  /// A new allocator must not scatter the leases that its predecessor gathered. The oracle's lease
+  /// is one of them: its arrival at the home is what starts the new allocator there.
+  private static void keepGathered(
+      DatabaseLoad use, NodeId node, ClusterView view, double allLoad, Map<Long, Home> into) {
+    boolean keepsOracle = use.servedBy(node) >= NEARLY_ALL * allLoad;
+    Stream.concat(
+            use.ranges().stream().filter(range -> range.wantedBy() == null),
+            view.ranges().stream()
+                .filter(range -> keepsOracle && range.id() == RangeId.SYSTEM.value()))
+        .filter(range -> node.equals(range.leaseholder()))
+        .forEach(range -> into.put(range.id(), new Home(node, false)));
   }
 
   /// A range reports no load between rare uses. If it left its home for that, the balance of lease
