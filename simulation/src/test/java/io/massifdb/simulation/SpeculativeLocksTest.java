@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.massifdb.expression.SqlException;
+import io.massifdb.server.node.NodeSettings;
 import io.massifdb.simulation.fault.Focus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,10 @@ class SpeculativeLocksTest {
 
   private static final Duration SOON = Duration.ofMillis(600);
 
-  private ScriptedCluster world = new ScriptedCluster();
+  /// A drawn cluster may have catalog leases that are shorter than the oracle's window. Then a move
+  /// of the oracle fails every waiter, which would count against the queue.
+  private ScriptedCluster world = new ScriptedCluster(3, NodeSettings.DEFAULT);
+
   private int tables;
 
   /// The statements between BEGIN and COMMIT; they add one to the table's sum.
