@@ -2,6 +2,10 @@ package io.massifdb.rangestore.replica;
 
 import io.massifdb.kvapi.KeySpan;
 import io.massifdb.kvapi.NodeId;
+import io.massifdb.kvapi.RangeEpoch;
+import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Backoff;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.rangestore.concurrency.ConcurrencyControl.Guard;
 import io.massifdb.rangestore.concurrency.HeldLock;
 import io.massifdb.rangestore.concurrency.LatchSpan;
@@ -25,7 +29,45 @@ import java.util.concurrent.CompletableFuture;
 final class LeaseTransfer {
   private static final Duration LATCH_BUDGET = Duration.ofSeconds(1);
 
+  /// This is shorter than the election timeout, which Raft allows the target to catch up.
+  private static final Duration LAG_MAX = Duration.ofMillis(500);
+
+  private static final Backoff POLL = Backoff.constant("lease-target", Duration.ofMillis(2));
+
   private LeaseTransfer() {}
+
+  /// Returns whether the target soon has all that the range has applied. Ask before a transfer that
+  /// can wait, because one that fails stops the range until after an election.
+  static boolean keepsUp(Replica replica, NodeId target, Deadline deadline)
+      throws InterruptedException {
+    Clock clock = replica.services().clock();
+    LeaseState lease = replica.leaseStates().present();
+    if (lease != null) {
+      // In an idle range, only a new entry tells a dead replica from one that is up to date.
+      RangeEpoch epoch = replica.state().descriptor().epoch();
+      var empty = replica.proposer().propose(lease, epoch, new MvccWriter(), Command.Effects.NONE);
+      var _ = clock.await(empty, deadline.remainingUpTo(LAG_MAX));
+    }
+    long applied = replica.group().appliedIndex();
+    Deadline lag = Deadline.in(clock, deadline.remainingUpTo(LAG_MAX));
+    while (!has(replica, target, applied)) {
+      if (lag.hasPassed() || !replica.group().isLeader()) {
+        return false;
+      }
+      POLL.pause(clock);
+    }
+    return true;
+  }
+
+  private static boolean has(Replica replica, NodeId node, long index) {
+    return replica
+        .state()
+        .descriptor()
+        .replicaOn(node)
+        .map(it -> replica.group().progress().get(it.replicaId()))
+        .filter(peer -> peer.match() >= index)
+        .isPresent();
+  }
 
   static CompletableFuture<Boolean> begin(Replica replica, NodeId target)
       throws InterruptedException {

@@ -457,6 +457,16 @@ public final class Replica {
     if (transfer.target().equals(services.node())) {
       return BatchResult.done();
     }
+    boolean hasReplica =
+        state != null && state.descriptor().replicaOn(transfer.target()).isPresent();
+    while (hasReplica && !LeaseTransfer.keepsUp(this, transfer.target(), deadline)) {
+      if (!group.isLeader()) {
+        return notLeaseholder();
+      }
+      if (deadline.hasPassed()) {
+        return new BatchResult.Unavailable(transfer.target() + " has not caught up with the range");
+      }
+    }
     var moved = LeaseTransfer.begin(this, transfer.target());
     if (!services.clock().await(moved, deadline.remaining())) {
       return new BatchResult.Ambiguous("the lease has not moved in time");

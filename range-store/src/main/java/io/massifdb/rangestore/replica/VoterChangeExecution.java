@@ -139,8 +139,12 @@ final class VoterChangeExecution {
     return null;
   }
 
-  private BatchResult handOver(List<ReplicaDescriptor> candidates) throws InterruptedException {
+  private @Nullable BatchResult handOver(List<ReplicaDescriptor> candidates)
+      throws InterruptedException {
     NodeId target = LeaseTargets.best(candidates, replica.group().progress()).node();
+    if (!LeaseTransfer.keepsUp(replica, target, deadline)) {
+      return null;
+    }
     var moved = LeaseTransfer.begin(replica, target);
     if (!replica.services().clock().await(moved, deadline.remaining()) || !moved.join()) {
       return new BatchResult.Unavailable("the lease does not move to " + target);

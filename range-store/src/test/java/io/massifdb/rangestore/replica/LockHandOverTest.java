@@ -87,7 +87,8 @@ class LockHandOverTest {
   void aTransferWithoutLocksSaysSo() {
     int before = h.group("a").proposals.get();
     transfer("a");
-    assertThat(h.group("a").proposals).hasValue(before + 1);
+    // The first of the two commands only tests the target.
+    assertThat(h.group("a").proposals).hasValue(before + 2);
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.massifdb.rangestore.replication.ReplicaChange;
 import io.massifdb.rangestore.replication.ReplicaGroup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -184,7 +185,11 @@ final class SynchronousGroup implements ReplicaGroup {
 
   @Override
   public SortedMap<Long, PeerProgress> progress() {
-    return new TreeMap<>();
+    long applied = appliedIndex();
+    PeerProgress upToDate =
+        new PeerProgress(
+            applied, applied + 1, PeerProgress.State.REPLICATE, false, true, false, 0, 0, false);
+    return new TreeMap<>(Map.of(2L, upToDate));
   }
 
   @Override
