@@ -16,6 +16,7 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import io.massifdb.rangestore.changes.StoreHistory;
 import io.massifdb.rangestore.check.ReplicaChecks;
 import io.massifdb.rangestore.engine.EngineFailure;
+import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.log.RaftLogStore;
 import io.massifdb.rangestore.loop.LoopSeams;
 import io.massifdb.rangestore.loop.RaftLoop;
@@ -107,7 +108,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
         new MergeQueue(
             services, this::present, configuration.merges(), configuration.splitCheckInterval());
     strays = new StrayReplicas(services, this::present, configuration.splitCheckInterval());
-    upkeep = new StoreUpkeep(services, ports.horizon(), configuration.mvcc(), replicas::values);
+    upkeep =
+        new StoreUpkeep(
+            services,
+            ports.horizon(),
+            configuration.mvcc(),
+            configuration.replicas().readsKept(),
+            replicas::values);
     loop =
         new RaftLoop(
             configuration.loop(),
@@ -296,6 +303,13 @@ public final class Store implements RangeService, LeaseView, AutoCloseable {
   /// Returns how many keys the reads of changes have visited on this store.
   public long keysVisitedForChanges() {
     return services.history().visited().sum();
+  }
+
+  public long timestampCacheEntries() {
+    return replicas.values().stream()
+        .flatMap(replica -> replica.timestampCache().stream())
+        .mapToLong(TimestampCache::size)
+        .sum();
   }
 
   public long rowCacheBytes() {

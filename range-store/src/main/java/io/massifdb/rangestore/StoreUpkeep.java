@@ -7,6 +7,7 @@ import io.massifdb.kvapi.port.GarbageHorizon;
 import io.massifdb.kvapi.port.KeptHistory;
 import io.massifdb.kvapi.port.TimestampUnavailableException;
 import io.massifdb.kvapi.task.PeriodicTask;
+import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.replica.GcThresholds;
 import io.massifdb.rangestore.replica.Replica;
 import io.massifdb.rangestore.services.StoreServices;
@@ -18,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Runs a store's periodic work. It advances the target for closed timestamps while ranges are
-/// written. In the ranges whose leases it holds, it collects garbage and moves old versions.
-/// Thread-safe.
+/// written, and ages the timestamp caches. In the ranges whose leases it holds, it collects garbage
+/// and moves old versions. Thread-safe.
 final class StoreUpkeep {
   private static final Duration ORACLE_BUDGET = Duration.ofSeconds(2);
 
@@ -33,11 +34,13 @@ final class StoreUpkeep {
   private final HistoryUpkeep history;
   private final PeriodicTask closings;
   private final PeriodicTask collections;
+  private final PeriodicTask agings;
 
   StoreUpkeep(
       StoreServices services,
       GarbageHorizon horizon,
       MvccSettings settings,
+      Duration readsKept,
       Supplier<Collection<Replica>> replicas) {
     this.services = services;
     this.horizon = horizon;
@@ -58,17 +61,26 @@ final class StoreUpkeep {
             this::collectionInterval,
             this::collection,
             e -> LOG.warn("garbage collection failed; the next round tries again", e));
+    agings =
+        new PeriodicTask(
+            "timestamp-caches",
+            services.clock(),
+            () -> readsKept,
+            this::ageTimestampCaches,
+            e -> LOG.warn("aging the timestamp caches failed; the next round tries again", e));
   }
 
   void start() {
     closings.startOn((_, run) -> run.run()); // It never blocks, so the timer's thread runs it.
     collections.startOn(services.scheduler()::spawnBackground);
+    agings.startOn(services.scheduler()::spawnBackground);
     history.start();
   }
 
   void close() {
     closings.close();
     collections.close();
+    agings.close();
     history.close();
   }
 
@@ -84,6 +96,10 @@ final class StoreUpkeep {
     } catch (TimestampUnavailableException _) {
       // Closed timestamps stall meanwhile, and followers redirect readers to the leaseholders.
     }
+  }
+
+  private void ageTimestampCaches() {
+    replicas.get().forEach(replica -> replica.timestampCache().ifPresent(TimestampCache::age));
   }
 
   private Duration gcTtl() {

@@ -17,6 +17,7 @@ import io.massifdb.rangestore.state.HandedOverLocks;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,11 @@ public final class LeaseStateKeeper {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Returns the timestamp cache of the last lease here, which stays after the lease has moved.
+  public Optional<TimestampCache> lastCache() {
+    return Optional.ofNullable(lease).map(LeaseState::cache);
   }
 
   public boolean holds(LeaseState checked) {

@@ -16,16 +16,22 @@ import org.jspecify.annotations.Nullable;
 /// entry's owner, the only transaction that read at that timestamp, may still write at it. An entry
 /// without an owner (a barrier of recovery, a record's floor, or two readers) excludes every
 /// writer. All other keys count as read at the low-water mark, which is set when a lease starts
-/// (R7) and rises when entries are evicted.
+/// (R7) and rises when entries are evicted, because the cache is full or they are old.
 ///
 /// Single keys are the common case, and are kept in a hash map. Spans are a step function: the
 /// entry at a key holds up to the next key. Guarded by `lock`.
 public final class TimestampCache {
+  /// A cache that holds at most this part of its limit does not age. That would free little, and
+  /// would make long transactions on a quiet range commit later than they need to.
+  private static final int SMALL_PART = 256;
+
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<Key, Mark> points = new HashMap<>();
+  private Map<Key, Mark> points = new HashMap<>();
   private final TreeMap<Key, Mark> steps = new TreeMap<>();
   private final int entriesMax;
   private Timestamp lowWater;
+  private Timestamp newest = Timestamp.ZERO;
+  private Timestamp newestAtLastAging = Timestamp.ZERO;
 
   TimestampCache(int entriesMax, Timestamp lowWater) {
     this.entriesMax = entriesMax;
@@ -58,13 +64,14 @@ public final class TimestampCache {
       if (!at.isAfter(lowWater)) {
         return;
       }
+      newest = Timestamp.max(newest, at);
       if (span.isPoint()) {
         points.merge(span.start(), mark, Mark::merge);
       } else {
         addSteps(span, mark);
       }
       if (points.size() + steps.size() > entriesMax) {
-        evict();
+        evictUpTo(median());
       }
     } finally {
       lock.unlock();
@@ -98,7 +105,22 @@ public final class TimestampCache {
     }
   }
 
-  int size() {
+  /// Evicts the entries that were there at the previous call. The limit of entries holds for each
+  /// range, so without this a node's heap would grow with the number of its ranges.
+  public void age() {
+    lock.lock();
+    try {
+      if (size() > entriesMax / SMALL_PART && newestAtLastAging.isAfter(lowWater)) {
+        evictUpTo(newestAtLastAging);
+        points = new HashMap<>(points); // A hash table never shrinks by itself.
+      }
+      newestAtLastAging = newest;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  public int size() {
     lock.lock();
     try {
       return points.size() + steps.size();
@@ -136,13 +158,17 @@ public final class TimestampCache {
     return step == null ? Mark.NONE : step.getValue();
   }
 
-  /// Raises the low-water mark to the median and drops what it covers.
-  private void evict() {
+  private Timestamp median() {
     List<Timestamp> all = new ArrayList<>(points.size() + steps.size());
     points.values().forEach(mark -> all.add(mark.at()));
     steps.values().forEach(mark -> all.add(mark.at()));
     all.sort(null);
-    lowWater = Timestamp.max(lowWater, all.get(all.size() / 2));
+    return all.get(all.size() / 2);
+  }
+
+  /// Raises the low-water mark and drops what it covers.
+  private void evictUpTo(Timestamp upTo) {
+    lowWater = Timestamp.max(lowWater, upTo);
     points.values().removeIf(mark -> mark.at().compareTo(lowWater) <= 0);
     Mark previous = Mark.NONE;
     var each = steps.entrySet().iterator();

@@ -27,6 +27,7 @@ import io.massifdb.rangestore.lease.LeaseState;
 import io.massifdb.rangestore.lease.LeaseStateKeeper;
 import io.massifdb.rangestore.lease.LeaseTargets;
 import io.massifdb.rangestore.lease.Proposer;
+import io.massifdb.rangestore.lease.TimestampCache;
 import io.massifdb.rangestore.load.CommitSample;
 import io.massifdb.rangestore.load.LoadMeter;
 import io.massifdb.rangestore.load.RangeLoad;
@@ -581,6 +582,10 @@ public final class Replica {
 
   public ConcurrencyControl concurrency() {
     return concurrency;
+  }
+
+  public Optional<TimestampCache> timestampCache() {
+    return leaseStates.lastCache();
   }
 
   LeaseStateKeeper leaseStates() {

@@ -34,6 +34,11 @@ public record ReplicaSettings(
         Duration.ofSeconds(5));
   }
 
+  /// Returns how long a read stays in the timestamp cache at least, unless the cache is full.
+  public Duration readsKept() {
+    return recordTimeout.multipliedBy(2);
+  }
+
   public ReplicaSettings with(Duration timeoutOfRecords, int entriesOfTimestampCache) {
     return new ReplicaSettings(
         timeoutOfRecords,

@@ -39,6 +39,52 @@ class TimestampCacheTest {
   }
 
   @Property(tries = 200)
+  void agingOnlyEverForbidsMore(
+      @ForAll @Size(max = 4) List<@Size(max = 15) List<@IntRange(max = 9_999) Integer>> periods) {
+    TimestampCache cache = new TimestampCache(200, Timestamp.ZERO);
+    List<Read> reads = new ArrayList<>();
+    for (List<Integer> codes : periods) {
+      reads.addAll(fill(codes, cache));
+      cache.age();
+    }
+    TransactionId own = new TransactionId(new Timestamp(1));
+    for (int key = 0; key < KEYS; key++) {
+      assertThat(cache.allows(key(key), new Timestamp(22), own)).isTrue();
+      for (long at = 0; at < 22; at++) {
+        if (cache.allows(key(key), new Timestamp(at), own)) {
+          assertThat(allows(reads, key, at, own)).as("key %d at %d", key, at).isTrue();
+        }
+      }
+    }
+  }
+
+  @Test
+  void aReadStaysForOneWholePeriodAndGoesAfterTheSecond() {
+    TimestampCache cache = new TimestampCache(200, Timestamp.ZERO);
+    cache.add(KeySpan.of(key(1)), new Timestamp(10), null);
+    cache.age();
+    cache.add(KeySpan.of(key(2)), new Timestamp(20), null);
+    assertThat(cache.floor(key(3))).isEqualTo(Timestamp.ZERO);
+
+    cache.age();
+    assertThat(cache.size()).isOne();
+    assertThat(cache.floor(key(3))).isEqualTo(new Timestamp(10));
+
+    cache.age();
+    assertThat(cache.size()).isZero();
+    assertThat(cache.floor(key(2))).isEqualTo(new Timestamp(20));
+  }
+
+  @Test
+  void aSmallCacheDoesNotAge() {
+    TimestampCache cache = new TimestampCache(65_536, Timestamp.ZERO);
+    cache.add(KeySpan.of(key(1)), new Timestamp(10), null);
+    cache.age();
+    cache.age();
+    assertThat(cache.floor(key(3))).isEqualTo(Timestamp.ZERO);
+  }
+
+  @Property(tries = 200)
   void evictionOnlyEverForbidsMore(
       @ForAll @Size(min = 10, max = 60) List<@IntRange(max = 9_999) Integer> codes) {
     TimestampCache cache = new TimestampCache(6, Timestamp.ZERO);

@@ -23,6 +23,12 @@ public record ReplicaMetrics(Store store) implements MetricSource {
         "massif_row_cache_bytes",
         "Estimate of the heap that cached rows and Bloom filters of keys take",
         store.rowCacheBytes());
+    if (scrape.wants("massif_timestamp_cache")) {
+      scrape.gauge(
+          "massif_timestamp_cache_entries",
+          "Recent reads that the node remembers, so that no write goes below them",
+          store.timestampCacheEntries());
+    }
     if (scrape.wants("massif_follower")) {
       scrape.gauge(
           "massif_follower_reads",
