@@ -3,9 +3,11 @@
 
 samples_per_node=30
 
-sample() { # NODE
-  local process=${pid[$1]} heap cached resident threads files
-  "$(dirname "$(readlink "/proc/$process/exe")")/jcmd" -J-XX:TieredStopAtLevel=1 -J-Xmx32m "$process" GC.run >/dev/null || return 0
+# A histogram of the classes shows what has grown. It pauses the node for longer, so only every ninth sample has one.
+sample() { # NODE ROUND
+  local process=${pid[$1]} heap cached resident threads files command=GC.run report=/dev/null
+  [ $(($2 % 9)) != 0 ] || command=GC.class_histogram report=$work/classes$1.$2.txt
+  "$(dirname "$(readlink "/proc/$process/exe")")/jcmd" -J-XX:TieredStopAtLevel=1 -J-Xmx32m "$process" "$command" >"$report" || return 0
   heap=$(sed -n 's/.*Pause Full.*->\([0-9]*\)M(.*/\1/p' "$work/gc$1.${runs[$1]}.txt" | tail -1)
   # The row cache has a limit of its own, and grows and shrinks with the leases that the node holds.
   cached=$(http_get "${http[$1]}" /metrics | awk '$1 == "massif_row_cache_bytes" { print int($2 / 1048576) }' | grep .) || return 0
@@ -15,12 +17,12 @@ sample() { # NODE
 }
 
 watch_levels() { # SECONDS
-  local pause=$(($1 / samples_per_node / ${#steady_nodes[@]})) node
+  local pause=$(($1 / samples_per_node / ${#steady_nodes[@]})) node round
   : >"$work/levels"
-  while :; do
+  for ((round = 0; ; round++)); do
     for node in "${steady_nodes[@]}"; do
       sleep $((pause > 10 ? pause : 10))
-      sample "$node" >>"$work/levels"
+      sample "$node" "$round" >>"$work/levels"
     done
   done 2>"$work/levels.log" &
   helpers["levels"]=$!
