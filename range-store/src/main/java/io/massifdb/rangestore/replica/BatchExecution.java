@@ -365,7 +365,8 @@ final class BatchExecution {
       // wasted.
       Duration limit =
           deadline.hasPassed() ? replica.settings().proposalWait() : deadline.remaining();
-      return awaitQuorum(leads, limit) && leads.join() ? finished(answers) : new Round.Again(true);
+      boolean answered = leads.isDone() || awaitQuorum(leads, nanos(), limit);
+      return answered && leads.join() ? finished(answers) : new Round.Again(true);
     }
     return propose(lease, evaluation, answers, hold, closing);
   }
@@ -548,6 +549,8 @@ final class BatchExecution {
                     evaluation.writer,
                     Command.Effects.NONE,
                     closing);
+    // The command may commit before this thread begins to wait, so its time counts from here.
+    long proposedNanos = nanos();
     CompletableFuture<ProposalOutcome> proposal =
         writtenKeys.isEmpty()
             ? command.get()
@@ -555,7 +558,11 @@ final class BatchExecution {
     boolean done = false;
     inDoubt = true;
     try {
-      done = awaitQuorum(proposal, deadline.remainingAtLeast(replica.settings().proposalWait()));
+      done =
+          awaitQuorum(
+              proposal,
+              proposedNanos,
+              deadline.remainingAtLeast(replica.settings().proposalWait()));
     } finally {
       if (!done) {
         hold.passTo(proposal);
@@ -649,14 +656,10 @@ final class BatchExecution {
         answers, null, new Waits(lockNanos, consensusNanos, oracleNanos), contention);
   }
 
-  private boolean awaitQuorum(CompletableFuture<?> answer, Duration limit)
+  private boolean awaitQuorum(CompletableFuture<?> answer, long sinceNanos, Duration limit)
       throws InterruptedException {
-    if (answer.isDone()) {
-      return true;
-    }
-    long since = nanos();
-    boolean done = replica.services().clock().await(answer, limit);
-    consensusNanos += nanos() - since;
+    boolean done = answer.isDone() || replica.services().clock().await(answer, limit);
+    consensusNanos += nanos() - sinceNanos;
     return done;
   }
 
