@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
 final class CrossPast {
   static final String NOW = "now";
 
+  /// The versions of each row cost several plans. One statement for all rows of a copy could pass
+  /// the timeout on a busy machine, which is meant for statements that hang.
+  private static final int SLICES = 4;
+
   private static final Pattern COPY =
       Pattern.compile("CREATE TEMP TABLE (mark\\d+) AS .* FROM (\\w+)");
   private static final Pattern READ = Pattern.compile("(\\w+) AS OF SYSTEM TIME :'(\\w+)'");
@@ -92,17 +96,22 @@ final class CrossPast {
         "SELECT conrelid || ', ' || substring(pg_get_constraintdef(oid) FROM '\\((.*?)\\)')"
             + " FROM pg_constraint WHERE oid = ";
     for (String arguments : require(massif, describe + key)) {
-      String versions =
-          ("SELECT (SELECT concat_ws(' ', new_row->>'id', new_row->>'n', new_row->>'s') FROM"
-                  + " massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
-                  + " LIMIT 1) FROM %s")
-              .formatted(arguments, time, copy);
-      requireEqual(
-          "row versions",
-          copy,
-          require(massif, "SELECT concat_ws(' ', id, n, s) FROM " + copy),
-          versions,
-          require(massif, versions));
+      for (int slice = 0; slice < SLICES; slice++) {
+        String rows =
+            "%s WHERE ascii(md5(concat_ws(' ', id, n, s))) %% %d = %d"
+                .formatted(copy, SLICES, slice);
+        String versions =
+            ("SELECT (SELECT concat_ws(' ', new_row->>'id', new_row->>'n', new_row->>'s') FROM"
+                    + " massif_row_versions(%s) WHERE committed_at <= '%s' OR operation = 'EARLIER'"
+                    + " LIMIT 1) FROM %s")
+                .formatted(arguments, time, rows);
+        requireEqual(
+            "row versions",
+            copy,
+            require(massif, "SELECT concat_ws(' ', id, n, s) FROM " + rows),
+            versions,
+            require(massif, versions));
+      }
     }
   }
 }
