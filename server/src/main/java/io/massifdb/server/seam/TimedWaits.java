@@ -11,8 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiConsumer;
-import org.jspecify.annotations.Nullable;
 
 /// Cheap timed waits for virtual threads whose timeout rarely expires, such as for RPC answers and
 /// consensus.
@@ -36,22 +34,8 @@ final class TimedWaits implements AutoCloseable {
     watcher.start();
   }
 
-  private static final class Wait implements BiConsumer<Object, @Nullable Throwable> {
-    final Thread waiter = Thread.currentThread();
-    final CompletableFuture<?> future;
-    final long endNanos;
-    volatile boolean over;
-
-    Wait(CompletableFuture<?> future, long endNanos) {
-      this.future = future;
-      this.endNanos = endNanos;
-    }
-
-    @Override
-    public void accept(Object value, @Nullable Throwable failure) {
-      LockSupport.unpark(waiter);
-    }
-  }
+  /// @param over completes when the time is over or the waiter has left
+  private record Wait(long endNanos, CompletableFuture<Boolean> over) {}
 
   /// True when the future is done, normally or not.
   boolean await(CompletableFuture<?> future, long nanos) throws InterruptedException {
@@ -61,26 +45,24 @@ final class TimedWaits implements AutoCloseable {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    Wait wait = new Wait(future, System.nanoTime() + nanos);
+    Wait wait = new Wait(System.nanoTime() + nanos, new CompletableFuture<>());
     begun.add(wait);
     if (closed) {
-      wait.over = true;
+      wait.over().complete(true);
       return isDoneWithin(future, nanos);
     }
     if (resting.get() && resting.compareAndSet(true, false)) {
       LockSupport.unpark(watcher);
     }
-    var _ = future.whenComplete(wait);
     try {
-      while (!future.isDone() && !isPast(wait.endNanos)) {
-        LockSupport.park(wait);
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
-      }
+      // Unlike a callback, anyOf takes itself off the future when the time is over. A future that
+      // is polled for the node's whole life would otherwise collect a callback for each poll.
+      var _ = CompletableFuture.anyOf(future, wait.over()).get();
       return future.isDone();
+    } catch (ExecutionException | CancellationException _) {
+      return true;
     } finally {
-      wait.over = true;
+      wait.over().complete(true);
     }
   }
 
@@ -107,10 +89,10 @@ final class TimedWaits implements AutoCloseable {
         open.add(wait);
       }
       open.removeIf(wait -> {
-        if (!wait.over && !wait.future.isDone() && isPast(wait.endNanos)) {
-          LockSupport.unpark(wait.waiter);
+        if (isPast(wait.endNanos())) {
+          wait.over().complete(true);
         }
-        return wait.over || wait.future.isDone();
+        return wait.over().isDone();
       });
       rest(open.isEmpty());
     }

@@ -61,6 +61,15 @@ class TimedWaitsTest {
   }
 
   @Test
+  void expiredWaitsLeaveNothingOnTheFuture() throws Exception {
+    CompletableFuture<String> polled = new CompletableFuture<>();
+    for (int i = 0; i < 3; i++) {
+      assertThat(waiting(polled, Duration.ofMillis(1)).get()).isFalse();
+    }
+    assertThat(polled.getNumberOfDependents()).isZero();
+  }
+
+  @Test
   void limitsPassAfterALongRestOfTheWatcher() throws Exception {
     Thread.sleep(100);
     assertEndsWhenTheTimeIsOver();
