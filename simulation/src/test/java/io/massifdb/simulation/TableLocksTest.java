@@ -286,11 +286,22 @@ class TableLocksTest {
   @ParameterizedTest
   @ValueSource(strings = {"pause", "crash", "restart", "link"})
   void aChangeThatWaitsForAFailedNodeBlocksNoOne(String fault) {
+    // The delay decides how long ago the failed node's lease ended when the change commits.
+    for (int delayMillis = 500; delayMillis <= 3000; delayMillis += 250) {
+      changeBesideAFailedNode(fault, Duration.ofMillis(delayMillis));
+    }
+  }
+
+  private static void changeBesideAFailedNode(String fault, Duration delay) {
     ThreeSessions s = new ThreeSessions(new ScriptedCluster(3, NodeSettings.DEFAULT));
     s.play(() -> {
       List<SimulatedMachine> machines = s.world.cluster().machines();
       SimulatedMachine failed = machines.get(2);
-      s.world.sleep(Duration.ofSeconds(1));
+      // Nodes that started together renew their leases in step. A short pause ends that.
+      failed.pause();
+      s.world.sleep(Duration.ofMillis(1600));
+      failed.resume();
+      s.world.sleep(Duration.ofSeconds(5));
       switch (fault) {
         case "pause" -> failed.pause();
         case "link" -> s.world.cluster().network().cut(machines.get(1).id(), failed.id());
@@ -299,12 +310,14 @@ class TableLocksTest {
       if (fault.equals("restart")) {
         failed.start(false);
       }
-      s.world.sleep(Duration.ofSeconds(1));
+      s.world.sleep(delay);
       Supplier<String> change = s.b.start("ALTER TABLE t ADD COLUMN note text");
 
       s.a.run("SET lock_timeout = '300ms'");
       for (int i = 0; i < 60; i++) {
-        assertThat(s.a.outcome("UPDATE t SET v = v + 1 WHERE id = 1")).isEqualTo("ok");
+        assertThat(s.a.outcome("UPDATE t SET v = v + 1 WHERE id = 1"))
+            .as("a change %s after the fault", delay)
+            .isEqualTo("ok");
         s.world.sleep(Duration.ofMillis(200));
       }
       s.world.cluster().network().heal();

@@ -10,6 +10,7 @@ import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
+import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.Arrays;
@@ -69,20 +70,19 @@ final class CatalogBroadcast {
     // A stale timestamp is enough for the first round: it only makes more leases count as alive.
     for (Timestamp now = renewal.lastPresent(); ; now = transactions.now()) {
       CatalogMessage message = asked.at(now);
-      Map<NodeId, CompletableFuture<byte[]>> answers = new TreeMap<>();
+      Map<NodeId, Call> calls = new TreeMap<>();
       leases
           .all()
           .forEach((node, entry) -> {
             boolean matters = entry.isAlive(message.now()) && entry.version() < version;
             if (matters && !node.equals(self) && !done.contains(node)) {
-              answers.put(node, peers.ask(node, message.encode(), Waits.CALL));
+              calls.put(node, new Call(peers.ask(node, message.encode(), Waits.CALL), entry));
             }
           });
       boolean late = !isIdle(message, version, owner, Waits.SLICE);
       boolean unreachable = false;
-      for (Map.Entry<NodeId, CompletableFuture<byte[]>> sent : answers.entrySet()) {
-        byte[] answer =
-            waits.await(sent.getValue(), Waits.CALL, cancelled) ? valueOf(sent.getValue()) : null;
+      for (Map.Entry<NodeId, Call> sent : calls.entrySet()) {
+        byte[] answer = awaitAnswer(sent.getValue(), cancelled);
         unreachable |= answer == null;
         if (answer != null && Arrays.equals(answer, CatalogMessage.DONE)) {
           done.add(sent.getKey());
@@ -100,8 +100,19 @@ final class CatalogBroadcast {
     }
   }
 
-  private static byte @Nullable [] valueOf(CompletableFuture<byte[]> answer) {
-    return answer.isCompletedExceptionally() ? null : answer.join();
+  private record Call(CompletableFuture<byte[]> answer, NodeLeases.Entry lease) {}
+
+  /// Returns null if the node does not answer. The caller's locks block the tables meanwhile, so
+  /// the wait stops when the node's lease seems to have ended. The next round asks the oracle.
+  private byte @Nullable [] awaitAnswer(Call call, Runnable cancelled) {
+    Deadline deadline = Deadline.in(waits.clock(), Waits.CALL);
+    while (!waits.await(call.answer(), Waits.SLICE)) {
+      cancelled.run();
+      if (deadline.hasPassed() || !call.lease().isAlive(renewal.estimatedPresent())) {
+        return null;
+      }
+    }
+    return call.answer().isCompletedExceptionally() ? null : call.answer().join();
   }
 
   private boolean isIdle(

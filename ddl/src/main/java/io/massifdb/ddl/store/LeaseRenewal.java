@@ -51,9 +51,15 @@ final class LeaseRenewal {
   /// The oracle's time at the recent renewals, oldest first; guarded by [#renewal].
   private final Deque<Reading> readings = new ArrayDeque<>();
 
-  private record Reading(long oracleMillis, long monotonicNanos) {}
+  private record Reading(long oracleMillis, long monotonicNanos) {
+    Timestamp advancedTo(long nanos) {
+      return Timestamp.ofMillis(
+          oracleMillis + TimeUnit.NANOSECONDS.toMillis(nanos - monotonicNanos));
+    }
+  }
 
   private volatile Timestamp lastPresent = Timestamp.ZERO;
+  private volatile Reading lastReading;
   private final PeriodicTask renewals;
   private volatile Runnable afterRenewal = () -> {};
 
@@ -77,6 +83,7 @@ final class LeaseRenewal {
     this.fences = new FenceEntries(entries);
     this.leaseLength = leaseLength;
     this.clock = clock;
+    this.lastReading = new Reading(0, clock.monotonicNanos());
     this.waits = new Waits(clock);
     this.book = book;
     this.cache = cache;
@@ -93,6 +100,12 @@ final class LeaseRenewal {
   /// Returns the oracle's time at the last renewal, discounting recent forward jumps of its clock.
   Timestamp lastPresent() {
     return lastPresent;
+  }
+
+  /// Returns [#lastPresent], advanced by this node's clock. It may be ahead of the oracle, so it
+  /// cannot prove that a lease has ended.
+  Timestamp estimatedPresent() {
+    return lastReading.advancedTo(clock.monotonicNanos());
   }
 
   /// Adds one lease length to the timestamp.
@@ -153,6 +166,7 @@ final class LeaseRenewal {
         book.renewed(until, usableUntil, unbroken);
         locks.renewed(written, usableUntil, unbroken);
         lastPresent = withoutRecentJumps(written);
+        lastReading = new Reading(lastPresent.millis(), clock.monotonicNanos());
         book.forgetEnded(written);
       }
     } finally {
@@ -167,9 +181,7 @@ final class LeaseRenewal {
     readings.removeIf(it -> nanos - it.monotonicNanos() > 2 * leaseLength.toNanos());
     Timestamp earliest = present;
     for (Reading reading : readings) {
-      long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(nanos - reading.monotonicNanos());
-      earliest =
-          Timestamp.min(earliest, Timestamp.ofMillis(reading.oracleMillis() + elapsedMillis));
+      earliest = Timestamp.min(earliest, reading.advancedTo(nanos));
     }
     readings.add(new Reading(present.millis(), nanos));
     return earliest;
