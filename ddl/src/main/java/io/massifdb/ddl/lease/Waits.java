@@ -6,6 +6,7 @@ import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.task.Backoff;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 /// Waits for the catalog's protocols. Waits can be cancelled, and end with 57P01 when the node
 /// stops.
@@ -21,10 +22,16 @@ public record Waits(Clock clock) {
   private static final Backoff POLL = Backoff.constant("catalog", Duration.ofMillis(20));
 
   public boolean await(CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
+    return awaitWhile(() -> true, future, timeout, cancelled);
+  }
+
+  /// Returns false at the timeout, or when the future is no longer `expected` to complete.
+  public boolean awaitWhile(
+      BooleanSupplier expected, CompletableFuture<?> future, Duration timeout, Runnable cancelled) {
     long deadline = clock.monotonicNanos() + timeout.toNanos();
     while (!await(future, SLICE)) {
       cancelled.run();
-      if (clock.monotonicNanos() - deadline >= 0) {
+      if (clock.monotonicNanos() - deadline >= 0 || !expected.getAsBoolean()) {
         return false;
       }
     }

@@ -10,7 +10,6 @@ import io.massifdb.ddl.lease.Waits;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.seam.Clock;
-import io.massifdb.kvapi.task.Deadline;
 import io.massifdb.txnlayer.coordinator.TransactionCoordinator;
 import java.time.Duration;
 import java.util.Arrays;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Announces catalog commits and fences to the nodes that hold a lease, and handles their
@@ -105,14 +105,9 @@ final class CatalogBroadcast {
   /// Returns null if the node does not answer. The caller's locks block the tables meanwhile, so
   /// the wait stops when the node's lease seems to have ended. The next round asks the oracle.
   private byte @Nullable [] awaitAnswer(Call call, Runnable cancelled) {
-    Deadline deadline = Deadline.in(waits.clock(), Waits.CALL);
-    while (!waits.await(call.answer(), Waits.SLICE)) {
-      cancelled.run();
-      if (deadline.hasPassed() || !call.lease().isAlive(renewal.estimatedPresent())) {
-        return null;
-      }
-    }
-    return call.answer().isCompletedExceptionally() ? null : call.answer().join();
+    BooleanSupplier holdsLease = () -> call.lease().isAlive(renewal.estimatedPresent());
+    boolean done = waits.awaitWhile(holdsLease, call.answer(), Waits.CALL, cancelled);
+    return done && !call.answer().isCompletedExceptionally() ? call.answer().join() : null;
   }
 
   private boolean isIdle(

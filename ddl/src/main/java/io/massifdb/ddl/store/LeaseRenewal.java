@@ -51,14 +51,13 @@ final class LeaseRenewal {
   /// The oracle's time at the recent renewals, oldest first; guarded by [#renewal].
   private final Deque<Reading> readings = new ArrayDeque<>();
 
-  private record Reading(long oracleMillis, long monotonicNanos) {
+  private record Reading(Timestamp oracle, long monotonicNanos) {
     Timestamp advancedTo(long nanos) {
       return Timestamp.ofMillis(
-          oracleMillis + TimeUnit.NANOSECONDS.toMillis(nanos - monotonicNanos));
+          oracle.millis() + TimeUnit.NANOSECONDS.toMillis(nanos - monotonicNanos));
     }
   }
 
-  private volatile Timestamp lastPresent = Timestamp.ZERO;
   private volatile Reading lastReading;
   private final PeriodicTask renewals;
   private volatile Runnable afterRenewal = () -> {};
@@ -83,7 +82,7 @@ final class LeaseRenewal {
     this.fences = new FenceEntries(entries);
     this.leaseLength = leaseLength;
     this.clock = clock;
-    this.lastReading = new Reading(0, clock.monotonicNanos());
+    this.lastReading = new Reading(Timestamp.ZERO, clock.monotonicNanos());
     this.waits = new Waits(clock);
     this.book = book;
     this.cache = cache;
@@ -99,7 +98,7 @@ final class LeaseRenewal {
 
   /// Returns the oracle's time at the last renewal, discounting recent forward jumps of its clock.
   Timestamp lastPresent() {
-    return lastPresent;
+    return lastReading.oracle();
   }
 
   /// Returns [#lastPresent], advanced by this node's clock. It may be ahead of the oracle, so it
@@ -165,8 +164,7 @@ final class LeaseRenewal {
         long usableUntil = started + leaseLength.toNanos() * 9 / 10;
         book.renewed(until, usableUntil, unbroken);
         locks.renewed(written, usableUntil, unbroken);
-        lastPresent = withoutRecentJumps(written);
-        lastReading = new Reading(lastPresent.millis(), clock.monotonicNanos());
+        lastReading = new Reading(withoutRecentJumps(written), clock.monotonicNanos());
         book.forgetEnded(written);
       }
     } finally {
@@ -183,7 +181,7 @@ final class LeaseRenewal {
     for (Reading reading : readings) {
       earliest = Timestamp.min(earliest, reading.advancedTo(nanos));
     }
-    readings.add(new Reading(present.millis(), nanos));
+    readings.add(new Reading(present, nanos));
     return earliest;
   }
 
