@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.massifdb.server.node.NodeSettings;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,26 @@ class AdvisoryLocksTest {
       assertThat(s.a.rows("SELECT pg_advisory_unlock(1), pg_advisory_unlock_shared(1)"))
           .containsExactly("f|t");
       assertThat(isFree(s.b, "")).isTrue();
+    });
+  }
+
+  /// The server's retry keeps the session's lock, so it would meet the same deadlock each time.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "UPDATE t SET v = 5 WHERE id = 1",
+        "SELECT 1; UPDATE t SET v = 5 WHERE id = 1",
+        "BEGIN; TABLE t; DELETE FROM t; COMMIT",
+        "TRUNCATE t"
+      })
+  void aDeadlockThroughASessionLockIsReported(String sql) {
+    s.play(() -> {
+      s.b.run("SELECT pg_advisory_lock(1)", "SET statement_timeout = '3s'");
+      s.a.run("BEGIN", "UPDATE t SET v = 0 WHERE id = 1");
+      Supplier<String> forLock = s.a.start("SELECT pg_advisory_xact_lock(1)");
+      assertThat(s.b.outcome(sql)).startsWith("40P01");
+      s.b.run("ROLLBACK", "SELECT pg_advisory_unlock(1)");
+      assertThat(forLock.get()).isEqualTo("ok");
     });
   }
 

@@ -62,6 +62,10 @@ public final class LockOwner implements AutoCloseable {
     return queued > holder.ofSession.size();
   }
 
+  public boolean hasSessionLocks() {
+    return !holder.ofSession.isEmpty();
+  }
+
   /// Takes the locks in order, for the transaction. Afterwards the node's catalog includes what
   /// their previous holders committed.
   ///

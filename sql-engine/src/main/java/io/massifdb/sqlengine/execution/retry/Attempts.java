@@ -19,6 +19,7 @@ import io.massifdb.sqlengine.state.monitor.SessionContention;
 import io.massifdb.sqlengine.state.settings.Interruption;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
 import io.massifdb.sqlengine.transaction.user.SessionUser;
+import io.massifdb.txnlayer.DeadlockException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -30,6 +31,10 @@ import java.util.function.UnaryOperator;
 /// block.
 public final class Attempts {
   static final int ATTEMPTS_MAX = 100;
+
+  /// A retry keeps the session's advisory locks. A deadlock that runs through one of them therefore
+  /// comes back each time, and only the client can end it.
+  private static final int ATTEMPTS_UNDER_SESSION_LOCKS_MAX = 3;
 
   private final CatalogStore catalog;
   private final Metrics metrics;
@@ -52,7 +57,9 @@ public final class Attempts {
 
   private boolean alone;
   private boolean conflict;
-  private boolean exhausted;
+
+  /// How often the running statement has been retried by itself, without the rest of its round.
+  private int repeats;
 
   /// @param commit commits the implicit transaction
   /// @param visible removes from an error what the user may not read
@@ -124,8 +131,8 @@ public final class Attempts {
       boolean inBlock = transaction.inBlock();
       boolean first = inBlock && transaction.canRestart();
       boolean mayRepeat = (single && !inBlock) || first;
-      exhausted = attempt == ATTEMPTS_MAX;
-      if (tryOnce(attempt > 1, single, mayRepeat && !exhausted, body)) {
+      repeats = attempt - 1;
+      if (tryOnce(attempt > 1, single, mayRepeat, body)) {
         return;
       }
       pause(attempt);
@@ -151,7 +158,7 @@ public final class Attempts {
     } catch (RuntimeException e) {
       if (mayRepeat
           && lasting == transaction.nesting().lastingEffects()
-          && StatementErrors.isRetryable(e)
+          && deservesRetry(e)
           && interruption.reason() == null
           && results.rewind(mark)) {
         retried(e);
@@ -166,6 +173,13 @@ public final class Attempts {
     } finally {
       results.release();
     }
+  }
+
+  private boolean deservesRetry(RuntimeException failure) {
+    if (failure instanceof DeadlockException && transaction.locks().owner().hasSessionLocks()) {
+      return repeats + round.undone() + 1 < ATTEMPTS_UNDER_SESSION_LOCKS_MAX;
+    }
+    return StatementErrors.isRetryable(failure) && repeats + 1 < ATTEMPTS_MAX;
   }
 
   private void undo(boolean implicit) {
@@ -190,7 +204,7 @@ public final class Attempts {
   /// Returns the error for the client.
   public RuntimeException translated(RuntimeException failure) {
     SqlException reason = interruption.reason();
-    conflict = reason == null && !exhausted && StatementErrors.isRetryable(failure);
+    conflict = reason == null && deservesRetry(failure);
     if (reason != null) {
       return reason;
     }

@@ -35,6 +35,10 @@ public final class RetryUndo {
     return possible && undone < Attempts.ATTEMPTS_MAX;
   }
 
+  int undone() {
+    return undone;
+  }
+
   /// Prevents a retry, because something happened that cannot be undone.
   public void preventRetry() {
     possible = false;
