@@ -136,6 +136,11 @@ public final class KnownTransactions {
     return floor == null || floor.isBefore(at);
   }
 
+  /// Whether only the record of the intent's transaction can tell that it has not committed.
+  boolean mayHaveCommitted(Intent intent, @Nullable TransactionId reader) {
+    return isLive(intent, reader) && !floors.containsKey(intent.transaction());
+  }
+
   /// Returns the timestamp of the version that resolving the intent will write. Returns null if it
   /// will write none, or if [#isLive] has not found its transaction finished.
   @Nullable Timestamp committedAt(Intent intent) {

@@ -151,7 +151,13 @@ public final class ReadEvaluation {
             evaluation.own(),
             evaluation.header().readSequence(),
             scan.overlay(),
-            (key, intent) -> blocks(evaluation, intent, lockAt(evaluation, scan, key, intent)),
+            (key, intent) ->
+                blocks(
+                    evaluation,
+                    key,
+                    intent,
+                    lockAt(evaluation, scan, key, intent),
+                    scan.followsRows()),
             intent -> evaluation.attempt.committedValue(intent, at),
             skipped);
     ScanOutput output = ScanOutput.of(scan, programs, clock::monotonicNanos);
@@ -305,10 +311,17 @@ public final class ReadEvaluation {
   }
 
   /// A locking read needs the newest state, so intents above S block it too.
-  private static boolean blocks(BatchEvaluation evaluation, Intent intent, LockStrength lock) {
-    return waitsFor(intent, lock)
-        ? evaluation.attempt.isLive(intent, evaluation.own())
-        : evaluation.attempt.hides(intent, evaluation.readTimestamp(), evaluation.own());
+  private static boolean blocks(
+      BatchEvaluation evaluation, Key key, Intent intent, LockStrength lock, boolean follows) {
+    if (waitsFor(intent, lock)) {
+      return evaluation.attempt.isLive(intent, evaluation.own());
+    }
+    // A commit may release its locks before its intents are resolved. KEY_SHARED must not pass the
+    // update that it has waited for.
+    boolean needsNewest =
+        lock == LockStrength.KEY_SHARED && !admitsUpdates(evaluation, key, lock, follows);
+    return (needsNewest && evaluation.attempt.mayHaveCommitted(intent, evaluation.own()))
+        || evaluation.attempt.hides(intent, evaluation.readTimestamp(), evaluation.own());
   }
 
   private static BatchEvaluation.@Nullable Conflict conflict(
@@ -317,7 +330,7 @@ public final class ReadEvaluation {
         !get.condition().locks(false)
             && !isPresent(evaluation.reader, get.key(), evaluation.readTimestamp());
     LockStrength lock = passes ? LockStrength.NONE : get.lock();
-    return blocks(evaluation, intent, lock)
+    return blocks(evaluation, get.key(), intent, lock, get.condition() == LockCondition.IF_SAME_ROW)
         ? conflict(
             evaluation,
             Map.of(get.key(), intent),

@@ -6,6 +6,7 @@ import io.massifdb.kvapi.LockStrength;
 import io.massifdb.kvapi.Request;
 import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.TransactionId;
+import io.massifdb.kvapi.admission.Work;
 import io.massifdb.kvapi.port.ReclaimedLock;
 import io.massifdb.txnlayer.IsolationLevel;
 import io.massifdb.txnlayer.footprint.WriteBuffer;
@@ -40,7 +41,10 @@ final class HeldLocks {
   private int grantsSinceSurplus;
 
   /// From this step on, the lists are incomplete.
-  private long fullSince = Long.MAX_VALUE;
+  private volatile long fullSince = Long.MAX_VALUE;
+
+  /// Whether a query waits for the answer to a request that locks several rows.
+  private volatile boolean queryIsAsking;
 
   /// The locked rows that no statement has written or is about to write.
   private final Set<Key> unwritten = ConcurrentHashMap.newKeySet();
@@ -122,8 +126,19 @@ final class HeldLocks {
     }
   }
 
+  /// Encloses a request that may hold some rows while it waits for another. The gateway learns of
+  /// those locks only with the answer, but it knows already that a query does not write their rows.
+  Work.Scope askingForSeveral() {
+    if (state.locksExplicitly) {
+      state.gateway.registry().registerLocks(state.id(), this);
+      queryIsAsking = true;
+    }
+    return () -> queryIsAsking = false;
+  }
+
   boolean isOnlyLocked(Key key) {
-    return unwritten.contains(key);
+    return (queryIsAsking && fullSince == Long.MAX_VALUE && !granted.containsKey(key))
+        || unwritten.contains(key);
   }
 
   private boolean lists(Key key, long step) {

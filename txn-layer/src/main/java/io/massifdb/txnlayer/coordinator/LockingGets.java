@@ -29,15 +29,13 @@ final class LockingGets {
   List<RoutedAnswer> send(TransactionHeader header, List<Request> gets) {
     Request.Get first = (Request.Get) gets.getFirst();
     if (gets.size() == 1
-        || state.isolation != IsolationLevel.READ_COMMITTED
         || first.lock() == LockStrength.NONE
         || first.waitPolicy() != WaitPolicy.WAIT) {
-      while (true) {
-        ReclaimHistory.Moment sent = state.gateway.registry().now();
-        List<RoutedAnswer> answers = state.sendWaitingForLocks(header, gets, state.cancellation);
-        if (accept(answers, sent)) {
-          return answers;
-        }
+      return sendTogether(header, gets);
+    }
+    if (state.isolation != IsolationLevel.READ_COMMITTED) {
+      try (var _ = state.held.askingForSeveral()) {
+        return sendTogether(header, gets);
       }
     }
     long step = state.step();
@@ -55,6 +53,16 @@ final class LockingGets {
       }
     }
     return inOrder;
+  }
+
+  private List<RoutedAnswer> sendTogether(TransactionHeader header, List<Request> gets) {
+    while (true) {
+      ReclaimHistory.Moment sent = state.gateway.registry().now();
+      List<RoutedAnswer> answers = state.sendWaitingForLocks(header, gets, state.cancellation);
+      if (accept(answers, sent)) {
+        return answers;
+      }
+    }
   }
 
   private static Request withoutWaiting(Request request) {

@@ -232,9 +232,18 @@ final class RangeScanCursor implements ScanCursor {
     if (speculation != null && speculation.locks()) {
       return speculativePage(speculation, header, part, overlay);
     }
-    if (spec.lock() != LockStrength.NONE) {
-      part.all().forEach(state.watcher::locks);
+    if (spec.lock() == LockStrength.NONE) {
+      return fetch(header, part, overlay, deadline);
     }
+    part.all().forEach(state.watcher::locks);
+    try (var _ = state.held.askingForSeveral()) {
+      return fetch(header, part, overlay, deadline);
+    }
+  }
+
+  /// Returns null if the caller should try again.
+  private @Nullable ScanChunk fetch(
+      TransactionHeader header, KeySpans part, List<KeyValue> overlay, Deadline deadline) {
     ReclaimHistory.Moment sent = state.gateway.registry().now();
     long step = state.step();
     SendOutcome outcome =

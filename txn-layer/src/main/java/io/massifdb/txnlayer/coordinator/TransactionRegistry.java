@@ -38,7 +38,7 @@ public final class TransactionRegistry {
     locking.remove(id);
   }
 
-  /// Called when the transaction gets its first row lock.
+  /// Called at the latest when the transaction gets its first row lock.
   void registerLocks(TransactionId id, HeldLocks locks) {
     if (live.containsKey(id)) {
       locking.put(id, locks);
