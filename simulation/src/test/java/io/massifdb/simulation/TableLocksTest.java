@@ -155,6 +155,21 @@ class TableLocksTest {
   }
 
   @Test
+  void aRewriteHoldsShareToo() {
+    s.play(() -> {
+      for (String rewrite :
+          List.of("ALTER TABLE t ALTER v TYPE bigint USING v * 2", "TRUNCATE t")) {
+        s.a.run(BEGIN, rewrite);
+        s.b.run(BEGIN);
+        Supplier<String> waiter = s.b.start("LOCK t");
+        s.a.run("LOCK t IN SHARE MODE NOWAIT", "COMMIT");
+        assertThat(waiter.get()).isEqualTo("ok");
+        s.b.run("COMMIT");
+      }
+    });
+  }
+
+  @Test
   void aCycleThroughARowATableAndAnAdvisoryLockHasOneVictim() {
     s.play(() -> {
       s.a.run("CREATE TABLE u ()", BEGIN, "UPDATE t SET v = 0");

@@ -110,7 +110,7 @@ final class DdlLocks {
     if (handler.addsMembers) {
       others.add(ROLES.in(LockMode.EXCLUSIVE));
     }
-    ColumnBackfill.tables(change).forEach(id -> add(id, LockMode.ACCESS_EXCLUSIVE));
+    ColumnBackfill.tables(change).forEach(this::rewriting);
     if (fences || !(onlyValidates(statement) || detachesConcurrently())) {
       change.checks().forEach(it -> addTree(it.tableId(), LockMode.SHARE));
     }
@@ -138,6 +138,9 @@ final class DdlLocks {
     }
     TableDescriptor old = change.before() instanceof TableDescriptor it ? it : null;
     TableDescriptor table = change.after() instanceof TableDescriptor it ? it : null;
+    if (old != null && table != null && old.primary().id() != table.primary().id()) {
+      rewriting(old.id());
+    }
     Map<Long, Long> oldKeys = referenced(context.catalog(), old);
     Map<Long, Long> keys = referenced(after, table);
     keys.forEach((key, parent) -> {
@@ -242,7 +245,7 @@ final class DdlLocks {
   /// after its triggers.
   DdlLocks emptying(List<TableDescriptor> tables) {
     tables.forEach(it -> {
-      add(it.id(), LockMode.ACCESS_EXCLUSIVE);
+      rewriting(it.id());
       define(it.id());
     });
     return this;
@@ -284,6 +287,15 @@ final class DdlLocks {
                 objects.entrySet().stream().map(it -> it.getKey().in(it.getValue())),
                 others.stream())
             .toList());
+  }
+
+  /// PostgreSQL also takes SHARE, to rebuild the indexes. That decides whether a later request for
+  /// SHARE with NOWAIT passes the waiters.
+  private void rewriting(long tableId) {
+    add(tableId, LockMode.ACCESS_EXCLUSIVE);
+    if (isShared(tableId)) {
+      others.add(LockName.object(tableId).in(LockMode.SHARE));
+    }
   }
 
   private void define(long id) {
