@@ -22,6 +22,10 @@ final class InterleavingOracle {
   /// A write that names a partition locks its parent if DDL has emptied that connection's cache.
   private static final String CACHE = "steps cut because PostgreSQL locks to fill a cache";
 
+  /// PostgreSQL locks the newer versions of a row without regard to NOWAIT and SKIP LOCKED.
+  private static final String NOWAIT =
+      "steps cut because PostgreSQL waits for a row despite NOWAIT";
+
   private sealed interface Attempt {}
 
   private record Decided(InterleavingTrace trace) implements Attempt {}
@@ -72,6 +76,13 @@ final class InterleavingOracle {
         Set<Integer> stuck = deadlocked(after);
         if (!stuck.isEmpty()) {
           return new Cut(play.latestOf(stuck), DEADLOCK);
+        }
+        for (int waiter : after.keySet()) {
+          int place = play.latestOf(Set.of(waiter));
+          if (tested.steps().get(place).sql().matches("SELECT .* (NOWAIT|SKIP LOCKED)")
+              && postgres.waitsForRow(waiter)) {
+            return new Cut(place, NOWAIT);
+          }
         }
         Set<Integer> earlier = readers;
         readers = tested.mentions("part_") ? postgres.readersOfParent() : Set.of();

@@ -108,6 +108,12 @@ public final class InterleavingSite implements AutoCloseable {
     return waits;
   }
 
+  boolean waitsForRow(int connection) throws CrossDifference {
+    String query =
+        "SELECT pid FROM pg_locks WHERE NOT granted AND locktype IN ('transactionid', 'tuple')";
+    return CrossDifference.require(observer, query).contains(processIds.get(connection));
+  }
+
   /// The connections that hold or want ACCESS SHARE on the partitioned table.
   Set<Integer> readersOfParent() throws CrossDifference {
     return CrossDifference.require(
