@@ -60,6 +60,35 @@ class AdvisoryLocksTest {
     });
   }
 
+  @Test
+  void aStatementThatHasTakenASessionLockIsNotRetried() {
+    s.play(() -> {
+      s.a.run("SELECT pg_advisory_lock(1)");
+      s.b.run("SELECT pg_advisory_lock(2)");
+      Supplier<String> forLock = s.a.start("SELECT pg_advisory_lock(2)");
+      assertThat(s.b.outcome("SELECT pg_advisory_lock(3), pg_advisory_lock(1)"))
+          .startsWith("40P01");
+      assertThat(s.b.rows("SELECT pg_advisory_unlock(i) FROM unnest(ARRAY[3, 3, 2]) i"))
+          .containsExactly("t", "f", "t");
+      assertThat(forLock.get()).isEqualTo("ok");
+    });
+  }
+
+  /// Migration tools wait so for each other, and the statement cannot be retried.
+  @Test
+  void aLongWaitBesideDdlEndsWithTheLock() {
+    s.play(() -> {
+      s.a.run("SELECT pg_advisory_lock(1)");
+      Supplier<String> forLock = s.b.start("SELECT pg_advisory_lock(1)");
+      s.a.run("ALTER TABLE t ADD w int", "CREATE TABLE u ()");
+      s.world.sleep(Duration.ofSeconds(25));
+      s.a.run("DROP TABLE u", "SELECT pg_advisory_unlock(1)");
+      assertThat(forLock.get()).isEqualTo("ok");
+      assertThat(s.b.rows("SELECT pg_advisory_unlock(1), pg_advisory_unlock(1)"))
+          .containsExactly("t|f");
+    });
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLockOutlivesTheNodeThatLeadsItsQueue(boolean crashes) {

@@ -66,30 +66,27 @@ public final class SessionLocks implements AdvisoryLocks {
   }
 
   private boolean lockForSession(LockRequest request, boolean wait) {
-    noteLasting();
     if (!counts.containsKey(request)
         && !owner.lockForSession(request, transaction.locks().usableLease(), wait)) {
       return false;
     }
+    noteLasting();
     counts.merge(request, 1, Integer::sum);
     return true;
   }
 
-  /// Prevents a retry of the statement that called a routine, which would count the session's lock
-  /// twice.
+  /// Prevents a retry of the statement, which would take or release the session's lock twice.
   private void noteLasting() {
-    if (transaction.nesting().isNested()) {
-      transaction.nesting().neverRepeat();
-    }
+    transaction.nesting().neverRepeat();
   }
 
   @Override
   public boolean unlock(Name name, boolean shared) {
-    noteLasting();
     LockRequest request = request(name, shared);
     if (!counts.containsKey(request)) {
       return false;
     }
+    noteLasting();
     if (counts.computeIfPresent(request, (_, count) -> count == 1 ? null : count - 1) == null) {
       keyLocks.releaseUnheld();
       owner.unlockForSession(List.of(request));
