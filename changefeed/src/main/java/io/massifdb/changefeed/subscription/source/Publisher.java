@@ -38,6 +38,14 @@ public final class Publisher implements AutoCloseable {
       Backoff.constant("subscription-slot", Duration.ofMillis(100));
   private static final int SLOT_ATTEMPTS = 30;
 
+  /// What a publisher reports for a snapshot whose exporter is gone. MassifDB gives the first
+  /// state. PostgreSQL gives any of them, depending on its version and on the moment.
+  private static final Set<SqlState> SNAPSHOT_LOST =
+      Set.of(
+          SqlState.INVALID_PARAMETER_VALUE,
+          SqlState.UNDEFINED_OBJECT,
+          SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
+
   private final Publishers.Connection connection;
   private final int version;
 
@@ -184,9 +192,21 @@ public final class Publisher implements AutoCloseable {
   }
 
   /// Begins a transaction that reads the snapshot.
+  ///
+  /// @throws SqlException 08006 if the exporting session has ended. The snapshot ends with that
+  ///   connection, so the subscriber must try again instead of blaming its data.
   public void read(Snapshot snapshot) {
     connection.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
-    connection.query("SET TRANSACTION SNAPSHOT " + Quoting.literal(snapshot.name()));
+    try {
+      connection.query("SET TRANSACTION SNAPSHOT " + Quoting.literal(snapshot.name()));
+    } catch (SqlException e) {
+      if (!SNAPSHOT_LOST.contains(e.state())) {
+        throw e;
+      }
+      throw new SqlException(
+          SqlState.CONNECTION_FAILURE,
+          "lost the publisher's session that exported the snapshot: " + e.message());
+    }
   }
 
   /// Asks for the transactions that commit at or after the position, each after its commit.
