@@ -39,18 +39,22 @@ class AggregatesBesideDataTest {
         Connection two = CLUSTER.connect(1)) {
       run(one, "CREATE TABLE parts (id int PRIMARY KEY, g int, n numeric, s text)");
       check(one);
+      // The background job may analyze the table at any time. With this many rows, two phases pay
+      // by the estimates with statistics as well as by those without.
       run(
           one,
           "INSERT INTO parts SELECT i, CASE WHEN i % 7 > 0 THEN i % 5 END, i * 0.25, 'x' || i % 9"
-              + " FROM generate_series(1, 1000) i");
+              + " FROM generate_series(1, 3000) i");
       check(one);
       run(one, "ALTER TABLE parts SPLIT AT VALUES (200), (400), (600), (800)");
       check(one);
       check(two);
+      run(two, "ANALYZE parts");
+      check(two);
       assertThat(rows(two, "EXPLAIN ANALYZE SELECT count(*) FROM parts"))
           .as("one row from each range")
           .anyMatch(line -> line.contains("Partial Aggregate") && line.contains("rows=5 loops=1)"))
-          .anyMatch(line -> line.contains("Table Scan") && line.contains("rows=1000 loops=1)"));
+          .anyMatch(line -> line.contains("Table Scan") && line.contains("rows=3000 loops=1)"));
     }
   }
 
