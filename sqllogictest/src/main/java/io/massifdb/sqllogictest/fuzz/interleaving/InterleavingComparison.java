@@ -50,8 +50,19 @@ record InterleavingComparison(
     Event event = actual.at(place);
     return event.state().startsWith("40")
             && !event.state().equals(expected.events().get(place).state())
+            && !failsOnlyLater(event, expected.events().get(place))
         ? difference(event.state() + " that PostgreSQL lacks", event)
         : Optional.empty();
+  }
+
+  /// Whether PostgreSQL has refused the new row of an UPDATE at once, while MassifDB has waited for
+  /// the old row and then found it in another partition. The statement fails on both servers, so
+  /// this counts as a difference of waits.
+  private boolean failsOnlyLater(Event ours, Event theirs) {
+    return theirs.state().equals("23514")
+        && expected.end(theirs).equals(theirs)
+        && !actual.end(ours).equals(ours)
+        && ours.outcome().text().contains("already moved to another partition");
   }
 
   private Optional<CrossDifference> waits(int moment) {
