@@ -90,6 +90,13 @@ public final class KeyEvents implements AutoCloseable {
     }
   }
 
+  /// Returns new events of the same foreign key and kind, with these rows.
+  public KeyEvents with(List<@Nullable Object[]> rows) {
+    KeyEvents others = new KeyEvents(keyOid, kind, types, workspace);
+    rows.forEach(others::add);
+    return others;
+  }
+
   void addAll(KeyEvents other) {
     hasNulls |= other.hasNulls;
     if (other.spool != null) {

@@ -211,7 +211,7 @@ public final class ReferentialActions {
   private void restrict(Reference reference, KeyEvents keys) {
     List<Object> key = referenced(reference, keys, false, false);
     if (key != null && awaitsChildren()) {
-      key = referenced(reference, keys, false, true);
+      key = firstReferenced(reference, keys, false);
     }
     if (key != null) {
       throw stillReferenced(reference, key);
@@ -333,7 +333,8 @@ public final class ReferentialActions {
     } else if (!keys.kind().removes()) {
       requirePresent(reference, keys);
     } else if (referenced(reference, keys, false, false) != null) {
-      List<Object> key = referenced(reference, keys, true, locks);
+      List<Object> key =
+          locks ? firstReferenced(reference, keys, true) : referenced(reference, keys, true, false);
       if (key != null) {
         throw stillReferenced(reference, key);
       }
@@ -383,6 +384,27 @@ public final class ReferentialActions {
     List<Object> key = referenced(reference, keys, true, false);
     if (key != null) {
       throw absent(reference, key);
+    }
+  }
+
+  /// Returns the first of the keys that a child row still refers to once it is locked. The keys go
+  /// in the order of their removal, as in PostgreSQL, because a check that must fail at an early
+  /// key could deadlock if it waited for the child of a later one. Halving the keys keeps the scans
+  /// of a child without an index few.
+  private @Nullable List<Object> firstReferenced(
+      Reference reference, KeyEvents keys, boolean missing) {
+    List<@Nullable Object[]> few = keys.few();
+    if (few == null || few.size() == 1) {
+      return referenced(reference, keys, missing, true);
+    }
+    if (referenced(reference, keys, missing, false) == null) {
+      return null;
+    }
+    int half = few.size() / 2;
+    try (KeyEvents early = keys.with(few.subList(0, half));
+        KeyEvents late = keys.with(few.subList(half, few.size()))) {
+      List<Object> key = firstReferenced(reference, early, missing);
+      return key != null ? key : firstReferenced(reference, late, missing);
     }
   }
 
