@@ -45,6 +45,21 @@ final class CrossSubscriber implements AutoCloseable {
       "SELECT format('ALTER TABLE %s DISABLE TRIGGER %I', tgrelid::regclass, tgname)"
           + " FROM pg_trigger WHERE tgenabled IN ('A', 'R')";
 
+  /// The source's old rows may violate a NOT VALID check, which would stop the first copy as it does
+  /// in PostgreSQL. So the standby gets these checks after that copy, as its manual says.
+  private static final String UNVALIDATED =
+      " FROM pg_constraint WHERE contype = 'c' AND conrelid <> 0 AND NOT convalidated"
+          + " AND coninhcount = 0";
+
+  private static final String DROPPED_CHECKS =
+      "SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname)"
+          + UNVALIDATED;
+
+  private static final String ADDED_CHECKS =
+      "SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s', conrelid::regclass, conname,"
+          + " pg_get_constraintdef(oid))"
+          + UNVALIDATED;
+
   private static final String PUBLISHED =
       """
       WITH published AS MATERIALIZED
@@ -113,14 +128,21 @@ final class CrossSubscriber implements AutoCloseable {
     subscriber = site.connect(COPY);
     require(site.admin(), "CREATE DATABASE " + COPY + " TEMPLATE " + CrossServers.DATABASE);
     created = true;
-    for (String sql : require(subscriber, SILENCED)) {
-      require(subscriber, sql);
-    }
+    runAll(require(subscriber, SILENCED));
+    List<String> addedChecks = require(subscriber, ADDED_CHECKS);
+    runAll(require(subscriber, DROPPED_CHECKS));
     standbyTables = require(subscriber, STORED);
     require(subscriber, "DROP PUBLICATION fuzz; SET session_replication_role = replica");
     require(subscriber, "TRUNCATE " + String.join(", ", standbyTables));
     query = CrossContents.query(standbyTables);
     subscribe();
+    runAll(addedChecks);
+  }
+
+  private void runAll(List<String> statements) throws CrossDifference {
+    for (String sql : statements) {
+      require(subscriber, sql);
+    }
   }
 
   private void subscribe() throws CrossDifference {
