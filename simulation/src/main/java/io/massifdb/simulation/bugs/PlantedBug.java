@@ -375,6 +375,9 @@ public enum PlantedBug {
       case RIDER_OF_LOST_COMMAND -> announced + "cleanupAttachedToALostCommandRunsByItself";
       case DEADLOCK_NOT_SEEN ->
           "txnlayer.deadlock.DeadlockDetectorTest#theYoungestOfACycleIsTheVictim";
+      case NO_REFRESH ->
+          "txnlayer.coordinator.CommitScenariosTest"
+              + "#f5APushedParallelCommitRefreshesThenCommitsAtTheLargest";
       case REFRESH_SEES_NOTHING ->
           rules + "r5RefreshFailsOnAForeignVersionAndRaisesTheCacheOtherwise";
       case VOTE_FOR_SHORTER_LOG -> "raft.PaperTest#noVoteForAShorterOrOlderLog";
