@@ -70,7 +70,7 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commons-codec.version>1.16.0</commons-codec.version>
-    <!-- Stored vectors and indexes hold what its stemmers gave: see docs/formats/search.md. -->
+    <!-- Stored vectors and indexes hold what its stemmers gave: see docs/internals/formats/search.md. -->
     <lucene.version>9.12.3</lucene.version>
     <caffeine.version>3.3.1</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
@@ -84,7 +84,7 @@
     <jackson.version>2.18.6</jackson.version>
     <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
-    <!-- Indexes hold its sort keys: see docs/formats before you change it. -->
+    <!-- Indexes hold its sort keys: see docs/internals/formats before you change it. -->
     <icu4j.version>76.1</icu4j.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>

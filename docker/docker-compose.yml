@@ -1,5 +1,5 @@
 # Three nodes, their initialisation, a bank at work, Prometheus and Grafana.
-# See ../docs/operations/docker-demo.md.
+# See ../docs/guide/docker-demo.md.
 
 x-image: &image
   image: massifdb

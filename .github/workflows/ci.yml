@@ -1,4 +1,4 @@
-# Runs the project's checks. docs/testing.md describes them.
+# Runs the project's checks. docs/internals/testing.md describes them.
 name: CI
 
 on:

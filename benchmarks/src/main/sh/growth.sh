@@ -158,7 +158,7 @@ write() {
     cat "$work/table"
     echo
     echo "All nodes share the machine's cores, so the rates say nothing of how throughput grows with nodes."
-    echo "docs/operations/large-clusters.md has the messages behind these times."
+    echo "docs/operations/capacity.md has the messages behind these times."
   } >"$out"
 }
 

@@ -26,7 +26,7 @@ watch_stalls() { # LOADS
   helpers["stalls"]=$!
 }
 
-# Three causes allow a longer stall; docs/benchmarks/soak.md explains them. Any other stall fails.
+# Three causes allow a longer stall; docs/internals/soak.md explains them. Any other stall fails.
 judge_stalls() { # LOAD FAULTS LOCKS GAPS
   awk -F'\t' -v load="$1" -v most=$((stall_seconds_max * 1000)) -v lease=$((catalog_lease_seconds * 1000)) '
     function clock(millis) { millis %= 86400000; return sprintf("%02d:%02d:%06.3f", millis / 3600000, millis / 60000 % 60, millis % 60000 / 1000) }

@@ -16,7 +16,7 @@
 ///
 /// This module does no I/O; `ddl` stores the descriptors and leases their versions. The bytes of a
 /// descriptor are stored data, so a change of their codec must keep old ones readable
-/// (docs/formats).
+/// (docs/internals/formats).
 @NullMarked
 package io.massifdb.catalog;
 

@@ -16,7 +16,7 @@ class ScenarioIndexTest {
   private static final Pattern TEST = Pattern.compile("`(\\w+)\\.(\\w+)`");
 
   private final String index =
-      Repository.read(Repository.root().resolve("docs/transactions/scenarios.md"));
+      Repository.read(Repository.root().resolve("docs/internals/transaction-scenarios.md"));
 
   private static Map<String, String> testSources() {
     Map<String, String> sources = new TreeMap<>();

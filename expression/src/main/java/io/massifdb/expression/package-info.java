@@ -17,7 +17,7 @@
 /// | `registry`, `program` | the lists of them all, and what a range runs |
 ///
 /// CONTRIBUTING.md shows how to add a function or a type. A change in `codec` changes stored data
-/// or messages, and needs a format version (docs/formats).
+/// or messages, and needs a format version (docs/internals/formats).
 @NullMarked
 package io.massifdb.expression;
 

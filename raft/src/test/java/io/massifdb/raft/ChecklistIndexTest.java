@@ -13,9 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// docs/raft/checklist.md names tests, scripts and bugs: all of them must exist.
+/// docs/internals/raft.md names tests, scripts and bugs: all of them must exist.
 class ChecklistIndexTest {
-  private static final Path INDEX = Path.of("../docs/raft/checklist.md");
+  private static final Path INDEX = Path.of("../docs/internals/raft.md");
   private static final List<Path> SOURCES =
       List.of(Path.of("src/test/java"), Path.of("../range-store/src/test/java"));
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");

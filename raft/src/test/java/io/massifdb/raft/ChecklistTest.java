@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// What other systems got wrong, as far as it can be told of a single node: elections, reads,
-/// leases; docs/raft/checklist.md has the whole list and the tests for each of its items. Every
+/// leases; docs/internals/raft.md has the whole list and the tests for each of its items. Every
 /// test names the bug it is about.
 class ChecklistTest {
   private static final byte[] DATA = {7};

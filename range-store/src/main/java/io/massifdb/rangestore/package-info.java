@@ -20,7 +20,7 @@
 /// [SplitQueue] and [MergeQueue] keep ranges near their size, and [HistoryUpkeep] looks after old
 /// versions. `deadspans` lets scans skip deleted rows. Where replicas live is decided in `cluster`.
 ///
-/// Keys, commands and the log are stored data: docs/formats specifies them.
+/// Keys, commands and the log are stored data: docs/internals/formats specifies them.
 @NullMarked
 package io.massifdb.rangestore;
 

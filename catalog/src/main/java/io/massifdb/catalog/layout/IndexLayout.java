@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The one place that knows how an index entry is laid out (docs/formats/rows.md).
+/// The one place that knows how an index entry is laid out (docs/internals/formats/rows.md).
 ///
 /// | index | key | value |
 /// |---|---|---|

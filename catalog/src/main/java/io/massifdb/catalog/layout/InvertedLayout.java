@@ -26,7 +26,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of an inverted index (docs/formats/rows.md). A row has one for each term of each
+/// The entries of an inverted index (docs/internals/formats/rows.md). A row has one for each term of each
 /// indexed value: `table index term primary-key`, where the term begins with the place of its
 /// column. So the entries of a term list its rows in the order of the table.
 ///

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// Stores index jobs in the form that nodes before format version 12 read: unversioned entries
-/// under `0x01 0x76` and the id. `docs/formats/catalog.md` gives the bytes.
+/// under `0x01 0x76` and the id. `docs/internals/formats/catalog.md` gives the bytes.
 ///
 /// That form knows only running, succeeded and failed jobs, so users cannot pause or cancel these.
 /// The node's id stands in for the epoch of the claim. This weaker fence suffices, because each

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/// The surveys of one or more nodes as a file; see `docs/formats/repair.md`.
+/// The surveys of one or more nodes as a file; see `docs/internals/formats/repair.md`.
 public final class SurveyFile {
   private static final byte[] MAGIC = "massif-recovery-1\n".getBytes(StandardCharsets.US_ASCII);
   private static final int DIGEST_BYTES = 32;

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/// The messages of the channel REPAIR; see `docs/formats/repair.md`.
+/// The messages of the channel REPAIR; see `docs/internals/formats/repair.md`.
 sealed interface RepairMessage {
   record Prepare(RangeId range, long marker, long bytesPerSecond) implements RepairMessage {}
 

@@ -1,5 +1,5 @@
 /// Format versions: the one that a data directory carries, the range that a build speaks, and the
-/// one that is active in the cluster. docs/formats/README.md lists them.
+/// one that is active in the cluster. docs/internals/formats/README.md lists them.
 @NullMarked
 package io.massifdb.cluster.version;
 

@@ -1,5 +1,5 @@
 /// Locks on tables, on other catalog objects and on advisory numbers. [LockManager] is the entry
-/// point. `docs/transactions/protocol.md` and ADR 0096 describe the protocol.
+/// point. `docs/internals/transactions.md` and ADR 0096 describe the protocol.
 @NullMarked
 package io.massifdb.ddl.lock;
 

@@ -19,7 +19,7 @@ final class DriverReference {
     return new Page("Driver properties")
         .add(
             """
-            Give them in the URL or as connection properties. The [JDBC driver](../jdbc.md) also \
+            Give them in the URL or as connection properties. The [JDBC driver](../guide/jdbc.md) also \
             takes the properties of PgJDBC, such as `user`, `password` and `sslmode`. An unknown \
             property that begins with `massif.` is an error.
             """)

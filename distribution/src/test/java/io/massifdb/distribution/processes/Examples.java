@@ -46,7 +46,7 @@ final class Examples implements AutoCloseable {
         .contains("jdbc-hikari", "spring-boot");
     for (Path project : projects) {
       Path pom = copy(project).resolve("pom.xml");
-      // As docs/install.md tells users.
+      // As docs/guide/install.md tells users.
       String added =
           "<repositories><repository><id>massif</id><url>"
               + repository.toUri()

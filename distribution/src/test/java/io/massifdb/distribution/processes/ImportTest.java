@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 @Timeout(120)
 class ImportTest {
-  private static final String PAGE = "docs/operations/moving-from-postgresql.md";
+  private static final String PAGE = "docs/guide/moving-from-postgresql.md";
   private static final String ODD_TABLE = "\"Sales Dept\".\"Odd; \"\"Name\"\" it's\ntwo lines\"";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -125,7 +125,7 @@ class InstallIT {
     assertThat(folder.resolve("deploy/haproxy.cfg")).isRegularFile();
     try (Stream<Path> files = Files.walk(folder)) {
       assertThat(files.filter(file -> file.toString().endsWith(".md")))
-          .contains(folder.resolve("docs/install.md"))
+          .contains(folder.resolve("docs/guide/install.md"))
           .flatMap(Markdown::linkedFiles)
           .allMatch(link -> link.startsWith(folder) && Files.exists(link), "is in the archive");
     }

@@ -30,12 +30,12 @@ class ManualIT {
           "./massif package\n",
           "InstallIT",
           "docker compose up\n",
-          "no test; see docs/operations/docker-demo.md");
+          "no test; see docs/guide/docker-demo.md");
 
   /// Their SQL runs in this order, in one session of the demo.
   private static final List<String> SQL_PAGES =
       List.of(
-          "docs/tutorial.md",
+          "docs/guide/tutorial.md",
           "docs/sql/schema-design.md",
           "docs/sql/transactions.md",
           "docs/operations/undo.md");
@@ -64,7 +64,7 @@ class ManualIT {
   @Test
   void theDemoAnswersAsTheManualShows() throws Exception {
     assertThat(commands("README.md")).contains(DEMO);
-    assertThat(commands("docs/tutorial.md")).contains(DEMO);
+    assertThat(commands("docs/guide/tutorial.md")).contains(DEMO);
     List<CodeBlock> blocks = new ArrayList<>();
     StringBuilder input = new StringBuilder();
     for (String page : SQL_PAGES) {

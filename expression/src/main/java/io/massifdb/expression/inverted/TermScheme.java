@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /// The one rule: **when a condition is true of a value, the value's terms satisfy the condition's
 /// query.** The opposite need not hold, because the rows that an index finds are tested again.
 ///
-/// Terms are stored, so those of a value must never change (docs/formats/rows.md).
+/// Terms are stored, so those of a value must never change (docs/internals/formats/rows.md).
 public interface TermScheme {
   /// Gives the terms of a value that is not NULL: of any length, in any order, repeated or not.
   void terms(Object value, SqlType type, Consumer<byte[]> terms);

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.IntPredicate;
 
 /// A document as its distinct lexemes, in the order of their code points. The datum's bytes compare
-/// as PostgreSQL compares vectors; `docs/formats/search.md` has their layout.
+/// as PostgreSQL compares vectors; `docs/internals/formats/search.md` has their layout.
 public record TsVector(List<Lexeme> lexemes) {
   public static final int POSITION_MAX = 16_383;
   static final int POSITIONS_MAX = 256;

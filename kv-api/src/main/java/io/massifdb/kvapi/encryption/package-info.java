@@ -1,5 +1,5 @@
 /// The keys and the file format of encryption at rest. Read [KeyRing] first;
-/// docs/formats/encryption.md specifies the bytes.
+/// docs/internals/formats/encryption.md specifies the bytes.
 ///
 /// The operator's store key wraps a directory's data keys, a data key wraps the random key of each
 /// file, and that [FileKey] encrypts the file.

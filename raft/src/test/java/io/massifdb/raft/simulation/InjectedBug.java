@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /// switches for it. The changed file is compiled in memory and takes the place of the right one.
 ///
 /// @param name short, unique
-/// @param item of the checklist, see docs/raft/checklist.md
+/// @param item of the checklist, see docs/internals/raft.md
 /// @param what the mistake in words
 /// @param open whether no campaign has found it so far
 /// @param test the test that finds it, `Class#method`, where the simulation practically cannot

@@ -21,9 +21,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// The test of the test: bugs put into the code must be found. Those that a few seeds find, always;
 /// with `-Dmassif.raft.bugs=NAMES` all whose names match that regular expression, whose rows of the
-/// table in docs/raft/injected-bugs.md are written anew.
+/// table in docs/internals/injected-bugs.md are written anew.
 class InjectedBugTest {
-  private static final Path TABLE = Path.of("../docs/raft/injected-bugs.md");
+  private static final Path TABLE = Path.of("../docs/internals/injected-bugs.md");
   private static final String CHOICE = System.getProperty("massif.raft.bugs", "");
 
   /// Which bugs CI looks for, by the median of the table, and for how long.

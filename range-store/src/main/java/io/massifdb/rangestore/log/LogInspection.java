@@ -19,7 +19,7 @@ public final class LogInspection {
 
   /// A record. Fields that its kind does not have are 0.
   ///
-  /// @param kind as in docs/formats/raft-log.md
+  /// @param kind as in docs/internals/formats/raft-log.md
   /// @param range 0 for records of the log itself
   /// @param bytes the size including frame and padding
   public record Item(int offset, String kind, long range, long term, long index, int bytes) {}

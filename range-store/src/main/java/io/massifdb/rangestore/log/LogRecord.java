@@ -3,7 +3,7 @@ package io.massifdb.rangestore.log;
 import io.massifdb.raft.Entry;
 import io.massifdb.raft.HardState;
 
-/// One record of the log; see docs/formats/raft-log.md.
+/// One record of the log; see docs/internals/formats/raft-log.md.
 sealed interface LogRecord {
   /// The range id of records that belong to no range.
   long NO_RANGE = 0;

@@ -18,7 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Installs a received snapshot: it logs a begin record, writes the engine, and logs a reset record
-/// (docs/formats/raft-log.md). The core's other writes wait meanwhile. Confined to the loop's
+/// (docs/internals/formats/raft-log.md). The core's other writes wait meanwhile. Confined to the loop's
 /// thread, except where noted.
 final class SnapshotInstallation {
   private final RaftLoop loop;

@@ -1,6 +1,6 @@
 /// The replicated state of a range, and the commands that change it. Every replica runs the same
 /// [Command]s in log order through its [Applier]. Commands and state are stored data
-/// (docs/formats).
+/// (docs/internals/formats).
 @NullMarked
 package io.massifdb.rangestore.state;
 

@@ -1,5 +1,5 @@
 /// How much memory a process takes of its machine or container, and how its nodes divide that.
-/// docs/operations/memory.md has the rules.
+/// docs/operations/capacity.md has the rules.
 @NullMarked
 package io.massifdb.server.memory;
 

@@ -20,7 +20,7 @@ class PlantedBugTest {
 
   @Test
   void theListHasThemAll() throws IOException {
-    assertThat(Files.readAllLines(Path.of("../docs/simulation/planted-bugs.md")))
+    assertThat(Files.readAllLines(Path.of("../docs/internals/planted-bugs.md")))
         .filteredOn(line -> line.matches("\\| [A-Z_]+ \\|.*"))
         .extracting(line -> line.split("\\|")[1].strip())
         .containsExactlyInAnyOrderElementsOf(

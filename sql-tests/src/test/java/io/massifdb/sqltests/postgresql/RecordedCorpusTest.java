@@ -69,12 +69,12 @@ final class RecordedCorpusTest {
   }
 
   private static void checkTable(Coverage coverage, List<String> wrong) throws IOException {
-    Path table = Path.of("../docs/sql/coverage.md");
+    Path table = Path.of("../docs/internals/coverage.md");
     if (Boolean.getBoolean("massif.corpus.accept")) {
       Files.writeString(table, coverage.table());
     } else if (!Files.exists(table) || !Files.readString(table).equals(coverage.table())) {
       wrong.add(
-          "docs/sql/coverage.md is not what this run gives: -Dmassif.corpus.accept=true writes it\n"
+          "docs/internals/coverage.md is not what this run gives: -Dmassif.corpus.accept=true writes it\n"
               + coverage.table());
     }
   }

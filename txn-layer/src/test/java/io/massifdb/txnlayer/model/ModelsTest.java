@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// The rules hold in every reachable state of their models, and every mistake is found. With
 /// `-Dmassif.models=large` the bounds are larger (minutes); with `-Dmassif.models=write` the table
-/// of `docs/transactions/models.md` is written anew.
+/// of `docs/internals/transaction-models.md` is written anew.
 class ModelsTest {
   private static final String MODE = System.getProperty("massif.models", "");
   private static final boolean LARGE = MODE.equals("large");
@@ -151,7 +151,7 @@ class ModelsTest {
         break;
       }
     }
-    Path document = root.resolve("docs/transactions/models.md");
+    Path document = root.resolve("docs/internals/transaction-models.md");
     List<String> parts = List.of(Files.readString(document).split("<!-- generated -->\n", -1));
     assertThat(parts).hasSize(3);
     if (MODE.equals("write")) {

@@ -8,7 +8,7 @@ import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of the records that [SubscriptionStore] keeps; see `docs/formats/replication.md`. A
+/// The bytes of the records that [SubscriptionStore] keeps; see `docs/internals/formats/replication.md`. A
 /// reader ignores bytes after the fields that it knows.
 final class SubscriptionCodec {
   private SubscriptionCodec() {}

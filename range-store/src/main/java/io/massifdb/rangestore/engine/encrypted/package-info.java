@@ -1,5 +1,5 @@
 /// Encryption of RocksDB's files. Read [EncryptedEnv] first. ADR 0115 gives the reasons, and
-/// docs/formats/engine-encryption.md specifies the files.
+/// docs/internals/formats/encryption.md specifies the files.
 ///
 /// RocksDB's Java interface has no encryption, so this package implements two of its C++ interfaces
 /// in Java. That is sound only for the one binary that [RocksLibrary] accepts.
