@@ -88,7 +88,8 @@
     <icu4j.version>76.1</icu4j.version>
     <jline.version>4.5.0</jline.version>
     <jmh.version>1.37</jmh.version>
-    <jqwik.version>1.10.1</jqwik.version>
+    <!-- From 1.10 on, jqwik prints an unrelated message into every test run. -->
+    <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <netty.version>4.2.20.Final</netty.version>
