@@ -86,7 +86,7 @@
 /// `Consensus` compares terms and changes roles; the rest depends on the role (`FollowerRole`,
 /// `CandidateRole`, `LeaderRole`). All classes but the records are confined to the thread that
 /// drives the node. [io.massifdb.raft.check] has the invariants for anybody who tests a whole
-/// group; docs/raft tells how this code is tested.
+/// group; docs/internals/raft.md tells how this code is tested.
 @NullMarked
 package io.massifdb.raft;
 

@@ -42,12 +42,17 @@ public final class BugHunt {
       hunt(planting, next.get());
       next = next(bugs);
     }
-    output.println(table.summary(bugs));
+    output.println(summary(bugs));
     List<PlantedBug> missed = bugs.stream().filter(bug -> table.detections(bug).isEmpty()).toList();
     List<PlantedBug> untested = missed.stream().filter(bug -> bug.test() == null).toList();
     output.println(
         missed.size() + " of " + bugs.size() + " bugs were not found; without a test: " + untested);
     return untested.size();
+  }
+
+  /// The results for these bugs, in Markdown.
+  String summary(List<PlantedBug> bugs) {
+    return table.summary(bugs);
   }
 
   private Optional<PlantedBug> next(List<PlantedBug> bugs) {

@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
 public final class Simulate implements Callable<Integer> {
   private static final long NANOS_PER_MILLI = 1_000_000;
   private static final long NO_END = Long.MAX_VALUE;
+  private static final Path REPORTS = Path.of("simulation", "target");
 
   @Spec private @Nullable CommandSpec spec;
 
@@ -137,7 +138,10 @@ public final class Simulate implements Callable<Integer> {
       throw new ParameterException(command, "--healthy excludes --damage, --checks and --hunt");
     }
     if (hunt != null) {
-      return new BugHunt(command.getOut(), hunt, out).run(planted) == 0 ? 0 : 1;
+      BugHunt bugHunt = new BugHunt(command.getOut(), hunt, out);
+      int missed = bugHunt.run(planted);
+      saveReport("planted-bugs.md", bugHunt.summary(planted));
+      return missed == 0 ? 0 : 1;
     }
     CampaignTable table = CampaignTable.open(out);
     if (seed == null && out == null) {
@@ -149,8 +153,16 @@ public final class Simulate implements Callable<Integer> {
     if (table.seeds() > 1) {
       command.getOut().println(table.summary());
       command.getOut().println(table.failed() + " of " + table.seeds() + " seeds failed");
+      saveReport(healthy ? "campaign-healthy.md" : "campaign.md", table.summary());
     }
     return table.failed() == failedBefore ? 0 : 1;
+  }
+
+  /// Keeps the printed tables if the command runs at the top of a checkout.
+  private static void saveReport(String name, String tables) throws IOException {
+    if (Files.isDirectory(REPORTS) && Files.isWritable(REPORTS)) {
+      Files.writeString(REPORTS.resolve(name), tables);
+    }
   }
 
   private void play(PrintWriter output, CampaignTable table, long first) throws IOException {

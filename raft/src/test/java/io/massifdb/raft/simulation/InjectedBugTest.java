@@ -20,19 +20,28 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The test of the test: bugs put into the code must be found. Those that a few seeds find, always;
-/// with `-Dmassif.raft.bugs=NAMES` all whose names match that regular expression, whose rows of the
-/// table in docs/internals/injected-bugs.md are written anew.
+/// with `-Dmassif.raft.bugs=NAMES` all whose names match that regular expression. Such a run writes
+/// its table to `target/injected-bugs.md`, and with `-Dmassif.record=true` it also updates
+/// `injected-bugs-found.txt`, where every bug needs a line.
 class InjectedBugTest {
-  private static final Path TABLE = Path.of("../docs/internals/injected-bugs.md");
+  private static final Path RECORDED = Path.of("src/test/resources/injected-bugs-found.txt");
   private static final String CHOICE = System.getProperty("massif.raft.bugs", "");
 
-  /// Which bugs CI looks for, by the median of the table, and for how long.
+  /// Which bugs CI looks for, by their recorded median, and for how long.
   private static final int SAMPLE_MEDIAN = 10;
 
   private static final int SAMPLE_SEEDS = 100;
   private static final int CAMPAIGNS = Integer.getInteger("massif.raft.bugs.campaigns", 5);
   private static final int SEEDS_MAX = Integer.getInteger("massif.raft.bugs.seeds", 1000);
   private static final long FIRST_SEED = 100_000;
+
+  /// The table of this run, which grows with each bug.
+  private static final StringBuilder REPORT =
+      new StringBuilder(
+          """
+          | bug | item | what | found | median seeds | worst | noticed by |
+          |---|---|---|---|---|---|---|
+          """);
 
   /// How long a campaign took, and what noticed in the end.
   private record Found(int seeds, String by) {}
@@ -71,8 +80,8 @@ class InjectedBugTest {
       Map<String, String> rows = rows();
       assertThat(rows.keySet()).containsExactlyElementsOf(names);
       for (InjectedBug bug : InjectedBug.all()) {
-        String campaigns = bug.open() ? "0" : "[1-9]";
-        assertThat(rows.get(bug.name())).matches(".* \\| " + campaigns + " of .*");
+        String campaigns = bug.open() ? "0" : "[1-9]\\d*";
+        assertThat(rows.get(bug.name())).matches("\\S+ " + campaigns + " \\S+");
       }
       assertThat(sample().count()).isGreaterThanOrEqualTo(20);
     }
@@ -80,19 +89,35 @@ class InjectedBugTest {
 
   private static Map<String, String> rows() throws IOException {
     Map<String, String> rows = new LinkedHashMap<>();
-    Files.readAllLines(TABLE).stream()
-        .filter(row -> row.startsWith("| `"))
-        .forEach(row -> rows.put(row.split("`")[1], row));
+    Files.readAllLines(RECORDED).stream()
+        .filter(row -> !row.startsWith("#"))
+        .forEach(row -> rows.put(row.split(" ", -1)[0], row));
     return rows;
   }
 
   private static int median(@Nullable String row) {
-    String cell = row == null ? "" : row.split("\\|")[5].strip();
+    String cell = row == null ? "" : row.split(" ", -1)[2];
     return cell.matches("\\d+") ? Integer.parseInt(cell) : Integer.MAX_VALUE;
   }
 
-  private static void write(InjectedBug measured, List<Found> found) throws IOException {
+  private static long finds(List<Found> found) {
+    return found.stream().filter(each -> !each.by.isEmpty()).count();
+  }
+
+  private static void updateRecorded(InjectedBug measured, List<Found> found) throws IOException {
+    Found middle = found.get(CAMPAIGNS / 2);
+    String median = middle.by.isEmpty() ? "none" : String.valueOf(middle.seeds);
     Map<String, String> rows = rows();
+    rows.put(measured.name(), measured.name() + " " + finds(found) + " " + median);
+    List<String> lines = new ArrayList<>(Files.readAllLines(RECORDED));
+    lines.removeIf(line -> !line.startsWith("#"));
+    for (InjectedBug bug : InjectedBug.all()) {
+      lines.add(rows.getOrDefault(bug.name(), bug.name() + " unmeasured none"));
+    }
+    Files.write(RECORDED, lines);
+  }
+
+  private static void report(InjectedBug measured, List<Found> found) throws IOException {
     String by =
         found.stream()
             .collect(Collectors.groupingBy(Found::by, TreeMap::new, Collectors.counting()))
@@ -102,33 +127,19 @@ class InjectedBugTest {
             .filter(each -> !each.getKey().isEmpty())
             .map(each -> "`" + each.getKey() + "`")
             .collect(Collectors.joining(", "));
-    rows.put(
-        measured.name(),
-        "| `%s` | %s | %s | %d of %d | %s | %s | %s |"
+    REPORT.append(
+        "| `%s` | %s | %s | %d of %d | %s | %s | %s |\n"
             .formatted(
                 measured.name(),
                 measured.item(),
                 measured.what(),
-                found.stream().filter(each -> !each.by.isEmpty()).count(),
+                finds(found),
                 CAMPAIGNS,
                 shown(found.get(CAMPAIGNS / 2)),
                 shown(found.getLast()),
                 by));
-    StringBuilder out = new StringBuilder();
-    for (String line : Files.readAllLines(TABLE)) {
-      if (!line.startsWith("| `")) {
-        out.append(line).append('\n');
-      }
-      if (line.startsWith("|---")) {
-        for (InjectedBug bug : InjectedBug.all()) {
-          String unknown =
-              "| `%s` | %s | %s | not measured | | | |"
-                  .formatted(bug.name(), bug.item(), bug.what());
-          out.append(rows.getOrDefault(bug.name(), unknown)).append('\n');
-        }
-      }
-    }
-    Files.writeString(TABLE, out);
+    Path folder = Files.createDirectories(Path.of("target"));
+    Files.writeString(folder.resolve("injected-bugs.md"), REPORT);
   }
 
   private static String shown(Found found) {
@@ -165,7 +176,10 @@ class InjectedBugTest {
   @MethodSource("chosen")
   void theChosenAreFound(InjectedBug bug) throws IOException {
     List<Found> found = campaigns(bug);
-    write(bug, found);
+    report(bug, found);
+    if (Boolean.getBoolean("massif.record")) {
+      updateRecorded(bug, found);
+    }
     assertThat(found.getFirst().by).as("found").isNotEmpty();
   }
 }

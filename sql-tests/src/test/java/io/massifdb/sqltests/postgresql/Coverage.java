@@ -1,14 +1,38 @@
 package io.massifdb.sqltests.postgresql;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /// Counts statements per section and prints them as a table.
 final class Coverage {
   private final Map<String, int[]> sections = new LinkedHashMap<>();
   private final StringBuilder differences = new StringBuilder();
+  private final Map<String, ScriptCounts> scripts = new LinkedHashMap<>();
+
+  /// The size of each section of a script, and the numbers of the statements that differ.
+  private static final class ScriptCounts {
+    private final Map<String, Integer> sizes = new LinkedHashMap<>();
+    private final List<Integer> differing = new ArrayList<>();
+    private int statements;
+
+    void add(String section, boolean same) {
+      sizes.merge(section, 1, Integer::sum);
+      statements++;
+      if (!same) {
+        differing.add(statements);
+      }
+    }
+
+    @Override
+    public String toString() {
+      return "statements " + List.copyOf(sizes.values()) + ", differing " + differing;
+    }
+  }
 
   void add(String script, Script.Step step, boolean same) {
+    scripts.computeIfAbsent(script, _ -> new ScriptCounts()).add(step.section(), same);
     int[] counts =
         sections.computeIfAbsent("| " + script + " | " + step.section(), _ -> new int[2]);
     counts[0]++;
@@ -22,6 +46,17 @@ final class Coverage {
           .append(step.differs())
           .append(" |\n");
     }
+  }
+
+  /// The lines of `postgresql-counts.txt`.
+  List<String> counts() {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "# For each script: the statements in each section, and the numbers of those that differ.");
+    lines.add(
+        "# RecordedCorpusTest compares this file, and writes it with -Dmassif.corpus.accept=true.");
+    scripts.forEach((script, counts) -> lines.add(script + ": " + counts));
+    return lines;
   }
 
   String table() {

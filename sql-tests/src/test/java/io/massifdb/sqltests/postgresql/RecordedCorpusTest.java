@@ -11,13 +11,15 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// Replays PostgreSQL's recorded answers on an embedded cluster of one node and writes the table of
-/// what is covered.
+/// Replays PostgreSQL's recorded answers on an embedded cluster of one node, and writes the table
+/// of what is covered to `target/postgresql-coverage.md`.
 ///
-/// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts, `-Dmassif.corpus.accept=true` writes the
-/// coverage table into the documentation.
+/// `-Dmassif.corpus=NAME[,NAME…]` runs some scripts. A run of all scripts must also match
+/// `postgresql-counts.txt`, so that no statement is lost or marked as differing unnoticed.
+/// `-Dmassif.corpus.accept=true` writes that file.
 final class RecordedCorpusTest {
   private static final Path FOLDER = Path.of("src/test/resources/postgresql");
+  private static final Path COUNTS = Path.of("src/test/resources/postgresql-counts.txt");
 
   @Test
   void simpleQueriesGetTheAnswersOfPostgresql() throws IOException {
@@ -42,7 +44,9 @@ final class RecordedCorpusTest {
       }
     }
     if (only.isEmpty()) {
-      checkTable(coverage, wrong);
+      Path report = Files.createDirectories(Path.of("target")).resolve("postgresql-coverage.md");
+      Files.writeString(report, coverage.table());
+      checkCounts(coverage.counts(), wrong);
     }
     assertTrue(wrong.isEmpty(), () -> wrong.size() + " differences\n" + String.join("\n\n", wrong));
   }
@@ -68,14 +72,18 @@ final class RecordedCorpusTest {
     }
   }
 
-  private static void checkTable(Coverage coverage, List<String> wrong) throws IOException {
-    Path table = Path.of("../docs/internals/coverage.md");
+  private static void checkCounts(List<String> counts, List<String> wrong) throws IOException {
     if (Boolean.getBoolean("massif.corpus.accept")) {
-      Files.writeString(table, coverage.table());
-    } else if (!Files.exists(table) || !Files.readString(table).equals(coverage.table())) {
-      wrong.add(
-          "docs/internals/coverage.md is not what this run gives: -Dmassif.corpus.accept=true writes it\n"
-              + coverage.table());
+      Files.write(COUNTS, counts);
+      return;
+    }
+    List<String> accepted = Files.readAllLines(COUNTS);
+    if (!accepted.equals(counts)) {
+      List<String> lines = new ArrayList<>();
+      lines.add(COUNTS + " is not what this run gives: -Dmassif.corpus.accept=true writes it");
+      accepted.stream().filter(it -> !counts.contains(it)).forEach(it -> lines.add("- " + it));
+      counts.stream().filter(it -> !accepted.contains(it)).forEach(it -> lines.add("+ " + it));
+      wrong.add(String.join("\n", lines));
     }
   }
 }

@@ -1,13 +1,11 @@
 package io.massifdb.txnlayer.model;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -15,10 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// The rules hold in every reachable state of their models, and every mistake is found. With
-/// `-Dmassif.models=large` the bounds are larger (minutes); with `-Dmassif.models=write` the table
-/// of `docs/internals/transaction-models.md` is written anew.
+/// The rules hold in every reachable state of their models, and every mistake is found. The sizes
+/// of the searches go to `target/transaction-models.md`. They must equal `model-sizes.txt`, because
+/// a model that loses states by accident still passes, and proves less.
+///
+/// With `-Dmassif.models=large` the bounds are larger (minutes); `-Dmassif.models=write` accepts
+/// new sizes.
 class ModelsTest {
+  private static final Path SIZES = Path.of("src/test/resources/model-sizes.txt");
   private static final String MODE = System.getProperty("massif.models", "");
   private static final boolean LARGE = MODE.equals("large");
   private static final long STATES_MAX = LARGE ? 30_000_000 : 1_000_000;
@@ -98,7 +100,7 @@ class ModelsTest {
     refutes(bug, ModelsTest::strictness);
   }
 
-  /// The rules hold, and the document says in how many states.
+  /// The rules hold, in as many states as were accepted.
   @Test
   void theRulesHoldInEveryState() throws IOException {
     StringBuilder table = new StringBuilder();
@@ -111,6 +113,7 @@ class ModelsTest {
     row(table, "strictness, three writers", holds(strictnessOfThreeWriters()));
     if (LARGE) {
       System.out.println(table);
+      report(table.toString());
       return;
     }
     table.append("\n| mistake | found after states | shortest trace |\n|---|---|---|\n");
@@ -119,6 +122,7 @@ class ModelsTest {
     mistakes(table, MergeModel.Bug.values(), ModelsTest::merge);
     mistakes(table, OracleModel.Bug.values(), ModelsTest::oracle);
     mistakes(table, StrictnessModel.Bug.values(), ModelsTest::strictness);
+    report(table.toString());
     compare(table.toString());
   }
 
@@ -143,23 +147,16 @@ class ModelsTest {
     }
   }
 
+  private static void report(String table) throws IOException {
+    Path folder = Files.createDirectories(Path.of("target"));
+    Files.writeString(folder.resolve("transaction-models.md"), table);
+  }
+
   private static void compare(String table) throws IOException {
-    Path root = Path.of("").toAbsolutePath();
-    for (Path at = root; at != null; at = at.getParent()) {
-      if (Files.isDirectory(at.resolve("docs/transactions"))) {
-        root = at;
-        break;
-      }
-    }
-    Path document = root.resolve("docs/internals/transaction-models.md");
-    List<String> parts = List.of(Files.readString(document).split("<!-- generated -->\n", -1));
-    assertThat(parts).hasSize(3);
     if (MODE.equals("write")) {
-      String text =
-          parts.get(0) + "<!-- generated -->\n" + table + "<!-- generated -->\n" + parts.get(2);
-      Files.write(document, text.getBytes(UTF_8));
+      Files.writeString(SIZES, table);
     } else {
-      assertThat(parts.get(1)).isEqualTo(table);
+      assertThat(table).as("-Dmassif.models=write accepts it").isEqualTo(Files.readString(SIZES));
     }
   }
 }
