@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Measures the figures of the manual, and writes them into docs/benchmarks and README.md. Needs an idle machine.
+# Measures the figures of the manual, and writes them into docs/performance.md and README.md. Needs an idle machine.
 #
 #   measure.sh [--smoke] [sql] [tpch] [bulk] [backup] [encryption] [start-up] [embedded]     (all, in this order)
-#   measure.sh readme     only copies the pages' figures into README.md, as every run does at its end
+#   measure.sh readme     only computes the README's ratios from docs/performance.md, as every run does at its end
 #
-# --smoke uses tiny sizes, and writes into a copy of the pages under benchmarks/target/smoke.
-# A part that fails leaves its page as it was and makes the exit code 1; the others go on.
+# --smoke uses tiny sizes, and writes into copies of both files under benchmarks/target/smoke.
+# A part that fails leaves its figures as they were and makes the exit code 1; the others go on.
 set -euo pipefail
 scripts=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$scripts/../../../.." && pwd)
@@ -18,7 +18,7 @@ declare -A commands=(
   [tpch]='tpch.sh --scale 1 --runs 1 --systems cluster --timeout 60'
   [bulk]='bulk.sh 500000'
   [backup]='backup.sh 10 5'
-  [encryption]='encryption.sh 1000000 4 7'
+  [encryption]='encryption.sh 3000000 4 7'
   [start-up]='start-up.sh 3'
   [embedded]='embedded-start.sh 5'
 )
@@ -37,8 +37,9 @@ if [ "${1:-}" = --smoke ]; then
   results=$manual/figures
   mkdir -p "$manual/docs"
   cp "$root/README.md" "$manual"
-  cp -r "$root/docs/benchmarks" "$manual/docs"
+  cp "$root/docs/performance.md" "$manual/docs"
 fi
+page=$manual/docs/performance.md
 read -ra parts <<<"${*:-sql tpch bulk backup encryption start-up embedded}"
 [ "${parts[*]}" != readme ] || parts=()
 for part in "${parts[@]}"; do
@@ -46,22 +47,17 @@ for part in "${parts[@]}"; do
 done
 mkdir -p "$results"
 
-# The README's rows: the page, the first cell of the row there, and the unit.
-headlines="sql|read by key|per second
-sql|bank transfer, both serializable|per second
-sql|TPC-C new orders, 4 warehouses|per second
-sql|grouping 1,000,000 rows|per second
-tpch|TPC-H's 22 queries on three nodes, warm|seconds
-bulk|COPY into an existing table|rows per second
-sql|read by secondary index|per second
-sql|update of one row by all clients|per second
-sql|pgbench, scale 10, each table in its own range|per second
-sql|tables of a schema of 300|per second
-bulk|COPY into a table with rows|rows per second
-bulk|UPDATE of all rows|rows per second
-bulk|INSERT … SELECT into an existing table|rows per second
-bulk|CREATE INDEX|rows per second
-tpch|TPC-H's 22 queries on three nodes, beside 50 writes a second|seconds"
+# The README's rows: the first cell of the row in the page, and whether the figures there are rates or times.
+headlines="grouping 1,000,000 rows|rate
+TPC-H's 22 queries on three nodes, warm|time
+bank transfer, both serializable|rate
+COPY into an existing table|rate
+TPC-C new orders, 4 warehouses|rate
+read by key|rate
+TPC-H's 22 queries on three nodes, beside 50 writes a second|time
+update by key|rate
+read by secondary index|rate
+COPY into a table with rows|rate"
 
 # Puts the file $results/NAME.md between the page's comments "figures: NAME" and "end of figures".
 publish() { # NAME PAGE
@@ -86,29 +82,30 @@ measure() { # PART
   esac
 }
 
-# In sql.md, PostgreSQL and MassifDB have a row each. The other pages have them side by side.
-# The rows are sorted by how MassifDB compares, the best first.
+# MassifDB's speed over PostgreSQL's, the best first, with one decimal from 1 up and two below.
+# In the figures of 'sql', PostgreSQL and MassifDB have a row each. The others have them side by side.
 headline_table() {
-  local page load unit
-  printf '| load | unit | PostgreSQL 15 | MassifDB |\n|---|---|--:|--:|\n'
-  while IFS='|' read -r page load unit; do
-    awk -F' *[|] *' -v page="$page" -v load="$load" -v unit="$unit" '
+  local load kind
+  printf '%s\n' "| load | MassifDB's speed ÷ PostgreSQL's |" '|---|--:|'
+  while IFS='|' read -r load kind; do
+    LC_ALL=C awk -F' *[|] *' -v load="$load" -v kind="$kind" '
       function number(text) { gsub(/,/, "", text); return text + 0 }
       function row(theirs, ours) {
-        printf "%f ", unit == "seconds" ? number(theirs) / number(ours) : number(ours) / number(theirs)
-        printf "| [%s](docs/benchmarks/%s.md) | %s | %s | %s |\n", load, page, unit, theirs, ours
+        ratio = kind == "time" ? number(theirs) / number(ours) : number(ours) / number(theirs)
+        format = ratio < 1 ? "%f | %s | %.2f× |\n" : "%f | %s | %.1f× |\n"
+        printf format, ratio, load, ratio
         found = 1
       }
       $2 == load { row($3, $4) }
       $2 == "**" load "**" && $3 == "PostgreSQL" { theirs = $4; getline; row(theirs, $4) }
-      END { exit !found }' "$manual/docs/benchmarks/$page.md" || echo "$page.md has no row '$load'" >&2
+      END { exit !found }' "$page" || echo "$page has no row '$load'" >&2
   done <<<"$headlines" | LC_ALL=C sort -s -k1,1gr | cut -d ' ' -f 2-
 }
 
 failed=()
 for part in "${parts[@]}"; do
   echo "== $part, after $SECONDS s"
-  { measure "$part" && publish "$part" "$manual/docs/benchmarks/${part/embedded/start-up}.md"; } || failed+=("$part")
+  { measure "$part" && publish "$part" "$page"; } || failed+=("$part")
 done
 headline_table >"$results/readme.md"
 publish readme "$manual/README.md"

@@ -1,8 +1,10 @@
 package io.massifdb.distribution;
 
 import static io.massifdb.distribution.Markdown.prose;
+import static java.math.RoundingMode.HALF_EVEN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -47,10 +49,8 @@ class DocumentsTest {
   private static final Pattern PAST_RUN =
       Pattern.compile("(?i)\\b(figures are|that is|are) (of |from )?one run\\b|\\btook \\d");
 
-  /// A row of the README's figures: load, page, unit, PostgreSQL's figure and ours.
-  private static final Pattern HEADLINE =
-      Pattern.compile(
-          "(?m)^\\| \\[(.*)]\\((docs/benchmarks/.*)\\) \\| [^|]* \\| (\\S+) \\| (\\S+) \\|$");
+  /// A row of the README's figures: the load, and our speed over PostgreSQL's.
+  private static final Pattern HEADLINE = Pattern.compile("(?m)^\\| (.*) \\| (\\d+\\.\\d+)× \\|$");
 
   /// Words in backquotes that are somebody else's types, or no types at all.
   private static final Set<String> FOREIGN =
@@ -184,24 +184,40 @@ class DocumentsTest {
     assertThat(wrong).isEmpty();
   }
 
-  /// `measure.sh readme` copies them.
+  /// `measure.sh readme` computes them.
   @Test
   void theReadmeHasTheFiguresOfThePages() {
     String readme = Repository.read(Repository.root().resolve("README.md"));
+    String page = Repository.read(Repository.root().resolve("docs/performance.md"));
     String table = readme.split("<!-- figures: readme -->|<!-- end of figures -->", -1)[1].strip();
     List<MatchResult> headlines = HEADLINE.matcher(table).results().toList();
     assertThat(headlines).isNotEmpty().hasSize((int) table.lines().count() - 2);
+    List<Double> ratios = new ArrayList<>();
     for (MatchResult row : headlines) {
-      String load = Pattern.quote(row.group(1));
-      String theirs = Pattern.quote("| " + row.group(3) + " ");
-      String ours = Pattern.quote("| " + row.group(4) + " |");
-      String sideBySide = "\\| " + load + " " + theirs + ours;
-      String inTwoRows =
-          load + "\\*\\* \\| PostgreSQL " + theirs + ".*\n\\|  \\| MassifDB[^|]*" + ours;
-      assertThat(Repository.read(Repository.root().resolve(row.group(2))))
-          .as(row.group())
-          .containsPattern(sideBySide + "|" + inTwoRows);
+      double ratio = speedRatio(page, row.group(1));
+      // As awk's printf rounds. Java's own would round 0.285 the other way.
+      BigDecimal rounded = new BigDecimal(ratio).setScale(ratio < 1 ? 2 : 1, HALF_EVEN);
+      assertThat(row.group(2)).as(row.group(1)).isEqualTo(rounded.toPlainString());
+      ratios.add(rounded.doubleValue());
     }
+    assertThat(ratios.reversed()).as("the ratios from the last row up").isSorted();
+  }
+
+  /// The two systems' figures stand side by side, or in two rows. Those of TPC-H are times.
+  private static double speedRatio(String page, String load) {
+    String name = Pattern.quote(load);
+    String figure = " \\| ([\\d,.]+)";
+    String sideBySide = name + figure + figure;
+    String inTwoRows = name + " \\| PostgreSQL" + figure + ".*\n\\|  \\| MassifDB[^|]*?" + figure;
+    List<MatchResult> rows =
+        Stream.of(sideBySide, inTwoRows)
+            .map(row -> Pattern.compile("(?m)^\\| " + row + " \\|"))
+            .flatMap(row -> row.matcher(page.replace("**", "")).results())
+            .toList();
+    assertThat(rows).as("rows of '%s' in docs/performance.md", load).hasSize(1);
+    double theirs = Double.parseDouble(rows.getFirst().group(1).replace(",", ""));
+    double ours = Double.parseDouble(rows.getFirst().group(2).replace(",", ""));
+    return load.startsWith("TPC-H") ? theirs / ours : ours / theirs;
   }
 
   /// As GitHub derives them from the headings.
