@@ -118,7 +118,7 @@ sums() { # NAME
 
 table() { # NAME
   local q pass answers
-  printf '\n### %s\n\nLoading, indexes and ANALYZE took %s s, and %s s on PostgreSQL.\n\n' "${titles[$1]}" "${loading[$1]}" "${loading[postgres]}"
+  printf '\n### %s\n\nLoading, indexes and ANALYZE take %s s, and %s s on PostgreSQL.\n\n' "${titles[$1]}" "${loading[$1]}" "${loading[postgres]}"
   printf '%s\n\n' "${sizes[$1]}"
   printf 'The writer committed %s transactions per second, and %s on PostgreSQL.\n\n' "$(write_rate "$1")" "$(write_rate postgres)"
   echo "| query | cold: PostgreSQL | MassifDB | ratio | warm: PostgreSQL | MassifDB | ratio | beside a writer: PostgreSQL | MassifDB | ratio | answers |"
