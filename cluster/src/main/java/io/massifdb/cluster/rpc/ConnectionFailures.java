@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
 final class ConnectionFailures {
   private ConnectionFailures() {}
 
+  static String ofLookup(Throwable failure) {
+    return find(failure, UnknownHostException.class) != null
+        ? "the host name is unknown"
+        : "the name server does not answer";
+  }
+
   static String ofConnect(Throwable failure) {
     String message = String.valueOf(failure.getMessage());
     return switch (failure) {
-      case UnknownHostException _ -> "the host name is unknown";
       case ConnectTimeoutException _ -> "no answer; the host is down, or a firewall is in the way";
       case ConnectException _ when message.contains("refused") ->
           "nothing listens there (connection refused)";

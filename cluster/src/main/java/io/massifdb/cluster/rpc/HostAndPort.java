@@ -1,8 +1,6 @@
 package io.massifdb.cluster.rpc;
 
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 
 /// An address as users write it: `host:port`, `[v6]:port`.
 public record HostAndPort(String host, int port) {
@@ -32,16 +30,6 @@ public record HostAndPort(String host, int port) {
 
   public InetSocketAddress resolve() {
     return new InetSocketAddress(host, port);
-  }
-
-  /// Takes the IP addresses of the host in turn, beginning with that of [#resolve()].
-  InetSocketAddress resolve(int turn) {
-    try {
-      InetAddress[] all = InetAddress.getAllByName(host);
-      return new InetSocketAddress(all[Math.floorMod(turn, all.length)], port);
-    } catch (UnknownHostException _) {
-      return InetSocketAddress.createUnresolved(host, port);
-    }
   }
 
   @Override

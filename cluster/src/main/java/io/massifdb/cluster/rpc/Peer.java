@@ -15,6 +15,8 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -57,6 +59,7 @@ final class Peer {
 
   private final Queue<Frame> waiting = new ArrayDeque<>();
   private volatile @Nullable Connection connection;
+  private @Nullable HostLookup lookup;
   private boolean connecting;
   private boolean closed;
   private long retryAtNanos;
@@ -226,6 +229,26 @@ final class Peer {
     connecting = true;
     diagnosis = null;
     HostAndPort target = HostAndPort.parse(address);
+    if (lookup == null) {
+      lookup = new HostLookup(target, turn, InetAddress::getAllByName);
+    }
+    lookup
+        .address(transport.configuration().connectTimeout())
+        .whenCompleteAsync(
+            (resolved, failure) -> {
+              if (failure != null) {
+                diagnose(ConnectionFailures.ofLookup(failure));
+              }
+              if (failure != null || closed) {
+                connectFailed();
+              } else {
+                connect(target, resolved);
+              }
+            },
+            loop);
+  }
+
+  private void connect(HostAndPort target, InetSocketAddress resolved) {
     TransportConfiguration configuration = transport.configuration();
     new Bootstrap()
         .group(loop)
@@ -252,24 +275,22 @@ final class Peer {
                 pipeline.addLast(new Answers());
               }
             })
-        .connect(target.resolve(turn))
+        .connect(resolved)
         .addListener((ChannelFuture done) -> connected(done));
   }
 
   private void connected(ChannelFuture done) {
-    connecting = false;
     if (!done.isSuccess() || closed) {
-      retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
-      waiting.clear();
       if (done.isSuccess()) {
         done.channel().close();
       }
       if (done.cause() != null) {
         diagnose(ConnectionFailures.ofConnect(done.cause()));
       }
-      failAll(unreachable(), false);
+      connectFailed();
       return;
     }
+    connecting = false;
     var opened =
         new Connection(
             done.channel(),
@@ -283,6 +304,13 @@ final class Peer {
       opened.write(frame);
     }
     connection = opened;
+  }
+
+  private void connectFailed() {
+    connecting = false;
+    retryAtNanos = transport.clock().monotonicNanos() + RETRY.toNanos();
+    waiting.clear();
+    failAll(unreachable(), false);
   }
 
   private void disconnected() {
