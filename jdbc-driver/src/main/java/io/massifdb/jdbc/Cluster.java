@@ -5,6 +5,7 @@ import io.massifdb.jdbc.internal.topology.HostSelector;
 import io.massifdb.jdbc.internal.topology.KnownNode;
 import io.massifdb.jdbc.internal.topology.NodeName;
 import io.massifdb.jdbc.internal.topology.Preferences;
+import io.massifdb.jdbc.internal.topology.SilenceWatch;
 import io.massifdb.jdbc.internal.topology.Topology;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
@@ -22,15 +23,19 @@ import org.postgresql.jdbc.PgConnection;
 
 /// The cluster as one logical connection sees it: opens its physical connections, at the hosts of
 /// the URL or at nodes that the [Topology] has discovered, and says when a better node is to be
-/// had. Used by one thread at a time; [#leave] may come from another.
+/// had. Used by one thread at a time; [#leave] and [#failed] may come from another.
 final class Cluster {
   private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
   private static final long MOVE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /// A move that only improves the spread or the zone must not keep the application waiting.
+  private static final long MOVE_PATIENCE_MILLIS = 2000;
 
   private final MassifUrl url;
   private final Dialer dialer;
   private final HostSelector selector;
   private final long staggerMillis;
+  private final long silenceMillis;
   private final boolean embedded;
   private final @Nullable Topology topology;
   private final Topology.Seat seat = new Topology.Seat();
@@ -56,6 +61,7 @@ final class Cluster {
     this.selector =
         new HostSelector(hosts, together, DriverOption.HOST_DOWN_SECONDS.number(url.properties()));
     this.staggerMillis = DriverOption.CONNECT_STAGGER_MILLIS.number(url.properties());
+    this.silenceMillis = DriverOption.SILENCE_MILLIS.number(url.properties());
     Preferences preferences = Preferences.of(url, together);
     boolean discover = DriverOption.DISCOVER.isTrue(url.properties()) && embeddedServerId == null;
     if (!discover && !preferences.zones().isEmpty()) {
@@ -89,6 +95,15 @@ final class Cluster {
 
     private String nodes() {
       return Objects.requireNonNullElse(connection.getParameterStatus("massif.nodes"), "");
+    }
+
+    /// Closes the socket without a word to the server, which may be gone.
+    void abort() {
+      try {
+        connection.abort(Runnable::run);
+      } catch (SQLException e) {
+        // The connection is already dead.
+      }
     }
 
     /// Closes a session that is no longer needed, ignoring errors.
@@ -132,13 +147,14 @@ final class Cluster {
   /// Opens a session at the best node that answers.
   Physical connect() throws SQLException {
     List<HostAddress> hosts = selector.order();
-    return connect(topology == null ? hosts : selector.upFirst(topology.order(seat, hosts)));
+    return connect(topology == null ? hosts : selector.upFirst(topology.order(seat, hosts)), 0);
   }
 
-  private Physical connect(List<HostAddress> order) throws SQLException {
+  /// @param patienceMillis 0 to wait for as long as PgJDBC does
+  private Physical connect(List<HostAddress> order, long patienceMillis) throws SQLException {
     StaggeredConnect attempts = new StaggeredConnect(order, staggerMillis, this::connectTo);
     try {
-      Physical physical = attempts.connect();
+      Physical physical = attempts.connect(patienceMillis);
       if (physical == null) {
         throw noHost(order, attempts.failures);
       }
@@ -189,6 +205,21 @@ final class Cluster {
     }
   }
 
+  /// Has the session ended if its node falls silent. Returns null where that is not wanted, or the
+  /// server has not said which node it is.
+  SilenceWatch.@Nullable Session watch(Physical physical) {
+    NodeName node = physical.node();
+    if (topology == null || node == null || silenceMillis == 0) {
+      return null;
+    }
+    Runnable abort =
+        () -> {
+          failed(physical.host());
+          physical.abort();
+        };
+    return topology.watch().add(node, physical.host(), url.properties(), silenceMillis, abort);
+  }
+
   /// Records the node list that the server reported. Call it only right after a response.
   void heardFrom(Physical physical) {
     if (topology != null && physical.node() != null) {
@@ -209,13 +240,17 @@ final class Cluster {
     if (topology == null || current.node() == null || System.nanoTime() - nextMoveNanos < 0) {
       return null;
     }
+    boolean leaving = topology.isLeaving(seat);
     HostAddress target = topology.betterPlace(seat, balance, url.properties());
-    if (target == null && !topology.isLeaving(seat)) {
+    if (target == null && !leaving) {
       return null;
     }
     Physical fresh = null;
     try {
-      fresh = connect(target != null ? List.of(target) : otherHostsFirst(current.host()));
+      fresh =
+          connect(
+              target != null ? List.of(target) : otherHostsFirst(current.host()),
+              leaving ? 0 : MOVE_PATIENCE_MILLIS);
       if (!topology.isLeaving(seat) && current.node().isPeerOf(fresh.node())) {
         restorer.restore(fresh.connection());
         return fresh;

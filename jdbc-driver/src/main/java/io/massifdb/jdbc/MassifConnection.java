@@ -23,7 +23,7 @@ import org.postgresql.jdbc.PgConnection;
 /// A connection to a cluster: one physical connection at a time, exchanged when its host dies and
 /// nothing is lost by the exchange.
 ///
-/// What happens when the host dies:
+/// What happens when the host dies, or falls silent for the other nodes too:
 ///
 /// - between transactions: the next call connects to another host, restores autocommit, isolation,
 ///   read-only, schema, role, settings, client info and network timeout; statements are prepared

@@ -3,6 +3,7 @@ package io.massifdb.jdbc;
 import io.massifdb.jdbc.internal.SqlStates;
 import io.massifdb.jdbc.internal.session.CalledFunctions;
 import io.massifdb.jdbc.internal.session.StatementTraits;
+import io.massifdb.jdbc.internal.topology.SilenceWatch;
 import io.massifdb.jdbc.internal.url.DriverOption;
 import io.massifdb.jdbc.internal.url.HostAddress;
 import io.massifdb.jdbc.internal.url.MassifUrl;
@@ -24,6 +25,7 @@ final class PhysicalLink {
   private final boolean retryReads;
   private final boolean askFate;
   private volatile Cluster.Physical physical;
+  private volatile SilenceWatch.@Nullable Session watched;
   private volatile boolean closed;
   private boolean transactionLost;
   private long usedNanos = System.nanoTime();
@@ -38,6 +40,41 @@ final class PhysicalLink {
     this.retryReads = DriverOption.RETRY_READS.isTrue(url.properties());
     this.askFate = DriverOption.ASK_FATE.isTrue(url.properties());
     this.physical = cluster.open();
+    this.watched = cluster.watch(physical);
+  }
+
+  private void replacePhysical(Cluster.Physical fresh) {
+    stopWatching();
+    physical = fresh;
+    watched = cluster.watch(fresh);
+    if (closed) {
+      stopWatching(); // Another thread has ended the link meanwhile.
+    }
+  }
+
+  private void stopWatching() {
+    SilenceWatch.Session session = watched;
+    if (session != null) {
+      session.close();
+    }
+  }
+
+  /// Runs a call that waits for the server, and that fails with 08006 if the node falls silent.
+  private <T> T request(Call<T> call) throws SQLException {
+    SilenceWatch.Session session = watched;
+    if (session == null) {
+      return call.call();
+    }
+    session.sending();
+    try {
+      return call.call();
+    } finally {
+      if (physical.isOpen()) {
+        session.answered(inTransaction());
+      } else {
+        session.close();
+      }
+    }
   }
 
   HostAddress host() {
@@ -68,6 +105,7 @@ final class PhysicalLink {
       return null;
     }
     closed = true;
+    stopWatching();
     cluster.leave();
     return physical.connection();
   }
@@ -104,7 +142,7 @@ final class PhysicalLink {
     try {
       state.restore(fresh.connection());
     } catch (SQLException e) {
-      fresh.connection().abort(Runnable::run);
+      fresh.abort();
       throw new SQLException(
           "connection to "
               + physical.host()
@@ -113,7 +151,7 @@ final class PhysicalLink {
           SqlStates.CONNECTION_LOST,
           e);
     }
-    physical = fresh;
+    replacePhysical(fresh);
     lossReported = false;
     return fresh;
   }
@@ -133,7 +171,7 @@ final class PhysicalLink {
     }
     Cluster.Physical fresh = cluster.better(current, true, state::restore);
     if (fresh != null) {
-      physical = fresh;
+      replacePhysical(fresh);
       current.discard();
       if (closed) {
         fresh.discard(); // Another thread has closed the old one meanwhile.
@@ -162,7 +200,7 @@ final class PhysicalLink {
 
   private boolean answers(Cluster.Physical current, int timeoutSeconds) {
     try {
-      if (current.isOpen() && current.connection().isValid(timeoutSeconds)) {
+      if (current.isOpen() && request(() -> current.connection().isValid(timeoutSeconds))) {
         usedNanos = System.nanoTime();
         cluster.heardFrom(current);
         return true;
@@ -231,7 +269,7 @@ final class PhysicalLink {
     }
     T result;
     try {
-      result = call.call();
+      result = request(call);
     } catch (SQLException e) {
       if (!isLoss(e)) {
         refreshVariables();
@@ -295,11 +333,8 @@ final class PhysicalLink {
   private void dropPhysical() {
     lossReported = true;
     cluster.failed(physical.host());
-    try {
-      physical.connection().abort(Runnable::run);
-    } catch (SQLException e) {
-      // The connection is already dead.
-    }
+    stopWatching();
+    physical.abort();
   }
 
   private SQLException lost(@Nullable SQLException cause) {
@@ -326,7 +361,10 @@ final class PhysicalLink {
     Connection connection = physical();
     try {
       boolean sends = inTransaction();
-      connection.commit();
+      request(() -> {
+        connection.commit();
+        return true;
+      });
       if (sends) {
         usedNanos = System.nanoTime();
         cluster.heardFrom(physical);
@@ -363,7 +401,10 @@ final class PhysicalLink {
       return;
     }
     try {
-      physical.connection().rollback();
+      request(() -> {
+        physical.connection().rollback();
+        return true;
+      });
       refreshVariables();
     } catch (SQLException e) {
       if (!isLoss(e)) {

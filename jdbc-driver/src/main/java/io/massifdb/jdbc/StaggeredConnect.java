@@ -41,8 +41,10 @@ final class StaggeredConnect {
   final List<SQLException> failures = new ArrayList<>();
 
   /// Null when no host accepts; [#failures] tells why then.
-  Cluster.@Nullable Physical connect() throws SQLException {
-    boolean alone = order.size() == 1 || staggerMillis == 0;
+  ///
+  /// @param patienceMillis how long to wait once all hosts have been started; 0 for no limit
+  Cluster.@Nullable Physical connect(long patienceMillis) throws SQLException {
+    boolean alone = patienceMillis == 0 && (order.size() == 1 || staggerMillis == 0);
     int started = 0;
     while (failures.size() < order.size()) {
       boolean mayStart = started < order.size() && (!alone || started == failures.size());
@@ -54,7 +56,11 @@ final class StaggeredConnect {
           startAsking(host);
         }
       }
-      Answer answer = await(started < order.size());
+      boolean another = started < order.size();
+      Answer answer = await(another ? staggerMillis : patienceMillis);
+      if (answer == null && !another) {
+        giveUp(order.get(started - 1), patienceMillis);
+      }
       if (answer != null && answer.physical() != null) {
         return answer.physical();
       }
@@ -74,9 +80,18 @@ final class StaggeredConnect {
     }
   }
 
-  private @Nullable Answer await(boolean another) throws SQLException {
+  /// Throws, unless a host has won at this very moment and its answer is on the way.
+  private void giveUp(HostAddress host, long millis) throws SQLException {
+    if (winner.compareAndSet(null, new Answer(host, null, null))) {
+      throw new SQLException(
+          host + " has not answered within " + millis + " ms", SqlStates.CANNOT_CONNECT);
+    }
+  }
+
+  /// @param millis 0 for no limit
+  private @Nullable Answer await(long millis) throws SQLException {
     try {
-      return another ? answers.poll(staggerMillis, TimeUnit.MILLISECONDS) : answers.take();
+      return millis > 0 ? answers.poll(millis, TimeUnit.MILLISECONDS) : answers.take();
     } catch (InterruptedException e) {
       winner.compareAndSet(null, new Answer(order.get(0), null, null));
       Thread.currentThread().interrupt();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.massifdb.jdbc.internal.url.HostAddress;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class StaggeredConnectTest {
@@ -26,9 +27,24 @@ class StaggeredConnectTest {
               host -> {
                 throw refused();
               });
-      assertThat(connect.connect()).isNull();
+      assertThat(connect.connect(0)).isNull();
       assertThat(connect.failedHosts).containsExactly(A, B);
     }
+  }
+
+  @Test
+  void aSilentHostIsGivenUpWhenThePatienceEnds() {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    StaggeredConnect connect =
+        new StaggeredConnect(
+            List.of(A),
+            250,
+            host -> {
+              end.join();
+              throw refused();
+            });
+    assertThatThrownBy(() -> connect.connect(20)).hasMessage("a:1 has not answered within 20 ms");
+    end.complete(null);
   }
 
   @Test
@@ -40,6 +56,6 @@ class StaggeredConnectTest {
             host -> {
               throw new SQLException("wrong password for " + host, "28P01");
             });
-    assertThatThrownBy(connect::connect).hasMessage("wrong password for a:1");
+    assertThatThrownBy(() -> connect.connect(0)).hasMessage("wrong password for a:1");
   }
 }

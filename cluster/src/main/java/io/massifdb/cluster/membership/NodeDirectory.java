@@ -4,6 +4,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +40,7 @@ public final class NodeDirectory {
   private final Transport transport;
   private final Clock clock;
   private final NodeAddresses addresses;
+  private final PeerWatch peers;
   private final Supplier<Map<NodeId, NodeStanding>> standings;
   private final BooleanSupplier isStalled;
   private final Map<NodeId, Presence> heard = new ConcurrentHashMap<>();
@@ -56,12 +58,14 @@ public final class NodeDirectory {
       Transport transport,
       Clock clock,
       NodeAddresses addresses,
+      PeerWatch peers,
       Supplier<Map<NodeId, NodeStanding>> standings,
       BooleanSupplier isStalled) {
     this.clusterId = clusterId;
     this.transport = transport;
     this.clock = clock;
     this.addresses = addresses;
+    this.peers = peers;
     this.standings = standings;
     this.isStalled = isStalled;
   }
@@ -135,6 +139,15 @@ public final class NodeDirectory {
         && (presence == null
             || presence.state() == Presence.State.SERVING
             || presence.state() == Presence.State.UNKNOWN);
+  }
+
+  /// Whether another member has not answered this node's pings for a second. The question itself
+  /// sends the pings, so the caller must repeat it a few times a second.
+  public boolean hasLost(NodeId node) {
+    return !node.equals(transport.self())
+        && addresses.all().stream().anyMatch(member -> member.id().equals(node))
+        && peers.isSilent(node)
+        && peers.isLost(node);
   }
 
   /// Whether most nodes are silent.

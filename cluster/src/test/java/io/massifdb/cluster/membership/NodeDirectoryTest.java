@@ -6,6 +6,7 @@ import io.massifdb.kvapi.NodeDescriptor;
 import io.massifdb.kvapi.NodeId;
 import io.massifdb.kvapi.seam.Clock;
 import io.massifdb.kvapi.seam.Transport;
+import io.massifdb.txnlayer.routing.PeerWatch;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,15 @@ class NodeDirectoryTest {
       addresses.learn(List.of(new NodeDescriptor(new NodeId(i), "r:" + i, "s:" + i, "", "")));
     }
     World world = new World();
-    directory = new NodeDirectory("c", world, world, addresses, () -> standings, () -> false);
+    directory =
+        new NodeDirectory(
+            "c",
+            world,
+            world,
+            addresses,
+            new PeerWatch(world, world),
+            () -> standings,
+            () -> false);
     directory.serve("a");
   }
 

@@ -9,6 +9,8 @@ import io.massifdb.pgwire.MessageWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Tells one client of the cluster's nodes, if its start-up options ask for it. The list travels as
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// and no thread of its own to follow it.
 final class Discovery {
   private static final String IDENTIFY = "massif.identify=on";
+  private static final Pattern EXPECT = Pattern.compile("massif\\.expect=([1-9]\\d{0,8})\\b");
   private static final String REPORT = "massif.report_nodes=on";
 
   /// HikariCP checks a connection before use only when it has rested for half a second.
@@ -49,9 +52,15 @@ final class Discovery {
     return asks(parameters, IDENTIFY);
   }
 
-  /// An error is the only message with a text that clients accept before they have logged in.
-  static SqlException identity(NodeDirectory directory) {
-    return new SqlException(SqlState.CONNECTION_REJECTED, "this is node " + directory.identity());
+  /// An error is the only message with a text that clients accept before they have logged in. Its
+  /// detail tells a driver that the node which it expected does not answer this one either.
+  static SqlException identity(Map<String, String> parameters, NodeDirectory directory) {
+    var identity =
+        new SqlException(SqlState.CONNECTION_REJECTED, "this is node " + directory.identity());
+    Matcher expected = EXPECT.matcher(parameters.getOrDefault("options", ""));
+    return expected.find() && directory.hasLost(new NodeId(Integer.parseInt(expected.group(1))))
+        ? identity.withDetail("Node " + expected.group(1) + " does not answer.")
+        : identity;
   }
 
   /// Ends an idle session. The routine tells our driver that it may send its statement elsewhere.

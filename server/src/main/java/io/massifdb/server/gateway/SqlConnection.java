@@ -461,7 +461,7 @@ final class SqlConnection extends ChannelInboundHandlerAdapter implements Connec
   @Override
   public @Nullable SqlException identify(Map<String, String> parameters) {
     if (Discovery.asksIdentity(parameters)) {
-      return Discovery.identity(started(server.directory()));
+      return Discovery.identity(parameters, started(server.directory()));
     }
     return server.isDraining()
         ? new SqlException(

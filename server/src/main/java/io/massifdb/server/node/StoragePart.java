@@ -239,6 +239,7 @@ final class StoragePart {
             transport,
             clock,
             addresses,
+            peers,
             registry::standings,
             () -> store.stall().isPresent());
     this.version =

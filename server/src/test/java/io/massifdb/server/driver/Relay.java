@@ -23,6 +23,7 @@ final class Relay implements AutoCloseable {
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final ByteArrayOutputStream received = new ByteArrayOutputStream();
   private volatile String target;
+  private volatile boolean silent;
 
   Relay(String target) throws IOException {
     this.target = target;
@@ -37,10 +38,17 @@ final class Relay implements AutoCloseable {
   /// Breaks the open connections without a word, and sends new ones elsewhere.
   void leadTo(String next) throws IOException {
     target = next;
+    silent = false;
     for (Socket socket : sockets) {
       socket.close();
     }
     received.reset();
+  }
+
+  /// Acts as a dead host until the next [#leadTo]: no connection gets an answer, nor is it closed.
+  void fallSilent() {
+    target = SILENCE;
+    silent = true;
   }
 
   /// What clients have sent since the last [#leadTo].
@@ -77,7 +85,7 @@ final class Relay implements AutoCloseable {
   }
 
   private void pump(Socket from, Socket to, boolean record) {
-    try (to) {
+    try {
       to.setTcpNoDelay(true);
       InputStream in = from.getInputStream();
       byte[] buffer = new byte[8192];
@@ -88,10 +96,24 @@ final class Relay implements AutoCloseable {
         if (record) {
           received.write(buffer, 0, count);
         }
-        to.getOutputStream().write(buffer, 0, count);
+        if (!silent) {
+          to.getOutputStream().write(buffer, 0, count);
+        }
       }
     } catch (IOException _) {
       // The other side sees its connection end.
+    } finally {
+      if (!silent) {
+        closeQuietly(to);
+      }
+    }
+  }
+
+  private static void closeQuietly(Socket socket) {
+    try {
+      socket.close();
+    } catch (IOException _) {
+      // It is closed all the same.
     }
   }
 

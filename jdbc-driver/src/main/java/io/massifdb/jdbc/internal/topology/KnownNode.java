@@ -97,9 +97,13 @@ public final class KnownNode {
     pauseNanos = PAUSE_MIN_NANOS;
   }
 
-  /// Called when a session at this node dies, because another server may have its address by now.
-  void distrust(long now) {
-    reachedNanos = now - TRUST_NANOS;
+  /// Called when a session at this node dies. The node may be dead although the others still report
+  /// it as up, or another server may have its address by now. So no connection moves there until a
+  /// probe has reached it.
+  void distrust() {
+    if (reach == Reach.REACHED) {
+      reach = Reach.UNKNOWN;
+    }
   }
 
   void failed(long now) {

@@ -18,14 +18,22 @@ import org.postgresql.util.ServerErrorMessage;
 
 /// Checks which node listens at an advertised address. It uses the URL's TLS settings but not its
 /// user, password or database, because from this client the address may lead nowhere, or to another
-/// cluster.
+/// cluster. If another node answers, it also says whether it has lost the expected one.
 public final class NodeProbe {
   private static final String NOBODY = "massif-probe";
+  private static final String IDENTITY = "this is node ";
 
   /// PgJDBC loads the factory by name. It is a released class, so it lives in the public package.
   private static final String SOCKET_FACTORY = "io.massifdb.jdbc.ProbeSocketFactory";
 
   private static final ThreadLocal<NodeProbe> RUNNING = new ThreadLocal<>();
+
+  /// What came back from the address.
+  ///
+  /// @param node null unless a node has said who it is
+  /// @param hasLostExpected whether that node gets no answer from the expected one
+  /// @param failure the error that ended the probe, which is also how a node answers
+  record Answer(@Nullable NodeName node, boolean hasLostExpected, @Nullable SQLException failure) {}
 
   private final Properties given;
   private final HostAddress address;
@@ -49,27 +57,43 @@ public final class NodeProbe {
 
   /// Returns when the expected node has answered and is ready for logins.
   void run() throws SQLException {
-    RUNNING.set(this);
-    SQLException answer = null;
-    try (Connection unexpected =
-        new Driver().connect("jdbc:postgresql://" + address + "/" + NOBODY, properties())) {
-      // A server that accepts the probe's login is not a MassifDB node.
-    } catch (SQLException e) {
-      answer = e;
-    } finally {
-      RUNNING.remove();
-    }
-    ServerErrorMessage said = answer instanceof PSQLException e ? e.getServerErrorMessage() : null;
-    if (said == null || !("this is node " + expected).equals(said.getMessage())) {
+    Answer answer = ask();
+    if (!expected.equals(answer.node())) {
+      SQLException failure = answer.failure();
       throw new SQLException(
           address
               + " does not lead to node "
               + expected.id()
               + " of the cluster"
-              + (answer == null ? "" : ": " + answer.getMessage()),
+              + (failure == null ? "" : ": " + failure.getMessage()),
           SqlStates.CANNOT_CONNECT,
-          answer);
+          failure);
     }
+  }
+
+  Answer ask() {
+    RUNNING.set(this);
+    try (Connection unexpected =
+        new Driver().connect("jdbc:postgresql://" + address + "/" + NOBODY, properties())) {
+      // A server that accepts the probe's login is not a MassifDB node.
+      return new Answer(null, false, null);
+    } catch (SQLException e) {
+      return answerIn(e);
+    } finally {
+      RUNNING.remove();
+    }
+  }
+
+  private Answer answerIn(SQLException failure) {
+    ServerErrorMessage said = failure instanceof PSQLException e ? e.getServerErrorMessage() : null;
+    String message = said == null ? null : said.getMessage();
+    if (said == null || message == null || !message.startsWith(IDENTITY)) {
+      return new Answer(null, false, failure);
+    }
+    return new Answer(
+        NodeName.parse(message.substring(IDENTITY.length())),
+        ("Node " + expected.id() + " does not answer.").equals(said.getDetail()),
+        failure);
   }
 
   private Properties properties() {
@@ -86,17 +110,14 @@ public final class NodeProbe {
     PGProperty.USER.set(properties, NOBODY);
     PGProperty.PASSWORD.set(properties, NOBODY); // else PgJDBC looks into .pgpass
     PGProperty.GSS_ENC_MODE.set(properties, "disable");
-    PGProperty.OPTIONS.set(properties, "-c massif.identify=on");
+    PGProperty.OPTIONS.set(properties, "-c massif.identify=on -c massif.expect=" + expected.id());
     PGProperty.SOCKET_FACTORY.set(properties, SOCKET_FACTORY);
     return properties;
   }
 
   /// Runs `task`, which calls [#run], in a thread that ends with it.
   void start(Runnable task) {
-    Thread started = new Thread(task, "massif-probe-" + address);
-    started.setDaemon(true);
-    thread = started;
-    started.start();
+    thread = SilenceWatch.startDaemon("massif-probe-" + address, task);
   }
 
   /// The socket for the probe of this thread.

@@ -14,14 +14,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes behind the hosts of a URL, and which of them its connections are at.
 ///
 /// Servers send their list of nodes behind answers that a connection gets anyway, so there is no
-/// control connection and no timer. An advertised address counts only after a [NodeProbe] has found
-/// the right node there; until enough have been found, the URL's hosts come first. What is known
-/// outlives the last connection, because a pool may lose all of them at once. Thread safe.
+/// control connection. An advertised address counts only after a [NodeProbe] has found the right
+/// node there; until enough have been found, the URL's hosts come first. What is known outlives the
+/// last connection, because a pool may lose all of them at once. Thread safe.
 public final class Topology {
   private static final Logger LOG = Logger.getLogger("io.massifdb.jdbc");
   private static final Map<Preferences, Topology> ALL = new ConcurrentHashMap<>();
@@ -46,6 +47,7 @@ public final class Topology {
   private boolean warnedOfZone;
   private final ReportedHome home = new ReportedHome();
   private volatile String lastReport = "";
+  private final SilenceWatch watch = new SilenceWatch(this::witnessesOf);
 
   private Topology(Preferences preferences) {
     this.preferences = preferences;
@@ -151,8 +153,21 @@ public final class Topology {
   public synchronized void lost(HostAddress address) {
     KnownNode node = at(address);
     if (node != null) {
-      node.distrust(System.nanoTime());
+      node.distrust();
     }
+  }
+
+  public SilenceWatch watch() {
+    return watch;
+  }
+
+  /// Returns the addresses at which to ask about a node, the most promising first.
+  private synchronized List<HostAddress> witnessesOf(NodeName suspect) {
+    Stream<HostAddress> discovered =
+        usable(System.nanoTime()).stream()
+            .filter(node -> !node.name.equals(suspect))
+            .map(node -> node.address);
+    return Stream.concat(discovered, preferences.hosts().stream()).distinct().toList();
   }
 
   // Probes

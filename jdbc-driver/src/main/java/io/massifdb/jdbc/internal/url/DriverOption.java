@@ -50,6 +50,11 @@ public enum DriverOption {
       "Try the next host as well when one has not answered for so long; 0: only when it failed"),
   HOST_DOWN_SECONDS(
       "massif.hostDownSeconds", "5", "How long a host that failed is tried only after the others"),
+  SILENCE_MILLIS(
+      "massif.silenceMillis",
+      "1000",
+      "End the connections to a node that has not answered for so long, once another node has lost"
+          + " it too; 0: never"),
   NODES(
       "massif.nodes",
       "",
