@@ -119,6 +119,21 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: massif, instance: n1}
             exp_annotations: {summary: "n1 has 95% of its SQL connections in use"}
+  - name: file descriptors, also of another program
+    interval: 1m
+    input_series:
+      - {series: 'process_open_fds{job="massif", instance="n1"}', values: '900x10'}
+      - {series: 'process_open_fds{job="massif", instance="n2"}', values: '700x10'}
+      - {series: 'process_open_fds{job="other", instance="o"}', values: '900x10'}
+      - {series: 'process_max_fds{job="massif", instance="n1"}', values: '1000x10'}
+      - {series: 'process_max_fds{job="massif", instance="n2"}', values: '1000x10'}
+      - {series: 'process_max_fds{job="other", instance="o"}', values: '1000x10'}
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: MassifOpenFilesNearLimit
+        exp_alerts:
+          - exp_labels: {severity: warning, job: massif, instance: n1}
+            exp_annotations: {summary: "n1 has 90% of its file descriptors in use"}
   - name: overload, and one burst
     interval: 1m
     input_series:

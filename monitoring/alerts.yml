@@ -73,6 +73,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its SQL connections in use"
+      - alert: MassifOpenFilesNearLimit
+        expr: process_open_fds{job=~"massif.*"} / process_max_fds > 0.8
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its file descriptors in use"
       - alert: MassifOverloaded
         expr: rate(massif_admission_refusals_total[2m]) > 0
         for: 5m

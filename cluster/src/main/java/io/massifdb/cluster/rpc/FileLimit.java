@@ -3,8 +3,8 @@ package io.massifdb.cluster.rpc;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/// Divides the open files that the process may have among its sockets. The shares add up to 27/32;
-/// the rest is left to storage, jars and connections between nodes.
+/// Divides the open files that the process may have among its sockets and its storage engines. The
+/// shares of the sockets add up to 27/32 at most.
 public record FileLimit(long files) {
   public static final FileLimit OF_PROCESS = new FileLimit(detect());
 
@@ -33,5 +33,14 @@ public record FileLimit(long files) {
 
   public int http() {
     return Math.clamp(files / 16, 16, 4096);
+  }
+
+  /// The SST files that stay open. They get half of what the sockets leave; the rest is for jars,
+  /// the Raft log, files that queries spill, and connections between nodes.
+  ///
+  /// @param nodes the nodes that share this process
+  public int storeFiles(int nodes) {
+    long left = files - sessions() - pendingSql() - pendingRpc() - http();
+    return Math.clamp(left / 2 / nodes, 32, 1 << 20);
   }
 }

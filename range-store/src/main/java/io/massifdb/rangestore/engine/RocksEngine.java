@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -28,6 +29,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -53,8 +55,13 @@ public final class RocksEngine implements Engine {
   /// About a tenth of a second, which is enough for calls in progress to end.
   private static final long CLOSE_SPINS_MAX = 10_000_000;
 
-  /// With a limit, RocksDB opens files lazily.
-  private static final int DAMAGED_FILES_OPEN = 500;
+  /// RocksDB's default; see [#tableCacheShardBits].
+  private static final int TABLE_CACHE_SHARD_BITS_MAX = 6;
+
+  /// How RocksDB begins its message if another process or this one holds the file `LOCK`. The rest
+  /// of a message may contain any word, because it quotes paths.
+  private static final Pattern HELD_LOCK =
+      Pattern.compile("While lock file: |lock hold by current process|Failed to create lock file");
 
   private final Path directory;
   private final List<AutoCloseable> natives;
@@ -137,10 +144,7 @@ public final class RocksEngine implements Engine {
     try {
       List<ColumnFamilyDescriptor> families = descriptors(settings, cache, natives);
       if (damaged) {
-        options
-            .setParanoidChecks(false)
-            .setSkipStatsUpdateOnDbOpen(true)
-            .setMaxOpenFiles(DAMAGED_FILES_OPEN);
+        options.setParanoidChecks(false).setSkipStatsUpdateOnDbOpen(true);
       }
       RocksDB database =
           damaged
@@ -152,6 +156,9 @@ public final class RocksEngine implements Engine {
       RocksEngine engine = new RocksEngine(directory, natives, database, opened, files, ring);
       engine.readOnly = damaged;
       engine.checkFamilyIds();
+      if (!damaged) {
+        engine.checkFiles(keep(natives, new Options(options, data)));
+      }
       return engine;
     } catch (RocksDBException e) {
       closeAll(natives);
@@ -180,7 +187,7 @@ public final class RocksEngine implements Engine {
 
   private static String explain(Path directory, RocksDBException e) {
     String message = String.valueOf(e.getMessage());
-    if (message.contains("lock")) {
+    if (HELD_LOCK.matcher(message).lookingAt()) {
       return "the store's directory "
           + directory
           + " is in use by another process ("
@@ -200,6 +207,8 @@ public final class RocksEngine implements Engine {
         .setCreateMissingColumnFamilies(true)
         .setAtomicFlush(true)
         .setMaxBackgroundJobs(settings.backgroundJobs())
+        .setMaxOpenFiles(settings.openFiles())
+        .setTableCacheNumshardbits(tableCacheShardBits(settings.openFiles()))
         .setWriteBufferManager(
             keep(natives, new WriteBufferManager(settings.writeBufferBytes(), cache)))
         // A sync of the Raft log would otherwise wait behind a whole SST file's dirty pages.
@@ -208,6 +217,13 @@ public final class RocksEngine implements Engine {
         .setMaxLogFileSize(4 << 20)
         .setStatsDumpPeriodSec(0)
         .setParanoidChecks(true);
+  }
+
+  /// Each shard of the cache of open files rounds its share up, so a small limit needs few shards.
+  private static int tableCacheShardBits(int openFiles) {
+    int shards = Math.max(1, openFiles / 64);
+    return Math.min(
+        Integer.numberOfTrailingZeros(Integer.highestOneBit(shards)), TABLE_CACHE_SHARD_BITS_MAX);
   }
 
   /// In the order of the ids; the default family (0) holds only the marker of flushes.
@@ -240,6 +256,16 @@ public final class RocksEngine implements Engine {
         throw new AssertionError(
             "family " + family + " has id " + handle(family).getID() + " in " + directory);
       }
+    }
+  }
+
+  /// Closes the engine if a file does not open, so that a repair can take the folder.
+  private void checkFiles(Options options) {
+    try {
+      LiveFileCheck.run(database, options);
+    } catch (RocksDBException e) {
+      closeNatives();
+      throw new EngineFailure(explain(directory, e), e);
     }
   }
 

@@ -10,11 +10,16 @@ import io.massifdb.kvapi.seam.WriteBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RocksEngineTest extends EngineContract {
   static final RocksSettings SMALL = new RocksSettings(8 << 20, 8 << 20, 1);
@@ -161,6 +166,83 @@ class RocksEngineTest extends EngineContract {
     assertThatThrownBy(() -> RocksEngine.open(folder.resolve("store"), SMALL))
         .isInstanceOf(EngineFailure.class)
         .hasMessageContaining("in use by another process");
+  }
+
+  /// Both "block" and the folder's name contain the word "lock".
+  @Test
+  void aBadBlockIsNoLockedDirectory() throws IOException {
+    Path store = folder.resolve("lock");
+    try (RocksEngine first = RocksEngine.open(store, SMALL)) {
+      ManyFiles.ingest(first, 1);
+    }
+    Path file = sstFiles(store).getFirst();
+    byte[] content = Files.readAllBytes(file);
+    // The last block ends with its checksum, in front of a footer of 53 bytes.
+    content[content.length - 55] ^= 1;
+    Files.write(file, content);
+    assertThatThrownBy(() -> RocksEngine.open(store, SMALL))
+        .hasMessageContainingAll("is damaged", "block checksum mismatch");
+  }
+
+  /// RocksDB itself looks at only a few of the files when it opens.
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anyFileThatIsMissingOrCutShortIsFoundAtTheStart(boolean missing) throws IOException {
+    Path store = folder.resolve("many");
+    try (RocksEngine first = RocksEngine.open(store, SMALL)) {
+      ManyFiles.ingest(first, 40);
+    }
+    List<Path> files = sstFiles(store);
+    for (Path file : List.of(files.getFirst(), files.get(30), files.get(39))) {
+      byte[] content = Files.readAllBytes(file);
+      Files.delete(file);
+      if (!missing) {
+        Files.write(file, Arrays.copyOf(content, content.length - 1));
+      }
+      assertThatThrownBy(() -> RocksEngine.open(store, SMALL))
+          .isInstanceOfSatisfying(
+              EngineFailure.class, e -> assertThat(e.isCorruption()).as("%s", e).isTrue());
+      Files.write(file, content);
+    }
+    RocksEngine.open(store, SMALL).close();
+  }
+
+  private static List<Path> sstFiles(Path store) throws IOException {
+    return Folders.list(store).stream()
+        .filter(f -> f.toString().endsWith(".sst"))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS)
+  void aStoreMayHaveMoreFilesThanItsProcessHasDescriptors() throws Exception {
+    Path output = folder.resolve("output");
+    Process process =
+        new ProcessBuilder(
+                "sh",
+                "-c",
+                "ulimit -n 256 && exec \"$@\"",
+                "limited",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Djava.io.tmpdir=" + folder,
+                "-cp",
+                System.getProperty("java.class.path"),
+                ManyFiles.class.getName(),
+                folder.resolve("large").toString(),
+                "300")
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
+    try {
+      int status = process.waitFor();
+      assertThat(status).as("%s", Files.readString(output)).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
+    assertThat(sstFiles(folder.resolve("large"))).hasSizeGreaterThanOrEqualTo(300);
   }
 
   @Test

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param heapBytes its share of the heap
 /// @param cacheBytes RocksDB's block cache, to which the write buffers are charged
-public record NodeMemory(long heapBytes, long cacheBytes) {
+/// @param openFiles the entries of RocksDB's cache of open files
+public record NodeMemory(long heapBytes, long cacheBytes, int openFiles) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMemory.class);
 
   /// Bounds recovery time: after a crash, unflushed writes are replayed from the Raft log.
@@ -30,7 +31,8 @@ public record NodeMemory(long heapBytes, long cacheBytes) {
     return new RocksSettings(
         cacheBytes,
         Math.min(cacheBytes / 2, WRITE_BUFFERS_MAX),
-        RocksSettings.DEFAULT.backgroundJobs());
+        RocksSettings.DEFAULT.backgroundJobs(),
+        openFiles);
   }
 
   public void log() {

@@ -1,5 +1,7 @@
 package io.massifdb.server.memory;
 
+import io.massifdb.cluster.rpc.FileLimit;
+
 /// The memory budget of all nodes of a process together.
 ///
 /// @param cacheBytes RocksDB's block caches and write buffers, outside the heap
@@ -11,11 +13,12 @@ public record ProcessMemory(long heapBytes, long cacheBytes) {
   }
 
   public NodeMemory forOneNode() {
-    return new NodeMemory(heapBytes, cacheBytes);
+    return new NodeMemory(heapBytes, cacheBytes, FileLimit.OF_PROCESS.storeFiles(1));
   }
 
   /// Returns each node's share. The application keeps one equal share of the heap.
   public NodeMemory sharedWithApplication(int nodes) {
-    return new NodeMemory(heapBytes / (nodes + 1), cacheBytes / nodes);
+    return new NodeMemory(
+        heapBytes / (nodes + 1), cacheBytes / nodes, FileLimit.OF_PROCESS.storeFiles(nodes));
   }
 }
