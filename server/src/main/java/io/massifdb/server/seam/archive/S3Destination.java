@@ -245,7 +245,17 @@ final class S3Destination implements Destination {
   @Override
   public void delete(String name) {
     String key = key(name);
-    call("delete", name, s3 -> s3.deleteObject(it -> it.bucket(location.bucket()).key(key)));
+    call(
+        "delete",
+        name,
+        s3 -> {
+          try {
+            s3.deleteObject(it -> it.bucket(location.bucket()).key(key));
+          } catch (NoSuchKeyException _) {
+            // Amazon reports success for a key that is already gone, but Google answers 404.
+          }
+          return true;
+        });
   }
 
   private String key(String name) {

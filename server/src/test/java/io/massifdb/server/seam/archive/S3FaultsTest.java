@@ -77,6 +77,23 @@ class S3FaultsTest {
         .isEqualTo("HUSH3");
   }
 
+  /// Google's storage answers so, and a cleanup that is resumed deletes its files again.
+  @Test
+  void aMissingKeyCountsAsDeletedButAMissingBucketDoesNot() throws IOException {
+    Destination destination =
+        serve(exchange -> {
+          switch (requests.size()) {
+            case 1 -> refuse(exchange, 404, "NoSuchKey");
+            case 2 -> refuse(exchange, 404, "NoSuchBucket");
+            default -> answer(exchange, 404, "");
+          }
+        });
+
+    destination.delete("1.mbk");
+    assertRefused(Kind.MISSING, "does not exist", () -> destination.delete("1.mbk"));
+    assertRefused(Kind.MISSING, "AWS_ENDPOINT", () -> destination.delete("1.mbk"));
+  }
+
   @Test
   void retriesAreBounded() throws IOException {
     Destination destination = serve(exchange -> refuse(exchange, 500, "InternalError"));
