@@ -57,7 +57,7 @@ services:
     healthcheck: {disable: true}
     environment:
       MASSIF_JAVA_OPTS: "-Xmx256m"
-    command: workload bank --url "jdbc:massif://n1:7432,n2:7432,n3:7432/massif?socketTimeout=10" --init --ranges 4 --connections 4 --seconds 86400
+    command: workload bank --url jdbc:massif://n1:7432,n2:7432,n3:7432/massif --init --ranges 4 --connections 4 --seconds 86400
 
   prometheus:
     image: prom/prometheus:v2.53.5

@@ -52,8 +52,8 @@ final class BankClient implements Callable<Void> {
       Outcome outcome = attempt(transfer);
       for (int tries = 1; outcome == Outcome.NOTHING_HAPPENED && running.getAsBoolean(); tries++) {
         measurement.retry();
-        Thread.sleep(
-            ThreadLocalRandom.current().nextLong(Math.min(PAUSE_MILLIS_MAX, 1L << tries) + 1));
+        long pauseMillis = Math.min(PAUSE_MILLIS_MAX, 1L << Math.min(tries, 16));
+        Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMillis + 1));
         outcome = attempt(transfer);
       }
       switch (outcome) {

@@ -18,8 +18,8 @@ import picocli.CommandLine.Option;
 final class BankCommand implements Callable<Integer> {
   static final long IDS_PER_RUN = 1L << 40;
   private static final long IDS_PER_CLIENT = 1L << 30;
-  private static final int CHECK_ATTEMPTS_MAX = 30;
-  private static final long CHECK_PAUSE_MILLIS = 1000;
+  private static final int ATTEMPTS_MAX = 30;
+  private static final long PAUSE_MILLIS = 1000;
 
   @Mixin private LoadOptions options = new LoadOptions();
 
@@ -35,7 +35,9 @@ final class BankCommand implements Callable<Integer> {
       description = "with --init: split the accounts into N ranges (default ${DEFAULT-VALUE})")
   private int ranges = 1;
 
-  @Option(names = "--check", description = "no load, only the check of what is there")
+  @Option(
+      names = "--check",
+      description = "no load, only the check of what is there; fails if no transfer is stored")
   private boolean checkOnly;
 
   private BankCommand() {}
@@ -52,18 +54,27 @@ final class BankCommand implements Callable<Integer> {
       if (options.init()) {
         initialise(dataSource);
       }
-      if (!checkOnly) {
+      if (runsLoad()) {
         load(dataSource, firstId, transfers);
       }
-      return check(dataSource, firstId, transfers);
+      return report(
+          patiently(dataSource, it -> BankCheck.run(it, accounts, transfers, firstId)), transfers);
     }
   }
 
-  private void initialise(DataSource dataSource) throws SQLException {
+  private boolean runsLoad() {
+    return !checkOnly && !options.duration().isZero();
+  }
+
+  /// Each attempt drops the tables first, so it does not matter how far the last one got.
+  private void initialise(DataSource dataSource) throws SQLException, InterruptedException {
     long begun = System.nanoTime();
-    try (Connection connection = dataSource.getConnection()) {
-      BankTables.load(connection, accounts, options.isMassif() ? ranges : 1);
-    }
+    patiently(
+        dataSource,
+        connection -> {
+          BankTables.load(connection, accounts, options.isMassif() ? ranges : 1);
+          return true;
+        });
     System.out.printf("loaded %d accounts in %.1f s%n", accounts, secondsSince(begun));
   }
 
@@ -89,25 +100,44 @@ final class BankCommand implements Callable<Integer> {
         auditor.audits(), transfers.unknown().size());
   }
 
-  /// Tries for a while: the last thing a test did may have been to kill a node.
-  private int check(DataSource dataSource, long firstId, Transfers transfers)
+  private interface Work<T> {
+    T on(Connection connection) throws SQLException;
+  }
+
+  /// Repeats work that a lost connection or a conflict has ended, since the cluster may be starting
+  /// or have just lost a node.
+  private static <T> T patiently(DataSource dataSource, Work<T> work)
       throws SQLException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try (Connection connection = dataSource.getConnection()) {
-        return report(BankCheck.run(connection, accounts, transfers, firstId), transfers);
+        return work.on(connection);
       } catch (SQLException e) {
-        if (attempt == CHECK_ATTEMPTS_MAX) {
+        if (attempt == ATTEMPTS_MAX || !mayPass(e)) {
           throw e;
         }
-        Thread.sleep(CHECK_PAUSE_MILLIS);
+        System.out.println("trying again after: " + e.getMessage());
+        Thread.sleep(PAUSE_MILLIS);
       }
     }
+  }
+
+  /// Errors in the SQL itself, such as a missing table or privilege, are final.
+  private static boolean mayPass(SQLException failure) {
+    return !String.valueOf(failure.getSQLState()).startsWith("42");
   }
 
   private int report(BankCheck check, Transfers transfers) {
     check.violations().forEach(violation -> System.out.println("VIOLATION: " + violation));
     if (!check.violations().isEmpty()) {
       return 1;
+    }
+    boolean ranLoad = runsLoad();
+    if (ranLoad ? transfers.acknowledged().isEmpty() : check.rows() == 0) {
+      System.out.printf(
+          "bank: nothing to check; the total of %d accounts is right, but %s%n",
+          accounts, ranLoad ? "no transfer of this run was acknowledged" : "no transfer is stored");
+      // With --seconds 0, the user has asked only for the tables.
+      return ranLoad || checkOnly ? 1 : 0;
     }
     System.out.printf(
         "bank: check passed; %d accounts, %d transfers stored, %d acknowledged by this run%n",

@@ -12,6 +12,7 @@ import org.HdrHistogram.Histogram;
 /// The counters and latencies that the clients of a load share. Thread-safe.
 final class Measurement {
   private static final long LATENCY_MICROS_MAX = 600_000_000L;
+  private static final long SHOWN_STALL_MILLIS_MIN = 500;
 
   private final ReentrantLock lock = new ReentrantLock();
   private final Histogram latencyMicros = new Histogram(LATENCY_MICROS_MAX, 3);
@@ -27,7 +28,7 @@ final class Measurement {
     lock.lock();
     try {
       latencyMicros.recordValue(Math.min((now - begunNanos) / 1000, LATENCY_MICROS_MAX));
-      stalls.end();
+      endStall();
     } finally {
       lock.unlock();
     }
@@ -50,9 +51,17 @@ final class Measurement {
     lock.lock();
     try {
       endNanos = System.nanoTime();
-      stalls.end();
+      endStall();
     } finally {
       lock.unlock();
+    }
+  }
+
+  /// The lines of progress are averages, which would hide the pause after a fault.
+  private void endStall() {
+    long millis = stalls.end();
+    if (millis >= SHOWN_STALL_MILLIS_MIN) {
+      System.out.printf(Locale.ROOT, "no success for %.2f s%n", millis / 1e3);
     }
   }
 

@@ -24,17 +24,19 @@ public final class Stalls {
   private long longestMillis;
   private boolean announced;
 
-  /// Notes a success, or the end of the load.
-  public void end() {
+  /// Notes a success, or the end of the load. Returns the milliseconds since the last success.
+  public long end() {
     lock.lock();
     try {
       long now = System.currentTimeMillis();
-      if (now - lastMillis >= RECORDED_MILLIS_MIN) {
+      long millis = now - lastMillis;
+      if (millis >= RECORDED_MILLIS_MIN) {
         recorded.add(new Stall(lastMillis, now));
       }
-      longestMillis = Math.max(longestMillis, now - lastMillis);
+      longestMillis = Math.max(longestMillis, millis);
       lastMillis = now;
       announced = false;
+      return millis;
     } finally {
       lock.unlock();
     }
