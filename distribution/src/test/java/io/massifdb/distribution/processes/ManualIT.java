@@ -30,7 +30,7 @@ class ManualIT {
           "./massif package\n",
           "InstallIT",
           "docker compose up\n",
-          "no test; see docs/guide/docker-demo.md");
+          "docker.sh");
 
   /// Their SQL runs in this order, in one session of the demo.
   private static final List<String> SQL_PAGES =
