@@ -17,7 +17,8 @@
 /// cannot be replayed from a seed, so a test forbids it.
 ///
 /// A new request needs its codec and its evaluation in `range-store`. Nodes of the previous release
-/// do not understand it, so it may be sent only when its format version is active (docs/internals/formats).
+/// do not understand it, so it may be sent only when its format version is active
+/// (docs/internals/formats).
 @NullMarked
 package io.massifdb.kvapi;
 

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// One attempt of a transaction at its gateway. Calls block, and all but [#cancel] are confined to
-/// the session's thread. `docs/internals/transactions.md` describes the protocol and its rules R1 to
-/// R12.
+/// the session's thread. `docs/internals/transactions.md` describes the protocol and its rules R1
+/// to R12.
 ///
 /// Every method may throw a [TransactionException]. After that only [#rollback] is useful, except
 /// after [StatementRetryException], [LockNotAvailableException], [ProgramFailedException] and a

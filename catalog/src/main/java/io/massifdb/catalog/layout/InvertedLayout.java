@@ -26,9 +26,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The entries of an inverted index (docs/internals/formats/rows.md). A row has one for each term of each
-/// indexed value: `table index term primary-key`, where the term begins with the place of its
-/// column. So the entries of a term list its rows in the order of the table.
+/// The entries of an inverted index (docs/internals/formats/rows.md). A row has one for each term
+/// of each indexed value: `table index term primary-key`, where the term begins with the place of
+/// its column. So the entries of a term list its rows in the order of the table.
 ///
 /// The index of an exclusion constraint has further terms, which begin with [#GUARD]: the values of
 /// all columns that are compared by `=`, then a term of the first column of another kind. A check

@@ -10,7 +10,8 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.systemcatalog.state.SlotStatus;
 import org.jspecify.annotations.Nullable;
 
-/// A slot's entry in the system range. docs/internals/formats/replication.md describes its encoding.
+/// A slot's entry in the system range. docs/internals/formats/replication.md describes its
+/// encoding.
 ///
 /// @param id its creation timestamp, which distinguishes it from an earlier slot of the same name
 /// @param holder null while no session holds it

@@ -15,7 +15,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// These bytes lie in data directories. A change needs a format version: docs/internals/formats/rows.md.
+/// These bytes lie in data directories. A change needs a format version:
+/// docs/internals/formats/rows.md.
 class StoredFormsTest {
   @Test
   void valuesKeepTheirBytes() {

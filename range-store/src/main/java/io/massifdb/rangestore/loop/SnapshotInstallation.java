@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// Installs a received snapshot: it logs a begin record, writes the engine, and logs a reset record
-/// (docs/internals/formats/raft-log.md). The core's other writes wait meanwhile. Confined to the loop's
-/// thread, except where noted.
+/// (docs/internals/formats/raft-log.md). The core's other writes wait meanwhile. Confined to the
+/// loop's thread, except where noted.
 final class SnapshotInstallation {
   private final RaftLoop loop;
   private final Group group;

@@ -4,7 +4,8 @@
 ///
 /// In these comments, B, S and C are a transaction's begin, read and commit timestamps. F is a
 /// [FreshTimestamp], and M is the low-water mark of a lease. A foreign intent or version is one of
-/// another transaction. The scenarios, such as F34, are listed in docs/internals/transaction-scenarios.md.
+/// another transaction. The scenarios, such as F34, are listed in
+/// docs/internals/transaction-scenarios.md.
 @NullMarked
 package io.massifdb.rangestore.replica;
 

@@ -8,8 +8,8 @@ import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The bytes of the records that [SubscriptionStore] keeps; see `docs/internals/formats/replication.md`. A
-/// reader ignores bytes after the fields that it knows.
+/// The bytes of the records that [SubscriptionStore] keeps; see
+/// `docs/internals/formats/replication.md`. A reader ignores bytes after the fields that it knows.
 final class SubscriptionCodec {
   private SubscriptionCodec() {}
 
