@@ -5,10 +5,11 @@
 #   soak.sh LAST-RELEASE [SECONDS]   the launcher of the last release; how long the loads run (3600)
 #
 # It needs root for its network, PostgreSQL 15 and 8 GB of memory. MASSIF_KEEP_LOGS=1 keeps the logs of a run that passed.
+# SOAK_PAUSES=N multiplies the pauses of the loads, migrations and backups, for a machine that they would saturate.
 set -euo pipefail
 here=$(dirname "${BASH_SOURCE[0]}")
 if [ $# -lt 1 ] || [ $# -gt 2 ] || [ ! -x "$1" ] || [[ ! ${2:-1} =~ ^[1-9][0-9]*$ ]]; then
-  sed -n '2,7s/^# \{0,1\}//p' "$0" >&2
+  sed -n '2,8s/^# \{0,1\}//p' "$0" >&2
   exit 2
 fi
 PATH=/usr/lib/postgresql/15/bin:$PATH
@@ -24,6 +25,7 @@ fi
 
 last_release=$1
 total_seconds=${2:-3600}
+pauses=${SOAK_PAUSES:-1}
 nodes=(1 2 3 4 5)
 # Only a process that lives long can show a leak, so no fault kills these.
 steady_nodes=(1 2)
@@ -127,8 +129,8 @@ url="$(jdbc_url)?sslmode=verify-full&sslrootcert=$PGSSLROOTCERT&socketTimeout=30
   fail "tpcc --init: $(tail -3 "$work/tpcc.log")"
 # The pauses leave the processors some room: on a machine that is always busy, every stall has that cause.
 export MASSIF_JAVA_OPTS='-Xmx1500m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
-start_load tpcc --url "$url" --connections 4 --pause 250 --faults --gaps "$work/tpcc.gaps"
-start_load append --url "$url" --connections 4 --pause 80 --check --edn "$work/history.edn" --gaps "$work/append.gaps"
+start_load tpcc --url "$url" --connections 4 --pause $((250 * pauses)) --faults --gaps "$work/tpcc.gaps"
+start_load append --url "$url" --connections 4 --pause $((80 * pauses)) --check --edn "$work/history.edn" --gaps "$work/append.gaps"
 until grep -qs '^running' "$work/append.log"; do require_helpers && sleep 0.5; done
 end=$((SECONDS + total_seconds))
 : >"$work/faults"

@@ -8,7 +8,8 @@ repeat() { # SQL
   for attempt in {1..60}; do
     if output=$(sql -c "$1" 2>&1); then
       echo "$(date -u +%T) done: $1 $output"
-      [[ $1 != CHECK* || -z $output ]]
+      # A node that drains just after its answer ends the session with 57P01, which is no finding.
+      [[ $1 != CHECK* || -z $output || $output =~ ^FATAL:\ +57P01: ]]
       return
     fi
     echo "$(date -u +%T) attempt $attempt: $1: $output"
@@ -50,14 +51,14 @@ migrate() {
       if [[ $statement == 'ALTER TABLE tpcc_'* ]] && { [[ $statement != *VALIDATE* ]] || ! is_finalized; }; then
         printf '%s\t%s\n' "$begun" "$(now_millis)" >>"$work/tpcc.locks"
       fi
-      rest 12 || true
+      rest $((12 * pauses)) || true
     done
   done
 }
 
 back_up() {
   local count=0
-  while rest $((count == 0 ? 0 : 90)); do
+  while rest $((count == 0 ? 0 : 90 * pauses)); do
     if [ $((count++ % 6)) = 0 ]; then
       repeat "BACKUP INTO '$work/backups'"
     else
