@@ -50,13 +50,17 @@ if [ ! -x "$linters/bin/biome" ] && command -v micromamba >/dev/null; then
 fi
 export PATH=$linters/bin:$PATH
 
-# The tests of upgrades start the last release, which is built from the Git history.
-release=$(<.ci/last-release)
-previous=$cache/$release/massif
-if [ ! -x "$previous" ]; then
-  sources=$(mktemp -d -p "$cache")
-  git archive "$release" | tar -x -C "$sources" && MASSIF_NO_CACHE=1 "$sources/massif" build &&
-    mv "$sources/distribution/target/massif" "$cache/$release"
-  rm -rf "$sources"
-  [ -x "$previous" ] || { echo "The last release cannot be built; a shallow clone needs git fetch --unshallow" >&2; exit 1; }
-fi
+# The tests of upgrades start earlier releases, which are built from the Git history.
+launcher_of() { # FILE with the release's commit
+  local release sources
+  release=$(<"$1")
+  if [ ! -x "$cache/$release/massif" ]; then
+    sources=$(mktemp -d -p "$cache")
+    git archive "$release" | tar -x -C "$sources" && MASSIF_NO_CACHE=1 "$sources/massif" build &&
+      mv "$sources/distribution/target/massif" "$cache/$release"
+    rm -rf "$sources"
+  fi
+  [ -x "$cache/$release/massif" ] || { echo "Release $release cannot be built; a shallow clone needs git fetch --unshallow" >&2; return 1; }
+  echo "$cache/$release/massif"
+}
+previous=$(launcher_of .ci/last-release) || exit 1

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three real processes are restarted and upgraded one at a time under [PooledBank]. The property
-/// `massif.previous` names the launcher of the last release, and `massif.rows` says how many rows a
-/// node misses while it is down.
+/// `massif.older` names the launcher of a release with an older format, and `massif.rows` says how
+/// many rows a node misses while it is down.
 @Tag("long")
 @Tag("upgrade")
 @Timeout(900)
@@ -56,10 +56,10 @@ class RollingMaintenanceTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
+  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
   void upgradeBackForwardAndFinalize() throws Exception {
-    String previous = System.getProperty("massif.previous");
-    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3);
+    String older = System.getProperty("massif.older");
+    try (Cluster nodes = Cluster.foundedBy(older, directory, 3);
         PooledBank bank = new PooledBank(nodes.url())) {
       report("start", bank);
       roll(nodes, bank, null, 1, 2);
@@ -70,7 +70,7 @@ class RollingMaintenanceTest {
       assertThat(nodes.log(3)).contains("is not finalized");
       report("schema changes", bank);
 
-      roll(nodes, bank, previous, 1, 2, 3);
+      roll(nodes, bank, older, 1, 2, 3);
       bank.execute("INSERT INTO by_new (note) VALUES ('old'); CHECK TABLE by_new, accounts");
       changeSchema(bank, "by_old");
       report("schema changes", bank);
@@ -85,10 +85,10 @@ class RollingMaintenanceTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
-  void finalizingShutsTheLastReleaseOut() throws Exception {
-    String previous = System.getProperty("massif.previous");
-    try (Cluster nodes = Cluster.foundedBy(previous, directory, 3)) {
+  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
+  void finalizingShutsAnOlderFormatOut() throws Exception {
+    String older = System.getProperty("massif.older");
+    try (Cluster nodes = Cluster.foundedBy(older, directory, 3)) {
       nodes.terminate(1, 2, 3);
       nodes.useLauncher(null);
       for (int node = 1; node <= 3; node++) {
@@ -97,17 +97,17 @@ class RollingMaintenanceTest {
       for (int node = 1; node <= 3; node++) {
         nodes.awaitHealthy(node);
       }
-      finalizeWithoutThirdNode(nodes, previous);
+      finalizeWithoutThirdNode(nodes, older);
     }
   }
 
-  private void finalizeWithoutThirdNode(Cluster nodes, String previous) throws Exception {
+  private void finalizeWithoutThirdNode(Cluster nodes, String older) throws Exception {
     try (PooledBank bank = new PooledBank(nodes.url())) {
       nodes.terminate(3);
       assertThat(nodes.admin(1, "finalize").succeeded()).startsWith("format version 14 is active");
       bank.execute("SET CLUSTER SETTING drain.timeout = '20s'");
       // Node 3 was down, so its directory is not marked: the cluster turns the old build away.
-      nodes.useLauncher(previous);
+      nodes.useLauncher(older);
       nodes.launch(3);
       while (!nodes.log(3).contains("the cluster's active version is 14: upgrade it")) {
         Thread.sleep(100);

@@ -188,9 +188,9 @@ ALTER TABLE pgbench_history RENAME TO past; CREATE TABLE pgbench_history AS TABL
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
-  void locksHoldBesideTheLastReleaseAndThroughFinalizing() throws Exception {
-    cluster.useLauncher(System.getProperty("massif.previous"));
+  @EnabledIfSystemProperty(named = "massif.older", matches = ".+")
+  void locksHoldBesideAnOlderFormatAndThroughFinalizing() throws Exception {
+    cluster.useLauncher(System.getProperty("massif.older"));
     cluster.found();
     cluster.query(1, "CREATE TABLE t AS SELECT 1 AS n");
     upgrade(1);

@@ -8,21 +8,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Three processes of the last release, whose launcher `massif.previous` names, are upgraded one at
 /// a time under pgbench. Then a node joins, and a chain of backups that the last release began is
-/// restored.
+/// restored. The same is done from a release with an older format, if `massif.older` names one.
 @Tag("upgrade")
 @EnabledIfSystemProperty(named = "massif.previous", matches = ".+")
 class UpgradeIT {
-  private static final String PREVIOUS = System.getProperty("massif.previous");
   private static final String SUMS =
       """
       SELECT (SELECT sum(abalance) FROM pgbench_accounts), (SELECT sum(tbalance) FROM pgbench_tellers),
@@ -47,11 +48,19 @@ class UpgradeIT {
 
   @AutoClose private Cluster cluster;
 
-  @Test
-  void upgradeUnderLoadThenAddANodeAndRestore() throws Throwable {
+  static Stream<String> releases() {
+    return Stream.of("massif.previous", "massif.older")
+        .map(property -> System.getProperty(property, ""))
+        .filter(launcher -> !launcher.isEmpty())
+        .distinct();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void upgradeUnderLoadThenAddANodeAndRestore(String release) throws Throwable {
     String backups = "'" + directory.resolve("backups") + "'";
     cluster = new Cluster(directory, Map.of(), "--insecure");
-    cluster.useLauncher(PREVIOUS);
+    cluster.useLauncher(release);
     cluster.found();
     try (Program init = pgbench(1, "-i", "-q")) {
       init.await(Duration.ofMinutes(5)).succeeded();
@@ -66,7 +75,7 @@ class UpgradeIT {
     underLoad(
         2,
         () -> {
-          restart(PREVIOUS, 1);
+          restart(release, 1);
           addNotes(1, "massif");
           restart(Program.MASSIF, 1, 3);
           assertThat(cluster.massif("node", "finalize", "--rpc", cluster.rpc(1)).succeeded())
