@@ -2,6 +2,7 @@ package io.massifdb.sqltests.locks;
 
 import static io.massifdb.sqltests.TestCluster.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.massifdb.sqltests.TestCluster;
 import java.sql.Connection;
@@ -69,13 +70,11 @@ class ContendedJoinsTest {
     int count = ROUNDS * INCREMENTS.size();
     try (Connection connection = CLUSTER.connect(client % 3)) {
       for (int i = 0; i < count; i++) {
+        String increment = INCREMENTS.get((i + 2 * client) % INCREMENTS.size());
         // The server would hide a conflict of the first statement.
-        run(
-            connection,
-            "BEGIN ISOLATION LEVEL READ COMMITTED",
-            "TABLE step",
-            INCREMENTS.get((i + 2 * client) % INCREMENTS.size()),
-            "COMMIT");
+        run(connection, "BEGIN ISOLATION LEVEL READ COMMITTED", "TABLE step");
+        assertThatCode(() -> run(connection, increment)).as(increment).doesNotThrowAnyException();
+        run(connection, "COMMIT");
       }
     }
     return count;
