@@ -32,13 +32,11 @@ class DocumentsTest {
 
   private static final Pattern PAGE_FOR_USERS =
       Pattern.compile(
-          "(README|CHANGELOG|SECURITY|examples/README)\\.md"
-              + "|docs/(?!(glossary|internals|releasing|testing)\\.md)[^/]*"
-              + "|docs/operations/.*"
-              + "|docs/sql/(?!conformance|coverage|generated-).*");
+          "(README|CHANGELOG|SECURITY|examples/README)\\.md|docs/(?!internals/|adr/).*");
 
-  /// The releases from before version numbers.
-  private static final List<String> RELEASED_COMMITS = List.of("99cae5f", "8b3906b9");
+  /// Measurements name the commit that they ran on.
+  private static final Pattern FIGURES =
+      Pattern.compile("(?s)<!-- figures: .*?<!-- end of figures -->");
 
   private static final Pattern TEST_CLASS =
       Pattern.compile("(?<![@.\\w])[A-Z]\\w*[a-z0-9](Test|IT)\\b");
@@ -87,16 +85,13 @@ class DocumentsTest {
         List.of(
             "ARCHITECTURE.md",
             "CONTRIBUTING.md",
-            "docs/glossary.md",
-            "docs/internals.md",
-            "docs/testing.md",
-            "docs/transactions/protocol.md")) {
-      Path file = Repository.root().resolve(document);
-      if (Files.isRegularFile(file)) {
-        typesIn(file).stream()
-            .filter(type -> !known.contains(type))
-            .forEach(type -> wrong.add(document + ": " + type));
-      }
+            "docs/internals/README.md",
+            "docs/internals/glossary.md",
+            "docs/internals/testing.md",
+            "docs/internals/transactions.md")) {
+      typesIn(Repository.root().resolve(document)).stream()
+          .filter(type -> !known.contains(type))
+          .forEach(type -> wrong.add(document + ": " + type));
     }
     assertThat(wrong).isEmpty();
   }
@@ -135,7 +130,7 @@ class DocumentsTest {
         }
       }
     }
-    assertThat(archived.matches(Path.of("docs", "install.md"))).isTrue();
+    assertThat(archived.matches(Path.of("docs", "guide", "install.md"))).isTrue();
     assertThat(wrong).isEmpty();
   }
 
@@ -172,16 +167,37 @@ class DocumentsTest {
             .toList();
     List<String> wrong = new ArrayList<>();
     for (Path page : pages) {
+      String text = FIGURES.matcher(prose(page)).replaceAll("");
       Stream.of(TEST_CLASS, COMMIT, UNRELEASED_FORMAT, PAST_RUN)
-          .flatMap(pattern -> pattern.matcher(prose(page)).results())
+          .flatMap(pattern -> pattern.matcher(text).results())
           .map(MatchResult::group)
-          .filter(found -> !RELEASED_COMMITS.contains(found))
           .forEach(found -> wrong.add(Repository.name(page) + ": " + found));
     }
     assertThat(pages)
         .map(Repository::name)
-        .contains("README.md", "docs/limits.md", "docs/operations/backup.md", "docs/sql/copy.md");
+        .contains("README.md", "docs/guide/limits.md", "docs/performance.md", "docs/sql/copy.md");
     assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void theReadmeLinksToTheCommonTasks() {
+    assertThat(Repository.read(Repository.root().resolve("README.md")))
+        .contains(
+            "](docs/guide/install.md)",
+            "](docs/operations/backup.md)",
+            "](docs/operations/upgrading.md)",
+            "](docs/sql/transactions.md#retries)");
+  }
+
+  @Test
+  void anIndexLinksToEveryPage() {
+    Path docs = Repository.root().resolve("docs");
+    List<Path> pages = Repository.files(".md").stream().filter(it -> it.startsWith(docs)).toList();
+    Set<Path> listed = new TreeSet<>(Set.of(docs.resolve("README.md")));
+    pages.stream()
+        .filter(page -> page.endsWith("README.md"))
+        .forEach(index -> listed.addAll(Markdown.linkedFiles(index)));
+    assertThat(pages).isNotEmpty().filteredOn(page -> !listed.contains(page)).isEmpty();
   }
 
   /// `measure.sh readme` computes them.
