@@ -51,7 +51,8 @@ start_engine() {
 }
 
 import_image() { # NAME FOLDER: Debian with the files of the folder
-  tar --create -C "$kept/debian" . -C "$2" . |
+  cp -a "$kept/debian/." "$2"
+  tar --create -C "$2" . |
     docker import --change "ENV LANG=C.UTF-8 JAVA_HOME=/opt/java PATH=/opt/java/bin:/usr/local/bin:/usr/sbin:/usr/bin" - "$1" >/dev/null
 }
 
