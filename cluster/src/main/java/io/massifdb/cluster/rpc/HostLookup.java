@@ -11,13 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// Resolves a peer's host name without blocking the caller.
 ///
 /// The name of a dead container disappears, and a name server may take many seconds to say so. An
 /// event loop that waited for it would stop Raft for all peers, so one dead node would take the
-/// quorum with it. Confined to the peer's event loop.
+/// quorum with it. Thread-safe.
 final class HostLookup {
   /// Platform threads, because a lookup blocks in native code and would pin a carrier.
   private static final Executor THREADS =
@@ -34,6 +35,7 @@ final class HostLookup {
   private final HostAndPort target;
   private final int turn;
   private final Resolver resolver;
+  private final ReentrantLock lock = new ReentrantLock();
   private @Nullable CompletableFuture<InetSocketAddress> lookup;
   private volatile @Nullable InetSocketAddress last;
 
@@ -47,19 +49,27 @@ final class HostLookup {
   /// Returns the address to connect to. If the lookup fails or is slow, that is the last address
   /// found. Only one lookup runs at a time.
   CompletableFuture<InetSocketAddress> address(Duration timeout) {
-    CompletableFuture<InetSocketAddress> running = lookup;
-    if (running == null || running.isDone()) {
-      String host = target.host();
-      boolean literal = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
-      running = CompletableFuture.supplyAsync(this::lookUp, literal ? Runnable::run : THREADS);
-      lookup = running;
-    }
+    CompletableFuture<InetSocketAddress> running = startOrJoin();
     InetSocketAddress known = last;
     return known == null
         ? running.copy().orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         : running
             .exceptionally(_ -> known)
             .completeOnTimeout(known, FALLBACK_AFTER.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private CompletableFuture<InetSocketAddress> startOrJoin() {
+    lock.lock();
+    try {
+      if (lookup == null || lookup.isDone()) {
+        String host = target.host();
+        boolean literal = NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
+        lookup = CompletableFuture.supplyAsync(this::lookUp, literal ? Runnable::run : THREADS);
+      }
+      return lookup;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private InetSocketAddress lookUp() {

@@ -13,6 +13,7 @@ import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -45,6 +46,7 @@ public final class NettyTransport implements Transport {
   private final Map<Lane, EventLoop> loops = new EnumMap<>(Lane.class);
   private final Map<Channel, Handler> handlers = new EnumMap<>(Channel.class);
   private final Map<Route, Peer> peers = new ConcurrentHashMap<>();
+  private final Map<HostAndPort, HostLookup> lookups = new ConcurrentHashMap<>();
   private final AtomicLong probes = new AtomicLong();
 
   /// Accepted connections. One that is added after the group is closed is closed at once.
@@ -254,6 +256,14 @@ public final class NettyTransport implements Transport {
 
   private EventLoop loop(Lane lane) {
     return Objects.requireNonNull(loops.get(lane));
+  }
+
+  /// The lanes share a lookup, so that one that is seldom used knows the last address too. Only
+  /// probes ask for a later turn.
+  HostLookup lookupOf(HostAndPort target, int turn) {
+    return turn == 0
+        ? lookups.computeIfAbsent(target, _ -> new HostLookup(target, 0, InetAddress::getAllByName))
+        : new HostLookup(target, turn, InetAddress::getAllByName);
   }
 
   @Nullable Handler handler(Channel channel) {

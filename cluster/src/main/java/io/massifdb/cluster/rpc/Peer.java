@@ -15,7 +15,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.ssl.SslHandler;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -59,7 +58,6 @@ final class Peer {
 
   private final Queue<Frame> waiting = new ArrayDeque<>();
   private volatile @Nullable Connection connection;
-  private @Nullable HostLookup lookup;
   private boolean connecting;
   private boolean closed;
   private long retryAtNanos;
@@ -229,10 +227,8 @@ final class Peer {
     connecting = true;
     diagnosis = null;
     HostAndPort target = HostAndPort.parse(address);
-    if (lookup == null) {
-      lookup = new HostLookup(target, turn, InetAddress::getAllByName);
-    }
-    lookup
+    transport
+        .lookupOf(target, turn)
         .address(transport.configuration().connectTimeout())
         .whenCompleteAsync(
             (resolved, failure) -> {
