@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 final class BankCommand implements Callable<Integer> {
   static final long IDS_PER_RUN = 1L << 40;
   private static final long IDS_PER_CLIENT = 1L << 30;
+  private static final String UNDEFINED_TABLE = "42P01";
   private static final int ATTEMPTS_MAX = 30;
   private static final long PAUSE_MILLIS = 1000;
 
@@ -112,6 +113,9 @@ final class BankCommand implements Callable<Integer> {
       try (Connection connection = dataSource.getConnection()) {
         return work.on(connection);
       } catch (SQLException e) {
+        if (UNDEFINED_TABLE.equals(e.getSQLState())) {
+          throw new SQLException("the bank has no tables; make them with --init", e);
+        }
         if (attempt == ATTEMPTS_MAX || !mayPass(e)) {
           throw e;
         }
@@ -133,11 +137,14 @@ final class BankCommand implements Callable<Integer> {
     }
     boolean ranLoad = runsLoad();
     if (ranLoad ? transfers.acknowledged().isEmpty() : check.rows() == 0) {
-      System.out.printf(
-          "bank: nothing to check; the total of %d accounts is right, but %s%n",
-          accounts, ranLoad ? "no transfer of this run was acknowledged" : "no transfer is stored");
       // With --seconds 0, the user has asked only for the tables.
-      return ranLoad || checkOnly ? 1 : 0;
+      boolean failed = ranLoad || checkOnly;
+      System.out.printf(
+          "bank: %s; the total of %d accounts is right, but %s%n",
+          failed ? "check failed, there is nothing to check" : "no load has run",
+          accounts,
+          ranLoad ? "no transfer of this run was acknowledged" : "no transfer is stored");
+      return failed ? 1 : 0;
     }
     System.out.printf(
         "bank: check passed; %d accounts, %d transfers stored, %d acknowledged by this run%n",

@@ -73,6 +73,16 @@ class InstallIT {
     assertThat(CHECKOUT.resolve("distribution/target/massif/massif.aot")).isRegularFile();
   }
 
+  /// An image runs on other processors than the one that made its cache (JDK-8388703).
+  @Test
+  void theStartUpCacheHoldsNoMachineCode() throws Exception {
+    assumeTrue(System.getenv("MASSIF_NO_CACHE") == null, "SKIPPED: MASSIF_NO_CACHE is set");
+    String options = "-XX:AOTMode=on -XX:+AOTAdapterCaching -Xlog:aot+codecache+init";
+    Map<String, String> loading = Map.of("MASSIF_JAVA_OPTS", options);
+    assertThat(Program.run(directory, loading, Program.MASSIF, "sql", "--help").succeeded())
+        .contains("AOT Code Cache is empty");
+  }
+
   /// What is committed is enough, and one command builds it.
   @Test
   @Tag("long")

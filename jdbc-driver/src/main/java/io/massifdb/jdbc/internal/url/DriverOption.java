@@ -126,7 +126,8 @@ public enum DriverOption {
       // Falls through to the error below.
     }
     throw new SQLException(
-        "property " + key + " must be a whole number, not " + value, SqlStates.INVALID_URL);
+        "property " + key + " must be a whole number from 0 to 2147483647, not " + value,
+        SqlStates.INVALID_URL);
   }
 
   /// Refuses a property of our prefix that does not exist, naming the one that was likely meant.
