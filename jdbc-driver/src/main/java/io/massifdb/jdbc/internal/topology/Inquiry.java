@@ -27,7 +27,7 @@ final class Inquiry {
   private final List<HostAddress> witnesses;
   private final Properties way;
   private final Map<HostAddress, NodeProbe> running = new ConcurrentHashMap<>();
-  private long heardNanos;
+  private long silentSinceNanos;
   private long nextStepNanos;
   private long pauseNanos = STEP_NANOS;
   private boolean suspectIsLate;
@@ -40,20 +40,19 @@ final class Inquiry {
   private volatile @Nullable HostAddress witness;
 
   /// @param host the address through which the sessions reach the suspect
-  /// @param heardNanos when the silence began
   Inquiry(
       NodeName suspect,
       HostAddress host,
       List<HostAddress> witnesses,
       Properties way,
-      long heardNanos) {
+      long silentSinceNanos) {
     this.suspect = suspect;
     this.host = host;
     this.witnesses = new ArrayList<>(witnesses);
     this.witnesses.remove(host);
     this.way = way;
-    this.heardNanos = heardNanos;
-    this.nextStepNanos = heardNanos;
+    this.silentSinceNanos = silentSinceNanos;
+    this.nextStepNanos = silentSinceNanos;
   }
 
   /// Sends the probes that are due. Returns how long the node has been silent if another node
@@ -62,11 +61,14 @@ final class Inquiry {
     if (suspectAnswered) {
       suspectAnswered = false;
       suspectIsLate = false;
-      confirmed = false;
-      heardNanos = now;
       pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX_NANOS);
       nextStepNanos = now + pauseNanos;
+      // The node is not silent while nobody asks it.
+      silentSinceNanos = nextStepNanos;
     } else if (now - nextStepNanos >= 0) {
+      if (!suspectIsLate) {
+        confirmed = false; // A witness of the last round may have answered after the suspect.
+      }
       ask(host);
       if (suspectIsLate && !witnesses.isEmpty()) {
         HostAddress known = witness;
@@ -76,7 +78,7 @@ final class Inquiry {
       suspectIsLate = true;
       nextStepNanos = now + STEP_NANOS;
     }
-    return confirmed ? now - heardNanos : 0;
+    return confirmed && suspectIsLate ? now - silentSinceNanos : 0;
   }
 
   private void ask(HostAddress address) {
