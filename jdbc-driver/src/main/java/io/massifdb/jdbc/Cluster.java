@@ -15,6 +15,7 @@ import java.sql.SQLWarning;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -207,7 +208,7 @@ final class Cluster {
 
   /// Has the session ended if its node falls silent. Returns null where that is not wanted, or the
   /// server has not said which node it is.
-  SilenceWatch.@Nullable Session watch(Physical physical) {
+  SilenceWatch.@Nullable Session watch(Physical physical, BooleanSupplier isReplaceable) {
     NodeName node = physical.node();
     if (topology == null || node == null || silenceMillis == 0) {
       return null;
@@ -217,7 +218,9 @@ final class Cluster {
           failed(physical.host());
           physical.abort();
         };
-    return topology.watch().add(node, physical.host(), url.properties(), silenceMillis, abort);
+    return topology
+        .watch()
+        .add(node, physical.host(), url.properties(), silenceMillis, isReplaceable, abort);
   }
 
   /// Records the node list that the server reported. Call it only right after a response.

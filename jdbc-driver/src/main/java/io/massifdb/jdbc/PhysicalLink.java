@@ -40,16 +40,21 @@ final class PhysicalLink {
     this.retryReads = DriverOption.RETRY_READS.isTrue(url.properties());
     this.askFate = DriverOption.ASK_FATE.isTrue(url.properties());
     this.physical = cluster.open();
-    this.watched = cluster.watch(physical);
+    this.watched = cluster.watch(physical, this::isReplaceable);
   }
 
   private void replacePhysical(Cluster.Physical fresh) {
     stopWatching();
     physical = fresh;
-    watched = cluster.watch(fresh);
+    watched = cluster.watch(fresh, this::isReplaceable);
     if (closed) {
       stopWatching(); // Another thread has ended the link meanwhile.
     }
+  }
+
+  /// The watch's thread calls this too, while the session is idle.
+  private boolean isReplaceable() {
+    return failover && state.canBeRestored() && !state.unwrapped;
   }
 
   private void stopWatching() {
@@ -161,10 +166,8 @@ final class PhysicalLink {
   void moveIfBetter() {
     Cluster.Physical current = physical;
     if (closed
-        || !failover
+        || !isReplaceable()
         || transactionLost
-        || !state.canBeRestored()
-        || state.unwrapped
         || !current.isOpen()
         || ServerTransaction.isOpen(current)) {
       return;
@@ -265,7 +268,7 @@ final class PhysicalLink {
     state.variables.sent(traits.effects());
     if (traits.mayCommit()) {
       state.variables.mayHaveCommitted();
-      state.unrestorable |= traits.leavesSessionState();
+      noteSessionState(traits);
     }
     T result;
     try {
@@ -276,11 +279,17 @@ final class PhysicalLink {
       }
       throw e;
     }
-    state.unrestorable |= traits.leavesSessionState();
+    noteSessionState(traits);
     usedNanos = System.nanoTime();
     cluster.heardFrom(physical);
     refreshVariables();
     return result;
+  }
+
+  private void noteSessionState(StatementTraits traits) {
+    if (traits.leavesSessionState()) {
+      state.unrestorable = true;
+    }
   }
 
   /// Between transactions, reads the settings that may have changed.

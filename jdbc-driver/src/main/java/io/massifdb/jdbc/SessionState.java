@@ -23,10 +23,10 @@ final class SessionState {
   @Nullable Map<String, Class<?>> typeMap;
 
   /// Something in the server's session cannot be made again: temporary tables, locks, LISTEN.
-  boolean unrestorable;
+  volatile boolean unrestorable;
 
   /// The application holds an object of PgJDBC, and may use the session unseen.
-  boolean unwrapped;
+  volatile boolean unwrapped;
 
   boolean canBeRestored() {
     return !unrestorable && variables.areKnown();

@@ -61,9 +61,11 @@ class SilentNodeTest {
         Connection committer = connect(front, "");
         Connection writer = connect(front, "");
         Connection fetcher = connect(front, "");
+        Connection lockHolder = connect(front, "");
         Connection optedOut = connect(front, "massif.silenceMillis=0&socketTimeout=3");
         Statement cursor = fetcher.createStatement()) {
       run(reader, "SET work_mem = '7MB'");
+      run(lockHolder, "SELECT pg_advisory_lock(1)");
       for (Connection inTransaction : new Connection[] {committer, writer, fetcher, optedOut}) {
         inTransaction.setAutoCommit(false);
         assertThat(nodeOf(inTransaction)).isEqualTo(2);
@@ -84,6 +86,10 @@ class SilentNodeTest {
         assertThatThrownBy(rows::next).isInstanceOf(SQLException.class);
         assertThatThrownBy(() -> nodeOf(optedOut))
             .hasRootCauseInstanceOf(SocketTimeoutException.class);
+
+        // This call needs no answer, but fails on a session that the driver has ended.
+        assertThat(lockHolder.getClientInfo()).isNotNull();
+        assertLost("08006", () -> ask(lockHolder, "SELECT 1"));
 
         writer.rollback();
         run(writer, "INSERT INTO t VALUES (3)");

@@ -12,6 +12,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.logging.Logger;
 
@@ -34,17 +35,24 @@ public final class SilenceWatch {
     private final HostAddress host;
     private final Properties way;
     private final long silenceNanos;
+    private final BooleanSupplier isReplaceable;
     private final Runnable abort;
     private volatile boolean waiting;
     private volatile long sentNanos = System.nanoTime();
     private volatile long answeredNanos = sentNanos;
 
     private Session(
-        NodeName node, HostAddress host, Properties way, long silenceMillis, Runnable abort) {
+        NodeName node,
+        HostAddress host,
+        Properties way,
+        long silenceMillis,
+        BooleanSupplier isReplaceable,
+        Runnable abort) {
       this.node = node;
       this.host = host;
       this.way = way;
       this.silenceNanos = TimeUnit.MILLISECONDS.toNanos(silenceMillis);
+      this.isReplaceable = isReplaceable;
       this.abort = abort;
     }
 
@@ -62,6 +70,12 @@ public final class SilenceWatch {
     public void answered(boolean inTransaction) {
       answeredNanos = System.nanoTime();
       waiting = inTransaction;
+    }
+
+    /// An idle session ends too, or it would wait for the node in its turn. But one that cannot be
+    /// replaced stays, since its application would lose a lock or notifications without a word.
+    private boolean endsAfter(long silentNanos) {
+      return silentNanos >= silenceNanos && (waiting || isReplaceable.getAsBoolean());
     }
 
     /// Called when the connection is closed or lost.
@@ -85,10 +99,16 @@ public final class SilenceWatch {
 
   /// @param way the URL's properties, which say how to reach an address
   /// @param silenceMillis the session outlasts a shorter silence
+  /// @param isReplaceable whether a new session can take over without the application noticing
   /// @param abort closes the session's socket, and so wakes a thread that waits for it
   public Session add(
-      NodeName node, HostAddress host, Properties way, long silenceMillis, Runnable abort) {
-    Session session = new Session(node, host, way, silenceMillis, abort);
+      NodeName node,
+      HostAddress host,
+      Properties way,
+      long silenceMillis,
+      BooleanSupplier isReplaceable,
+      Runnable abort) {
+    Session session = new Session(node, host, way, silenceMillis, isReplaceable, abort);
     sessions.add(session);
     return session;
   }
@@ -156,9 +176,8 @@ public final class SilenceWatch {
     return Math.min(longestWait, sinceAnswer);
   }
 
-  /// Ends idle sessions too, since each would otherwise wait for the node in its turn.
   private void end(List<Session> atNode, long silenceNanos) {
-    List<Session> ended = atNode.stream().filter(it -> silenceNanos >= it.silenceNanos).toList();
+    List<Session> ended = atNode.stream().filter(it -> it.endsAfter(silenceNanos)).toList();
     if (!ended.isEmpty()) {
       Session any = ended.get(0);
       LOG.warning(
