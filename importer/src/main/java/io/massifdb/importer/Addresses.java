@@ -111,7 +111,7 @@ final class Addresses {
         address.value("dbname") == null ? address.with("dbname", sourceDatabase) : address, system);
   }
 
-  private static ConnectionTarget complete(Map<String, String> keywords, Host system)
+  static ConnectionTarget complete(Map<String, String> keywords, Host system)
       throws ShellException {
     ConnectionTarget address = ConnectionTarget.of(keywords, system, true);
     List<String> hosts = address.addresses();

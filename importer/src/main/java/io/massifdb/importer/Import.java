@@ -126,7 +126,7 @@ public final class Import {
   }
 
   /// picocli repeats an argument that it does not expect.
-  private static String withoutPasswords(String message) {
+  static String withoutPasswords(String message) {
     return message
         .replaceAll("(?s)(://[^:/@]*:).*@", "$1***@")
         .replaceAll("(?s)(password\\s*=).*", "$1***");

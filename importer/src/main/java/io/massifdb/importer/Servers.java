@@ -47,7 +47,7 @@ record Servers(Server source, Server sourceAdmin, Server target, Server targetAd
         targetAdmin);
   }
 
-  private static Server logIn(
+  static Server logIn(
       String side, Address address, List<String> databases, Prompter passwords, Output errors)
       throws ImportException {
     Prompter asking = (prompt, secret) -> passwords.ask("(" + side + ") " + prompt, secret);
