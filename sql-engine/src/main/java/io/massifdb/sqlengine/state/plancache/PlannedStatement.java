@@ -122,7 +122,12 @@ public record PlannedStatement(
 
   /// A query returns rows even if it has no columns. DML does so only with RETURNING.
   public boolean givesRows() {
-    return !columns.isEmpty()
-        || !(plan instanceof PhysicalPlan.Mutation || plan instanceof PhysicalPlan.WithSteps);
+    return !columns.isEmpty() || isQuery(plan);
+  }
+
+  private static boolean isQuery(PhysicalPlan plan) {
+    return plan instanceof PhysicalPlan.WithSteps with
+        ? with.outcome() == PhysicalPlan.Outcome.BODY && isQuery(with.body())
+        : !(plan instanceof PhysicalPlan.Mutation);
   }
 }

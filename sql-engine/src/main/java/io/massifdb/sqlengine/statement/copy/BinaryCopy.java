@@ -95,12 +95,13 @@ public final class BinaryCopy implements CopyReader {
   }
 
   private void takeWanted() {
+    boolean ofRow = part != Part.HEADER && part != Part.EXTENSION;
     try {
       take(wanted.flip());
     } catch (SqlException e) {
       throw located(e);
     }
-    if (!row.isEmpty() && row.size() == types.size()) {
+    if (ofRow && part == Part.COUNT) {
       sink.row(row, line++, null);
       row = new ArrayList<>();
     }
@@ -164,7 +165,7 @@ public final class BinaryCopy implements CopyReader {
     if (fields == -1) {
       expect(Part.END, 1);
     } else if (fields == types.size()) {
-      expect(Part.LENGTH, Integer.BYTES);
+      expectRestOfRow();
     } else {
       throw malformed("row field count is %d, expected %d".formatted(fields, types.size()));
     }
@@ -172,6 +173,10 @@ public final class BinaryCopy implements CopyReader {
 
   private void takeField(@Nullable Object value) {
     row.add(value);
+    expectRestOfRow();
+  }
+
+  private void expectRestOfRow() {
     if (row.size() < types.size()) {
       expect(Part.LENGTH, Integer.BYTES);
     } else {

@@ -82,6 +82,10 @@ public final class CopyRecords implements CopyReader {
   }
 
   private List<@Nullable String> split(String line) {
+    // Without columns, the header and each row are an empty line.
+    if (types.isEmpty() && line.isEmpty()) {
+      return List.of();
+    }
     try {
       return fields.split(line);
     } catch (SqlException e) {
@@ -121,8 +125,7 @@ public final class CopyRecords implements CopyReader {
   }
 
   private List<@Nullable Object> values(String line) {
-    // A row of a table without columns is an empty line.
-    List<@Nullable String> texts = types.isEmpty() && line.isEmpty() ? List.of() : split(line);
+    List<@Nullable String> texts = split(line);
     if (texts.size() > types.size()) {
       throw malformed("extra data after last expected column", line);
     }

@@ -171,7 +171,7 @@ public final class CopyRunner {
     CopyOptions options = CopyOptions.of(copy.options(), writer.encoding());
     String sql = query(copy);
     PlannedStatement plan = executor.plans().of(sql, List.of());
-    if (plan.columns().isEmpty()) {
+    if (!plan.givesRows()) {
       throw new SqlException(
           SqlState.FEATURE_NOT_SUPPORTED, "COPY query must have a RETURNING clause");
     }
