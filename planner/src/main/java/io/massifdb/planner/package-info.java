@@ -46,6 +46,8 @@
 /// - A sub-query behind CASE, COALESCE, AND or OR raises no error for a row that does not reach it.
 ///   `algebra.Failures` says what may fail. `algebra.Gate` starts its input only if a condition
 ///   holds, and `algebra.Once` computes its rows once, on demand.
+/// - Equal values may differ in form, as 1.0 and 1.00 do. Ask `algebra.EqualValues` before moving a
+///   condition below anything that compares rows, or letting one value stand for its equals.
 /// - Calcite's simplifier and constant reduction stay off: their casts and arithmetic are not
 ///   PostgreSQL's.
 ///

@@ -3,8 +3,10 @@ package io.massifdb.expression.tree;
 import io.massifdb.expression.call.Function;
 import io.massifdb.expression.type.DomainType;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Datums;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An expression over the columns of a batch: an immutable tree that [Evaluator] compiles and
@@ -34,7 +36,21 @@ public sealed interface Expression extends DomainType.Condition {
   record Column(int index, SqlType type) implements Expression {}
 
   /// A literal; the value is a datum of the type, null for NULL.
-  record Constant(@Nullable Object value, SqlType type) implements Expression {}
+  record Constant(@Nullable Object value, SqlType type) implements Expression {
+    /// The planner computes equal expressions once, so 1.0 and 1.00 must not be equal here.
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof Constant it
+          && type.equals(it.type)
+          && Objects.equals(value, it.value)
+          && Datums.areIdentical(value, it.value);
+    }
+
+    @Override
+    public int hashCode() {
+      return 31 * Objects.hashCode(value) + type.hashCode();
+    }
+  }
 
   /// Parameter of the statement, counted from 0.
   record Parameter(int index, SqlType type) implements Expression {}

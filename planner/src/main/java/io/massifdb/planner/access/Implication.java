@@ -6,6 +6,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Constant;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.peek.Peeking;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
@@ -102,7 +103,8 @@ final class Implication {
     SqlType other = right.type();
     boolean comparable =
         (one.kind().isInteger() && other.kind().isInteger())
-            || ((one.sameKind(other) || (KeyFacts.isPlainText(one) && KeyFacts.isPlainText(other)))
+            || ((one.sameKind(other)
+                    || (EqualValues.isPlainText(one) && EqualValues.isPlainText(other)))
                 && Objects.equals(one.collation(), other.collation()));
     if (!comparable || FunctionLibrary.resolve(operator, List.of(one, other)) == null) {
       return false;

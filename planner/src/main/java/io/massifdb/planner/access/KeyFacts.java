@@ -1,11 +1,10 @@
 package io.massifdb.planner.access;
 
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.RoutineFunctions;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.plan.ColumnSpan;
 import io.massifdb.planner.plan.ExpressionTree;
 import io.massifdb.planner.plan.IntegerBounds;
@@ -14,7 +13,6 @@ import io.massifdb.planner.plan.TimeBounds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Derives restrictions on a partition key from conditions.
@@ -138,16 +136,6 @@ public final class KeyFacts {
             && value.kind().compareTo(key.kind()) < 0;
     return widened
         || value.sameKind(key)
-        || (isPlainText(value) && isPlainText(key) && haveSameEquality(value, key));
-  }
-
-  public static boolean isPlainText(SqlType type) {
-    return type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR;
-  }
-
-  /// Whether two text types agree on equality, as all deterministic collations do.
-  public static boolean haveSameEquality(SqlType one, SqlType other) {
-    return Objects.equals(one.collation(), other.collation())
-        || (KeyCodec.isExact(one) && KeyCodec.isExact(other));
+        || (EqualValues.isPlainText(value) && EqualValues.shareEquality(value, key));
   }
 }

@@ -1,9 +1,8 @@
 package io.massifdb.planner.distribute;
 
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.plan.AggregateCall;
 import io.massifdb.planner.plan.PhysicalPlan.Aggregate;
 import java.util.List;
@@ -33,21 +32,6 @@ final class RowOrderEffects {
   /// Whether equal values always look the same. For 1.0 and 1.00, the row order would decide which
   /// is shown.
   private static boolean hasOneForm(List<Integer> columns, List<SqlType> types) {
-    return Each.all(columns, column -> hasOneForm(types.get(column)));
-  }
-
-  private static boolean hasOneForm(SqlType type) {
-    if (DataTypes.keyOrder(type) != null) {
-      return KeyCodec.isExact(type);
-    }
-    return switch (type.kind()) {
-      case NUMERIC, CHAR -> type.precision() >= 0;
-      case JSONB -> false;
-      default ->
-          switch (type.kind().representation()) {
-            case LONG, BYTES -> true;
-            case DOUBLE, OBJECT -> false;
-          };
-    };
+    return Each.all(columns, column -> EqualValues.haveOneForm(types.get(column)));
   }
 }

@@ -4,6 +4,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Call;
 import io.massifdb.expression.tree.Expression.Column;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -60,7 +61,8 @@ public final class Equivalences {
         && isEquality(call)
         && call.arguments().get(0) instanceof Column left
         && call.arguments().get(1) instanceof Column right
-        && left.type().equals(right.type())) {
+        && left.type().equals(right.type())
+        && EqualValues.shareEquality(left.type(), right.type())) {
       return left.equals(column) ? right : right.equals(column) ? left : null;
     }
     return null;

@@ -2,6 +2,7 @@ package io.massifdb.planner.join;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.cost.PlanCosts;
@@ -110,7 +111,11 @@ public final class JoinBuilder {
   private @Nullable Piece drivenByRight(
       Piece left, Piece right, Conditions conditions, double rows) {
     if (!conditions.rest().isEmpty()
-        || !Each.all(conditions.equalities(), it -> it.right() instanceof Expression.Column)) {
+        || !Each.all(
+            conditions.equalities(),
+            it ->
+                it.right() instanceof Expression.Column
+                    && EqualValues.shareEquality(it.left().type(), it.right().type()))) {
       return null;
     }
     int[] positions = new int[right.positions().length];

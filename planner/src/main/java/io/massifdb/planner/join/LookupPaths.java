@@ -9,6 +9,7 @@ import io.massifdb.expression.type.SqlType;
 import io.massifdb.planner.access.AccessPaths;
 import io.massifdb.planner.access.HashShards;
 import io.massifdb.planner.access.KeyFacts;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.cost.CardinalityEstimator;
 import io.massifdb.planner.cost.JoinCosts;
 import io.massifdb.planner.index.IndexExpressions;
@@ -69,12 +70,12 @@ public final class LookupPaths {
         && KeyFacts.isFormOf(value, column.type());
   }
 
-  /// Strips a cast between text types that preserves equality.
+  /// Strips a cast between text types that preserves equality. A length would cut the text.
   public static Expression bare(Expression side) {
     return side instanceof Cast cast
-            && cast.type().kind().isText()
-            && KeyFacts.isPlainText(cast.operand().type())
-            && KeyFacts.haveSameEquality(cast.type(), cast.operand().type())
+            && EqualValues.isPlainText(cast.type())
+            && cast.type().precision() < 0
+            && EqualValues.shareEquality(cast.type(), cast.operand().type())
         ? cast.operand()
         : side;
   }

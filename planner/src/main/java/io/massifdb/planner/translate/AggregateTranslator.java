@@ -10,6 +10,7 @@ import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.algebra.Hints;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
@@ -81,7 +82,7 @@ public final class AggregateTranslator {
   }
 
   /// @param asked columns of the aggregate that must be carried
-  /// @param conditions conditions over its columns; those on group columns are tested below
+  /// @param conditions conditions over its columns; those that decide whole groups are tested below
   /// @param first null = all rows, in any order
   Piece translate(
       Aggregate aggregate,
@@ -149,7 +150,7 @@ public final class AggregateTranslator {
   /// A DISTINCT whose columns are all constant or fixed by the conditions. Its first row is its
   /// only one, as when EXISTS has become a join that runs for each outer row.
   private static boolean hasOneDistinctRow(Aggregate aggregate, List<Expression> conditions) {
-    if (!isDistinct(aggregate) || Each.any(conditions, ExpressionTree::isVolatile)) {
+    if (!isDistinct(aggregate) || !Each.all(conditions, EqualValues::treatsAlike)) {
       return false;
     }
     List<SqlType> types = RelTypes.types(aggregate);
@@ -248,10 +249,15 @@ public final class AggregateTranslator {
       }
     }
     Piece extremes = Extremes.rows(aggregate, inputNeeded, translator);
-    List<Expression> below =
-        Each.map(
-            Each.filter(conditions, it -> isOfGroups(aggregate, it)),
-            it -> ExpressionTree.mapColumns(it, groups::get));
+    List<Expression> below = new ArrayList<>();
+    List<Expression> having = new ArrayList<>();
+    for (Expression condition : conditions) {
+      if (GroupKeys.decideWholeGroups(aggregate, condition)) {
+        below.add(ExpressionTree.mapColumns(condition, groups::get));
+      } else {
+        having.add(condition);
+      }
+    }
     Piece input =
         extremes != null
             ? extremes
@@ -317,7 +323,7 @@ public final class AggregateTranslator {
       plan = new Compute(all, plan, null, outputs);
     }
     Piece all = new Piece(plan, positions, estimator.rows(plan));
-    List<Expression> having = Each.filter(conditions, it -> !isOfGroups(aggregate, it));
+
     GroupSizes sizes = new GroupSizes(input.rows() / all.rows(), it -> countsRows(aggregate, it));
     double rows = all.rows();
     for (Expression condition : having) {
@@ -379,14 +385,6 @@ public final class AggregateTranslator {
     for (RelFieldCollation key : call.getCollation().getFieldCollations()) {
       needed.add(key.getFieldIndex());
     }
-  }
-
-  /// Whether a condition may be tested before grouping, since its columns are in every grouping
-  /// set.
-  private static boolean isOfGroups(Aggregate aggregate, Expression condition) {
-    return aggregate.getGroupSets().size() == 1
-        && ExpressionTree.touchesOnly(condition, 0, aggregate.getGroupCount())
-        && !ExpressionTree.isVolatile(condition);
   }
 
   private static List<List<Integer>> groupSets(Aggregate aggregate, List<Integer> groups) {

@@ -2,7 +2,7 @@ package io.massifdb.planner.translate;
 
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
-import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.plan.ExpressionTree;
 import java.util.List;
 
@@ -23,10 +23,6 @@ final class FixedValues {
                         sides.getFirst().equals(key)
                             && !ExpressionTree.hasColumns(sides.getLast())
                             && !ExpressionTree.isVolatile(sides.getLast())
-                            && equalsOneValue(key.type(), sides.getLast().type())));
-  }
-
-  private static boolean equalsOneValue(SqlType key, SqlType value) {
-    return key.sameKind(value) || (key.kind().isInteger() && value.kind().isInteger());
+                            && EqualValues.shareEquality(key.type(), sides.getLast().type())));
   }
 }

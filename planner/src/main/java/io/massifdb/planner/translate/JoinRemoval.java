@@ -4,8 +4,7 @@ import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
-import io.massifdb.expression.type.SqlType;
-import io.massifdb.planner.access.KeyFacts;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.algebra.Failures;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
@@ -34,7 +33,8 @@ final class JoinRemoval {
           if (LookupPaths.bare(sides.getFirst()) instanceof Column column
               && column.index() >= leftWidth
               && ExpressionTree.columns(sides.getLast()).tailSet(leftWidth).isEmpty()
-              && equalsOneValue(sides.getLast().type(), column.type())) {
+              && EqualValues.shareEquality(sides.getLast().type(), column.type())
+              && KeyCodec.isSupported(column.type())) {
             given.set(column.index() - leftWidth);
           }
         }
@@ -48,10 +48,5 @@ final class JoinRemoval {
         && !Trees.locks(right)
         // The aggregate of a scalar sub-query has one row, or raises an error.
         && !Failures.mayFail(right);
-  }
-
-  private static boolean equalsOneValue(SqlType value, SqlType column) {
-    return (value.kind().isInteger() && column.kind().isInteger())
-        || (KeyFacts.isFormOf(value, column) && KeyCodec.isSupported(column));
   }
 }

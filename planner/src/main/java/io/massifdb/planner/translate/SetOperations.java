@@ -5,6 +5,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
@@ -28,17 +29,19 @@ import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Union;
 import org.jspecify.annotations.Nullable;
 
-/// Translates UNION, INTERSECT and EXCEPT. Conditions go into each input, and for UNION ALL an
-/// order and a limit too.
+/// Translates UNION, INTERSECT and EXCEPT. Conditions go into each input if they treat equal rows
+/// alike. UNION ALL compares no rows, so it passes on all conditions, and an order and a limit too.
 record SetOperations(RelTranslator translator, SetOp operation) {
   /// Limits the tree size, because each level of nested unions inspects everything below it, which
   /// is quadratic.
   private static final int NODES_MAX = 256;
 
   Piece translate(SortedSet<Integer> needed, List<Expression> conditions) {
-    // A volatile condition is tested once for each row of the result, not of the inputs.
-    List<Expression> above = isUnionAll() ? List.of() : RelTranslator.volatileOf(conditions);
-    List<Expression> pushed = isUnionAll() ? conditions : RelTranslator.stableOf(conditions);
+    List<Expression> pushed = new ArrayList<>();
+    List<Expression> above = new ArrayList<>();
+    for (Expression condition : conditions) {
+      (isUnionAll() || EqualValues.treatsAlike(condition) ? pushed : above).add(condition);
+    }
     return combined(needed, pushed, null).filtered(above);
   }
 

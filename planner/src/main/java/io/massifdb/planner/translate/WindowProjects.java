@@ -4,6 +4,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.tree.Expression;
 import io.massifdb.expression.tree.Expression.Column;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.planner.algebra.EqualValues;
 import io.massifdb.planner.algebra.RelTypes;
 import io.massifdb.planner.algebra.Trees;
 import io.massifdb.planner.algebra.Volatility;
@@ -77,7 +78,7 @@ final class WindowProjects {
     this.partitionColumns = WindowTranslator.partitionColumns(project.getProjects());
     for (Expression condition : conditions) {
       if (partitionColumns.keySet().containsAll(ExpressionTree.columns(condition))
-          && !ExpressionTree.isVolatile(condition)) {
+          && EqualValues.treatsAlike(condition)) {
         pushed.add(ExpressionTree.mapColumns(condition, this::partitionColumn));
       } else {
         kept.add(condition);

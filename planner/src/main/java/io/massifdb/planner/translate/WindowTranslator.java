@@ -3,7 +3,6 @@ package io.massifdb.planner.translate;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.call.Function;
-import io.massifdb.expression.codec.KeyCodec;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.registry.FunctionLibrary;
 import io.massifdb.expression.registry.ResolvedFunction;
@@ -33,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.UUID;
 import org.apache.calcite.rel.RelFieldCollation.NullDirection;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexFieldCollation;
@@ -120,12 +118,11 @@ final class WindowTranslator {
   }
 
   /// Maps each result that shows a column by which every window is partitioned to that input
-  /// column. It includes only types whose equal values are indistinguishable.
+  /// column.
   static Map<Integer, Integer> partitionColumns(List<RexNode> projections) {
     Map<Integer, Integer> columns = new LinkedHashMap<>();
     for (int i = 0; i < projections.size(); i++) {
       if (projections.get(i) instanceof RexInputRef column
-          && hasOneForm(RelTypes.toSqlType(column.getType()))
           && !Trees.anyPart(
               projections,
               it ->
@@ -134,14 +131,6 @@ final class WindowTranslator {
       }
     }
     return columns;
-  }
-
-  private static boolean hasOneForm(SqlType type) {
-    return switch (type.kind()) {
-      case TEXT, VARCHAR -> KeyCodec.isExact(type);
-      case BOOLEAN, INT2, INT4, INT8, UUID, DATE, TIMESTAMP, TIMESTAMPTZ -> true;
-      default -> false;
-    };
   }
 
   /// Logical column of each window function's result.

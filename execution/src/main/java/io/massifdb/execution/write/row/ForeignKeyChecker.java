@@ -13,6 +13,7 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.datatype.TextFormat;
 import io.massifdb.expression.type.SqlType;
+import io.massifdb.expression.value.Datums;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
 import io.massifdb.kvapi.Key;
@@ -106,9 +107,10 @@ public final class ForeignKeyChecker {
     context.references().group(keyOid, kind, types, context.workspace()).add(values.toArray());
   }
 
+  /// As in PostgreSQL, a key that goes from 1.0 to 1.00 has changed, so that a cascade copies it.
   private static boolean same(
       List<Integer> columns, @Nullable Object[] before, @Nullable Object[] after) {
-    return Each.all(columns, i -> Objects.deepEquals(before[i], after[i]));
+    return Each.all(columns, i -> Datums.areIdentical(before[i], after[i]));
   }
 
   /// Looks up the keys that the new rows refer to. Call it after the statement's last write.

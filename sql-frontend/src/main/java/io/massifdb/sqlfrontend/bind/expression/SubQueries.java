@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.common.collect.ImmutableList;
 import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
+import io.massifdb.expression.datatype.DataTypes;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlfrontend.algebra.Operators;
 import io.massifdb.sqlfrontend.bind.query.QueryBinder;
@@ -90,14 +91,18 @@ final class SubQueries {
           Value.of(rows.columns().get(i).read()),
           scope);
     }
-    if (!Comparisons.isComparison(test.symbol())) {
+    // The joins that IN and ANY become group and sort the query's values. Shapes cannot be grouped
+    // by their comparisons, which look at areas.
+    boolean groups =
+        Each.all(rows.readAll(), it -> DataTypes.of(Value.of(it).type().kind()).isOrdered());
+    if (!Comparisons.isComparison(test.symbol()) || (!groups && sides.size() == 1)) {
       Value array = Value.of(RexSubQuery.array(rows.node()));
       return operators.quantified(test.symbol(), test.all(), left, array, test.position());
     }
     // `x < ALL (…)` is `NOT x >= ANY (…)`.
     String symbol = test.all() ? negated(test.symbol()) : test.symbol();
     List<Value> found = Each.map(rows.readAll(), Value::of);
-    if (sides.size() > 1 && !symbol.equals("=")) {
+    if (sides.size() > 1 && !(groups && symbol.equals("="))) {
       RexNode compared = operators.rows(symbol, sides, found, test.position());
       return operators.negatedIf(test.all(), anyRow(rows, compared));
     }
