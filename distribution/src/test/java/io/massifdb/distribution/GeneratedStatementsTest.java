@@ -30,6 +30,11 @@ class GeneratedStatementsTest {
     compareWithPostgresql("200", "--dml");
   }
 
+  @Test
+  void tellEqualValuesApartOnlyAfterGrouping() {
+    compareWithPostgresql("40", "--forms", "EQUAL_VALUES");
+  }
+
   private static void compareWithPostgresql(String cases, String... options) {
     Optional<ThrowawayPostgres> started = ThrowawayPostgres.start();
     assumeTrue(started.isPresent(), "PostgreSQL 15 is not installed");

@@ -105,6 +105,14 @@ public final class Fuzz implements Callable<Integer> {
   @Option(names = "--queries", paramLabel = "K", description = "How many cases (default 1000).")
   private int queries = 1000;
 
+  @Option(
+      names = "--seconds",
+      paramLabel = "S",
+      description =
+          "Generate queries for this long, whatever --queries says. Does not go with --dml,"
+              + " --interleavings, --orm, --query-file and --schemas.")
+  private @Nullable Integer seconds;
+
   @Option(names = "--batch", paramLabel = "N", description = "The first batch (default 0).")
   private int firstBatch;
 
@@ -177,6 +185,7 @@ public final class Fuzz implements Callable<Integer> {
   private final PrintStream out;
   private final Map<String, Integer> allowed = new TreeMap<>();
   private final Map<String, Integer> different = new TreeMap<>();
+  private final long start = System.nanoTime();
   private int run;
 
   /// picocli needs an instance to describe the options of a mixin.
@@ -214,6 +223,18 @@ public final class Fuzz implements Callable<Integer> {
       System.err.println("fuzz: --log-format needs --query-file");
       return CommandLine.ExitCode.USAGE;
     }
+    if (seconds != null
+        && (seconds < 1
+            || dml
+            || orm
+            || queryFile != null
+            || interleavings != null
+            || crossed.schemas != 0)) {
+      System.err.println(
+          "fuzz: --seconds must be positive and takes none of --dml, --interleavings, --orm,"
+              + " --query-file and --schemas");
+      return CommandLine.ExitCode.USAGE;
+    }
     if (orm || queryFile != null) {
       return compareRowsRead();
     }
@@ -234,8 +255,7 @@ public final class Fuzz implements Callable<Integer> {
     if (dml) {
       return compareDml();
     }
-    long start = System.nanoTime();
-    for (int batch = firstBatch; run < queries; batch++) {
+    for (int batch = firstBatch; wantsMore(); batch++) {
       if (postgresUrl == null) {
         try (SelfComparison self = new SelfComparison(new Server(url, Server.properties()))) {
           batch(batch, self);
@@ -246,11 +266,18 @@ public final class Fuzz implements Callable<Integer> {
         }
       }
     }
-    double seconds = (System.nanoTime() - start) / 1e9;
-    out.printf("seed %d: %d cases in %.0f s%n", seed, run, seconds);
+    out.printf("seed %d: %d cases in %.0f s%n", seed, run, elapsedSeconds());
     allowed.forEach((why, count) -> out.printf("  allowed: %s: %d%n", why, count));
     different.forEach((kind, count) -> out.printf("  DIFFERENT: %s: %d%n", kind, count));
     return different.isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+  }
+
+  private boolean wantsMore() {
+    return seconds == null ? run < queries : elapsedSeconds() < seconds;
+  }
+
+  private double elapsedSeconds() {
+    return (System.nanoTime() - start) / 1e9;
   }
 
   private int compareRowsRead() throws SQLException {
@@ -326,14 +353,13 @@ public final class Fuzz implements Callable<Integer> {
           "fuzz: --dml needs --postgres-url and takes neither --missing nor --kinds");
       return CommandLine.ExitCode.USAGE;
     }
-    long start = System.nanoTime();
     try (Server expected = new Server(postgresUrl, Server.properties());
         Server actual = new Server(url, Server.properties())) {
       DmlComparison comparison = new DmlComparison(expected, actual, seed, out);
       for (int batch = firstBatch; run < queries; batch++) {
         run += comparison.batch(batch, Math.min(CASES_PER_BATCH, queries - run));
       }
-      out.printf("seed %d: %d cases in %.0f s%n", seed, run, (System.nanoTime() - start) / 1e9);
+      out.printf("seed %d: %d cases in %.0f s%n", seed, run, elapsedSeconds());
       comparison.counts().forEach((what, count) -> out.printf("  %s: %d%n", what, count));
       return comparison.foundDifferences()
           ? CommandLine.ExitCode.SOFTWARE
@@ -360,7 +386,7 @@ public final class Fuzz implements Callable<Integer> {
     if (batch % 2 == 1) {
       self.spread(schema.tables());
     }
-    for (int i = 0; i < CASES_PER_BATCH && run < queries; i++, run++) {
+    for (int i = 0; i < CASES_PER_BATCH && wantsMore(); i++, run++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       QueryGenerator generator = new QueryGenerator(choices, dialect, schema.tables(), false);
       Metamorphosis[] ways = Metamorphosis.values();
@@ -390,7 +416,7 @@ public final class Fuzz implements Callable<Integer> {
       return;
     }
     Set<String> seen = new HashSet<>();
-    for (int i = 0; i < CASES_PER_BATCH && run < queries; i++) {
+    for (int i = 0; i < CASES_PER_BATCH && wantsMore(); i++) {
       Choices choices = Choices.of(seed, batch * 1000L + i + 1);
       Case tested =
           !forms.isEmpty() || i % CASES_PER_FORM == 0

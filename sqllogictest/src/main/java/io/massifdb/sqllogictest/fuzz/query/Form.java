@@ -23,5 +23,7 @@ public enum Form {
   /// Changes of a table with triggers and a deferrable key.
   TRIGGERS,
   /// A view that is read after its tables were altered, renamed or dropped.
-  VIEWS_AND_DDL
+  VIEWS_AND_DDL,
+  /// Values that are equal but differ in form, and conditions that tell them apart.
+  EQUAL_VALUES
 }

@@ -60,6 +60,7 @@ public final class FormGenerator {
                   volatileQuery(),
                   sql("SELECT " + NEXT + " - 1 AS calls"));
           case VIEWS_AND_DDL -> viewAndDdl();
+          case EQUAL_VALUES -> new EqualValueForm(choices).statements();
         };
     return new Case(
         new Tree.Listed(";\n", statements, 1),

@@ -10,9 +10,12 @@ import io.massifdb.sqllogictest.fuzz.compare.Server;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The two servers, in the same state before and after each case that is a query or undone.
 public final class Pair implements AutoCloseable {
+  private static final Pattern FOR_POSTGRES = Pattern.compile("/\\* PostgreSQL:(.*?)\\*/");
+
   private final Server expected;
   private final Server actual;
   private final String timeZone;
@@ -28,6 +31,12 @@ public final class Pair implements AutoCloseable {
     public String kind() {
       return verdict instanceof Verdict.Different different ? different.kind() : "";
     }
+  }
+
+  /// Returns a comment whose text only PostgreSQL runs. It keeps PostgreSQL from a rewrite that it
+  /// gets wrong, while MassifDB must find out for itself.
+  static String forPostgres(String text) {
+    return " /* PostgreSQL: " + text + " */";
   }
 
   /// Empties both and runs the script in both; the first statement that they answer otherwise.
@@ -49,7 +58,7 @@ public final class Pair implements AutoCloseable {
         if (sql.isBlank()) {
           continue;
         }
-        Outcome first = expected.run(sql);
+        Outcome first = expected.run(FOR_POSTGRES.matcher(sql).replaceAll("$1"));
         Outcome second = actual.run(sql);
         boolean ordered = tested.ordered() && i == statements.size() - 1 && isOrdered(sql);
         Verdict verdict = Comparison.compare(first, second, ordered, tested);
