@@ -58,7 +58,7 @@ public final class CloneCommand {
                             template,
                             source.isPresent() ? "does not exist" : "did not exist at that time")))
             .id();
-    PastCatalog past = source.catalogOf(Set.of(id));
+    PastCatalog past = source.catalogOf(Set.of(id), /* keepsTypes= */ false);
     DatabaseDescriptor original = past.catalog().database(id).orElseThrow();
     DdlContext context = job.transaction().context().with(source.today());
     requireRights(context.rights().in(id), original, past, source);

@@ -7,6 +7,7 @@ import io.massifdb.backup.restore.catalog.EntryRewriter;
 import io.massifdb.backup.restore.catalog.IdAssignment;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.PastCatalog;
+import io.massifdb.backup.restore.catalog.PastPolicies;
 import io.massifdb.backup.restore.catalog.Restoration;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
@@ -46,6 +47,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -99,18 +101,34 @@ final class HistorySource {
     return "AS OF SYSTEM TIME '" + Instant.ofEpochMilli(moment.millis()) + "'";
   }
 
-  PastCatalog catalogOf(Set<Long> databaseIds) {
+  /// @param keepsTypes whether the restored tables will use the types that still exist
+  PastCatalog catalogOf(Set<Long> databaseIds, boolean keepsTypes) {
     List<Descriptor> objects = PastCatalog.objectsOf(databaseIds, then);
     Map<Long, List<Descriptor>> versions = new TreeMap<>();
+    Map<Long, Timestamp> lastChanges = new TreeMap<>();
     if (then.version() != today.version()) {
       for (Change change :
           laterVersions(KeySpans.union(Each.map(objects, it -> KeySpan.of(CatalogKeys.of(it)))))) {
         versions
             .computeIfAbsent(CatalogKeys.idOf(change.key()), _ -> new ArrayList<>())
             .add(DescriptorCodec.decode(requireNonNull(change.value())));
+        lastChanges.put(CatalogKeys.idOf(change.key()), change.at());
       }
     }
-    return new PastCatalog(then, today, objects, versions);
+    Map<Timestamp, CatalogSnapshot> catalogs = new TreeMap<>();
+    LongFunction<CatalogSnapshot> lastHolder =
+        id -> {
+          Timestamp at = lastChanges.get(id);
+          return today.relation(id).isPresent()
+              ? today
+              : at == null ? then : catalogs.computeIfAbsent(at, history::catalogAt);
+        };
+    return new PastCatalog(
+        then,
+        today,
+        objects,
+        versions,
+        new PastPolicies(then, keepsTypes ? today : then, lastHolder));
   }
 
   /// The values that the keys were given after the moment, oldest first and without deletions.
@@ -162,6 +180,7 @@ final class HistorySource {
     restoration.remarks().forEach(warn);
     past.remarks(selection).forEach(warn);
     EntryRewriter.remarks(selection).forEach(warn);
+    sequenceRemarks(selection).forEach(warn);
     return id;
   }
 
@@ -177,13 +196,7 @@ final class HistorySource {
       CatalogSnapshot restored,
       List<KeySpan> alsoRead,
       Consumer<Loaded> publish) {
-    SavedPositions positions =
-        SavedPositions.read(
-            services.catalog().entries(),
-            selection.chosen().relations().stream()
-                .filter(SequenceDescriptor.class::isInstance)
-                .map(Relation::id)
-                .collect(Collectors.toCollection(TreeSet::new)));
+    SavedPositions positions = positions(selection);
     List<EntryRewriter> indexes =
         EntryRewriter.of(selection.owners(), ids, /* shiftsRowIds= */ false);
     List<KeySpan> held = new ArrayList<>(Each.map(indexes, EntryRewriter::span));
@@ -197,7 +210,7 @@ final class HistorySource {
             : runner
                 .worker()
                 .load(run.id(), indexes, cancelled, (_, visitor) -> sweep.run(visitor));
-    sequences(restored, cancelled).copy(selection, ids, positions, isPresent());
+    runner.sequences(restored, cancelled).copy(selection, ids, positions, isPresent());
     run.report(new JobProgress(1, loaded.rows(), loaded.bytes()));
     cancelled.run();
     publish.accept(loaded);
@@ -208,9 +221,18 @@ final class HistorySource {
     release(services, run.id());
   }
 
-  RestoredSequences sequences(CatalogSnapshot restored, Runnable cancelled) {
-    return new RestoredSequences(
-        services, runner.restoreServices().sequences(), restored, cancelled);
+  private SavedPositions positions(Selection selection) {
+    return SavedPositions.read(
+        services.catalog().entries(),
+        selection.chosen().relations().stream()
+            .filter(SequenceDescriptor.class::isInstance)
+            .map(Relation::id)
+            .collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  /// Warns of the copied sequences that may be behind the rows of the moment.
+  List<String> sequenceRemarks(Selection selection) {
+    return isPresent() ? List.of() : RestoredSequences.remarks(selection, positions(selection));
   }
 
   /// Passes on the entries of the spans as of a time, a page at a time and in key order.

@@ -2,10 +2,8 @@ package io.massifdb.backup.restore;
 
 import static java.util.Objects.requireNonNull;
 
-import io.massifdb.backup.restore.catalog.SequenceColumn;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.layout.IndexLayout;
 import io.massifdb.catalog.layout.TableLayout;
@@ -24,9 +22,7 @@ import io.massifdb.kvapi.KeySpans;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Puts the rows that a table had at a past moment back after a TRUNCATE. The table stays the one
@@ -113,6 +109,13 @@ record Refill(TableDescriptor old) {
         throw changed(parent, column, "was replaced");
       }
     }
+    if (!names(old).equals(names(parent))) {
+      throw changed(parent, "its columns have changed");
+    }
+  }
+
+  private static List<String> names(TableDescriptor table) {
+    return Each.map(table.visibleColumns(), ColumnDescriptor::name);
   }
 
   private static boolean keepsValues(SqlType before, SqlType now) {
@@ -139,25 +142,6 @@ record Refill(TableDescriptor old) {
         "cannot put the rows of table \"%s\" back: %s since".formatted(table.name(), reason),
         null,
         TableRestore.BESIDE);
-  }
-
-  /// Moves the table's sequences beyond the old rows, as RESTART IDENTITY makes necessary.
-  void advanceSequences(
-      HistorySource source, RestoredSequences sequences, Predicate<SequenceDescriptor> mayMove) {
-    CatalogSnapshot today = source.today();
-    new TreeMap<>(SequenceColumn.bySequence(List.of(present(today)), today))
-        .forEach((id, users) -> {
-          SequenceDescriptor sequence = (SequenceDescriptor) today.relation(id).orElseThrow();
-          for (SequenceColumn user : mayMove.test(sequence) ? users : List.<SequenceColumn>of()) {
-            old.findColumn(user.column().id())
-                .ifPresent(it ->
-                    sequences.advance(
-                        sequence,
-                        source.then().relation(id).isPresent(),
-                        new SequenceColumn(old, it, user.owned()),
-                        source.moment()));
-          }
-        });
   }
 
   /// Inserts the rows, and returns their number.

@@ -14,8 +14,9 @@ import io.massifdb.backup.restore.catalog.EntryRewriter;
 import io.massifdb.backup.restore.catalog.IdAssignment;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.LiveObjects;
-import io.massifdb.backup.restore.catalog.LostForeignKeys;
+import io.massifdb.backup.restore.catalog.LossReport;
 import io.massifdb.backup.restore.catalog.PastCatalog;
+import io.massifdb.backup.restore.catalog.Restoration;
 import io.massifdb.backup.restore.catalog.RestoreCodec;
 import io.massifdb.backup.restore.catalog.RestoreDetails;
 import io.massifdb.backup.restore.catalog.RestoreRequest;
@@ -42,6 +43,7 @@ import io.massifdb.kvapi.Timestamp;
 import io.massifdb.kvapi.archive.Destination;
 import io.massifdb.pgwire.ResultSink.Column;
 import io.massifdb.sqlengine.state.authorization.Authorizer;
+import io.massifdb.sqlengine.state.sequence.SavedPositions;
 import io.massifdb.sqlengine.statement.job.JobArguments;
 import io.massifdb.sqlengine.statement.job.JobRows;
 import io.massifdb.sqlengine.transaction.context.SessionContext;
@@ -52,6 +54,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -140,7 +143,8 @@ public final class RestoreCommand {
         && (request.database() != null || !databases.equals(Set.of(session.databaseId())))) {
       throw Authorizer.refusal("must be superuser to restore tables from or into another database");
     }
-    PastCatalog past = source.catalogOf(databases);
+    PastCatalog past =
+        source.catalogOf(databases, request.isOfTables() && request.database() == null);
     String description = "RESTORE " + targetsText() + source.clause();
     if (request.isOfTables()) {
       return finished(
@@ -213,12 +217,24 @@ public final class RestoreCommand {
     IdMap ids =
         IdAssignment.of(
             selection, target, IdCounter.highest(chain.last().systemEntries()), sameCluster);
-    List<String> remarks =
-        new ArrayList<>(new Publishing(services, selection, ids).check().remarks());
+    Restoration restoration = new Publishing(services, selection, ids).check();
+    CatalogSnapshot restored = restoration.catalog();
+    Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
     remarks.addAll(names.remarks(statement.targets()));
     remarks.addAll(EntryRewriter.remarks(selection));
-    remarks.addAll(LostForeignKeys.remarks(selection));
-    remarks.addAll(RestoredSequences.remarks(selection, chain.last()));
+    remarks.addAll(
+        new LossReport(selection, ids, source, restored, sameCluster).lines(List.of(), Map.of()));
+    remarks.addAll(
+        RestoredSequences.remarks(selection, new SavedPositions(chain.last().systemEntries())));
+    remarks.addAll(
+        new LiveSequences(
+                selection,
+                ids,
+                List.of(),
+                sameCluster ? source : CatalogSnapshot.empty(),
+                restored,
+                attended.runner().sequences(restored, session.interruption()::check))
+            .doubts());
     if (request.isOfCluster()) {
       RestoreRunner.settings(chain).forEach(services.storedSettings()::check);
     }

@@ -102,6 +102,10 @@ public final class RestoreRunner implements JobRunner {
     return restore;
   }
 
+  RestoredSequences sequences(CatalogSnapshot restored, Runnable cancelled) {
+    return new RestoredSequences(services, restore.sequences(), restored, cancelled);
+  }
+
   RestoreWorker worker() {
     return worker;
   }
@@ -143,10 +147,12 @@ public final class RestoreRunner implements JobRunner {
 
     Publishing publishing = new Publishing(services, selection, ids);
     CatalogSnapshot restored = publishing.check().catalog();
-    RestoredSequences sequences =
-        new RestoredSequences(services, restore.sequences(), restored, cancelled);
+    RestoredSequences sequences = sequences(restored, cancelled);
     sequences.set(selection, ids, chain.manifests(), details.source().moment());
-    sequences.advanceLive(selection, ids, _ -> true);
+    // The statement has given the warnings.
+    var _ =
+        new LiveSequences(selection, ids, List.of(), CatalogSnapshot.empty(), restored, sequences)
+            .advance(null, _ -> true);
     List<Long> analyzed = analyze(selection, ids, restored, cancelled);
     publish.accept(publishing);
     restore.usage().analyzed(analyzed, /* automatically= */ true);

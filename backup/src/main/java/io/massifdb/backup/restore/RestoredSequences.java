@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,17 +60,16 @@ final class RestoredSequences {
     this.cancelled = cancelled;
   }
 
-  /// Warns of the sequences that may have been set back, and whose values no numeric column shows.
-  static List<String> remarks(Selection selection, Manifest last) {
-    SavedPositions saved = new SavedPositions(last.systemEntries());
+  /// Warns of the sequences that may have been set back, and whose position no column shows.
+  static List<String> remarks(Selection selection, SavedPositions saved) {
     Map<Long, List<SequenceColumn>> users =
         SequenceColumn.bySequence(selection.storedTables(), selection.chosen());
-    List<Relation> doubtful = new ArrayList<>();
+    List<String> doubtful = new ArrayList<>();
     for (Relation relation : selection.chosen().relations()) {
       if (relation instanceof SequenceDescriptor sequence && saved.wasEverSet(sequence)) {
         List<SequenceColumn> columns = users.getOrDefault(sequence.id(), List.of());
-        if (columns.isEmpty() || !Each.all(columns, SequenceColumn::holdsNumbers)) {
-          doubtful.add(sequence);
+        if (columns.isEmpty() || !Each.all(columns, SequenceColumn::showsPosition)) {
+          doubtful.add(Coverage.names(List.of(sequence), selection.source()));
         }
       }
     }
@@ -79,7 +77,7 @@ final class RestoredSequences {
         ? List.of()
         : List.of(
             "check these sequences if setval or RESTART set them back after the restored moment: "
-                + Coverage.names(doubtful, selection.source()));
+                + String.join(", ", doubtful));
   }
 
   void set(Selection selection, IdMap ids, List<Manifest> layers, Timestamp moment) {
@@ -108,44 +106,38 @@ final class RestoredSequences {
         restored);
   }
 
-  /// Moves the existing sequences from which restored columns draw beyond the restored rows.
-  ///
-  /// @param mayMove whether the user may take values from a sequence
-  void advanceLive(Selection selection, IdMap ids, Predicate<SequenceDescriptor> mayMove) {
-    if (selection.request().live().isEmpty()) {
-      return;
+  /// The present position of an existing or a dropped sequence.
+  SequencePosition of(SequenceDescriptor sequence) {
+    return read(sequence).of(sequence);
+  }
+
+  boolean wasEverSet(SequenceDescriptor sequence) {
+    return read(sequence).wasEverSet(sequence);
+  }
+
+  private SavedPositions read(SequenceDescriptor sequence) {
+    return SavedPositions.read(services.catalog().entries(), new TreeSet<>(Set.of(sequence.id())));
+  }
+
+  /// Moves a sequence beyond the values that another has given, and never back. Returns false if
+  /// that one has given none within this one's limits.
+  boolean resume(SequenceDescriptor sequence, SequenceDescriptor other) {
+    SequencePosition last = of(other);
+    if (!last.called() || last.value() < sequence.minimum() || last.value() > sequence.maximum()) {
+      return false;
     }
-    Map<Long, List<SequenceColumn>> users = users(selection, ids);
-    selection
-        .request()
-        .live()
-        .forEach((old, present) -> {
-          if (restored.relation(present).orElse(null) instanceof SequenceDescriptor sequence
-              && mayMove.test(sequence)) {
-            for (SequenceColumn user : users.getOrDefault(present, List.of())) {
-              advance(
-                  sequence, selection.request().fromHistory() && old.equals(present), user, null);
-            }
-          }
-        });
+    sequences.advance(sequence, last.value());
+    return true;
   }
 
   /// Moves an existing sequence beyond a column's values, and never back.
   ///
-  /// @param isOriginal whether the column drew its values from this very sequence
   /// @param moment when the column had the values; null for the present
-  void advance(
-      SequenceDescriptor sequence,
-      boolean isOriginal,
-      SequenceColumn user,
-      @Nullable Timestamp moment) {
-    SavedPositions now =
-        SavedPositions.read(services.catalog().entries(), new TreeSet<>(Set.of(sequence.id())));
-    if (user.holdsNumbers() && !sequence.cycle() && (!isOriginal || now.wasEverSet(sequence))) {
-      SequencePosition wanted = beyond(user, sequence, now.of(sequence), moment);
-      if (!wanted.equals(now.of(sequence))) {
-        sequences.advance(sequence, wanted.value());
-      }
+  void advance(SequenceDescriptor sequence, SequenceColumn user, @Nullable Timestamp moment) {
+    SequencePosition now = of(sequence);
+    SequencePosition wanted = beyond(user, sequence, now, moment);
+    if (!wanted.equals(now)) {
+      sequences.advance(sequence, wanted.value());
     }
   }
 
@@ -202,12 +194,13 @@ final class RestoredSequences {
       @Nullable Timestamp moment) {
     TableDescriptor table = user.table();
     IndexLayout primary = TableLayout.of(table, "").primary();
+    int columnId = requireNonNull(user.column()).id();
     IndexColumn leading = table.primary().columns().getFirst();
-    boolean ordered = leading.columnId() == user.column().id();
+    boolean ordered = leading.columnId() == columnId;
     ScanSpec all = ScanSpec.all(primary.span());
     boolean backwards = ordered && leading.descending() != (sequence.increment() > 0);
     @Nullable Object[] row = new @Nullable Object[table.columns().size()];
-    int ordinal = table.ordinal(user.column().id());
+    int ordinal = table.ordinal(columnId);
     SequencePosition position = saved;
     Transaction reader =
         moment == null

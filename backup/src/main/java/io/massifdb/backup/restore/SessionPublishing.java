@@ -1,7 +1,6 @@
 package io.massifdb.backup.restore;
 
 import io.massifdb.backup.restore.catalog.IdMap;
-import io.massifdb.backup.restore.catalog.LostForeignKeys;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ForeignKey;
@@ -14,7 +13,6 @@ import io.massifdb.expression.SqlState;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
 import io.massifdb.sqlfrontend.tree.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -25,10 +23,6 @@ final class SessionPublishing {
   private final Statement statement;
   private final Selection selection;
   private final IdMap ids;
-  private final List<String> remarks = new ArrayList<>();
-
-  /// The keys that existing tables get back, with this cluster's ids.
-  private final List<LostForeignKeys.Lost> incoming = new ArrayList<>();
 
   SessionPublishing(
       JobTransaction transaction, Statement statement, Selection selection, IdMap ids) {
@@ -36,11 +30,6 @@ final class SessionPublishing {
     this.statement = statement;
     this.selection = selection;
     this.ids = ids;
-  }
-
-  /// Warnings about the foreign keys of existing tables.
-  List<String> remarks() {
-    return remarks;
   }
 
   /// @param refills the truncated tables whose rows `work` inserts
@@ -66,54 +55,18 @@ final class SessionPublishing {
       CatalogSnapshot restored = transaction.context().catalog();
       work.run();
       validateOutgoing(refills);
-      incoming.forEach(this::validateIncoming);
+
       publishing.complete(restored, writer, run);
     });
   }
 
   private CatalogSnapshot restored(
       Publishing publishing, CatalogSnapshot before, List<Refill> refills) {
-    remarks.clear();
-    incoming.clear();
+
     DdlContext context = transaction.context();
     CatalogSnapshot after = publishing.addedTo(before).catalog();
     new RestoreRights(context.rights()).requireFor(after, refills);
-    if (selection.request().fromHistory()) {
-      for (LostForeignKeys.Lost lost : LostForeignKeys.of(selection)) {
-        after = withKey(lost, after, context);
-      }
-    }
     return after;
-  }
-
-  private CatalogSnapshot withKey(
-      LostForeignKeys.Lost lost, CatalogSnapshot catalog, DdlContext context) {
-    if (catalog.table(lost.key().referencedTableId()).isPresent()
-        && catalog
-            .table(lost.table().id())
-            .filter(it -> it.hasConstraint(lost.key().name()))
-            .isPresent()
-        && selection.chosen().table(lost.key().referencedTableId()).isPresent()) {
-      return catalog; // it still refers to the original, beside which the copy stands
-    }
-    LostForeignKeys.Lost bound =
-        lost.boundTo(selection, ids, catalog, context.newId().getAsLong()).orElse(null);
-    String reason;
-    if (bound == null
-        || selection.request().table() != null
-        || selection.request().database() != null) {
-      reason = "its table is not restored";
-    } else if (!context.rights().ownsRelation(bound.table())) {
-      reason = "only the owner of its table may add it";
-    } else if (bound.table().hasConstraint(bound.key().name())) {
-      reason = "its table has another constraint of that name";
-    } else {
-      incoming.add(bound);
-      return catalog.with(
-          bound.table().withForeignKey(bound.key()).withVersion(bound.table().version() + 1));
-    }
-    remarks.add(lost.describe(selection.source()) + " is left out: " + reason);
-    return catalog;
   }
 
   private void validateOutgoing(List<Refill> refills) {
@@ -143,33 +96,5 @@ final class SessionPublishing {
         throw violation.withHint(hint);
       }
     }
-  }
-
-  /// Rows that were written while the key was gone must not keep the table from coming back.
-  private void validateIncoming(LostForeignKeys.Lost added) {
-    ForeignKey key = added.key();
-    long tableId = added.table().id();
-    if (!key.validated()
-        || transaction.violation(transaction.context().catalog().table(tableId).orElseThrow(), key)
-            == null) {
-      return;
-    }
-    // A partitioned table cannot have a key that is NOT VALID.
-    boolean stays = !added.table().isPartitioned();
-    remarks.add(
-        added.describe(transaction.context().catalog())
-            + (stays ? " is NOT VALID" : " is left out")
-            + ": rows of its table violate it");
-    transaction.change(
-        statement,
-        _ -> List.of(),
-        catalog -> {
-          TableDescriptor table = catalog.table(tableId).orElseThrow();
-          return catalog.with(
-              stays
-                  ? table.withForeignKey(key.withValidated(false))
-                  : table.withForeignKeys(
-                      Each.filter(table.foreignKeys(), it -> it.oid() != key.oid())));
-        });
   }
 }

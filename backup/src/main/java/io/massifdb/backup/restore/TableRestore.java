@@ -4,34 +4,26 @@ import io.massifdb.backup.manifest.BackupScope;
 import io.massifdb.backup.restore.catalog.EntryRewriter;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.LiveObjects;
+import io.massifdb.backup.restore.catalog.LossReport;
 import io.massifdb.backup.restore.catalog.PastCatalog;
 import io.massifdb.backup.restore.catalog.Restoration;
 import io.massifdb.backup.restore.catalog.RestoreRequest;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
-import io.massifdb.catalog.descriptor.PartitionBound;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
-import io.massifdb.catalog.partition.PartitionScheme;
 import io.massifdb.catalog.partition.PartitionTree;
-import io.massifdb.cluster.job.JobErrors;
 import io.massifdb.cluster.job.JobKind;
 import io.massifdb.cluster.job.JobProgress;
-import io.massifdb.ddl.Names;
-import io.massifdb.ddl.partition.PartitionUpkeep;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.text.Quoting;
-import io.massifdb.expression.type.SqlType;
 import io.massifdb.sqlengine.statement.job.JobTransaction;
 import io.massifdb.sqlfrontend.tree.JobStatement;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,7 +48,7 @@ final class TableRestore {
   private final SortedMap<Long, Refill> refills = new TreeMap<>();
 
   /// Dropped partitions whose parents still exist.
-  private final List<TableDescriptor> orphans = new ArrayList<>();
+  private final List<Orphan> orphans = new ArrayList<>();
 
   TableRestore(
       AttendedJob job, JobStatement.Restore statement, HistorySource source, PastCatalog past) {
@@ -89,10 +81,10 @@ final class TableRestore {
     Restoration restoration = publishing.addedTo(source.today());
     List<Refill> truncated = List.copyOf(refills.values());
     rights.requireFor(restoration.catalog(), truncated);
-    List<String> remarks = new ArrayList<>(restoration.remarks());
+    Set<String> remarks = new LinkedHashSet<>(restoration.remarks());
     remarks.addAll(past.remarks(selection));
     remarks.addAll(EntryRewriter.remarks(selection));
-    remarks.addAll(lostDependents(selection));
+    remarks.addAll(source.sequenceRemarks(selection));
     truncated.forEach(it -> remarks.addAll(lostColumns(it)));
     truncated.forEach(it -> remarks.addAll(movedSince(it)));
     SessionPublishing session = new SessionPublishing(job.transaction(), statement, selection, ids);
@@ -110,32 +102,71 @@ final class TableRestore {
                     ids,
                     restoration.catalog(),
                     Each.map(truncated, Refill::span),
-                    loaded -> {
-                      RestoredSequences sequences =
-                          source.sequences(restoration.catalog(), cancelled);
-                      sequences.advanceLive(selection, ids, rights::mayMove);
-                      session.run(
-                          run,
-                          publishing,
-                          truncated,
-                          () -> {
-                            long rows = loaded.rows();
-                            for (Refill refill : truncated) {
-                              refill.advanceSequences(source, sequences, rights::mayMove);
-                              rows += refill.run(source, job.transaction(), cancelled);
-                            }
-                            orphans.forEach(it -> attach(it, ids));
-                            run.report(new JobProgress(1, rows, loaded.bytes()));
-                          });
-                    }));
+                    loaded ->
+                        session.run(
+                            run,
+                            publishing,
+                            truncated,
+                            () -> {
+                              long rows = loaded.rows();
+                              for (Refill refill : truncated) {
+                                rows += refill.run(source, job.transaction(), cancelled);
+                              }
+                              remarks.addAll(connect(selection, ids, cancelled));
+                              run.report(new JobProgress(1, rows, loaded.bytes()));
+                            })));
     remarks.forEach(warn);
-    session.remarks().forEach(warn);
     return id;
+  }
+
+  /// Ties the restored tables to the existing objects, and returns warnings of what stays apart.
+  private List<String> connect(Selection selection, IdMap ids, Runnable cancelled) {
+    JobTransaction transaction = job.transaction();
+    orphans.forEach(it -> it.attach(transaction, statement, ids));
+    ReturningKeys keys = new ReturningKeys(transaction, statement, selection, ids, source.then());
+    if (isInPlace(selection.request())) {
+      keys.run();
+    }
+    CatalogSnapshot after = transaction.context().catalog();
+    List<String> remarks = new ArrayList<>(keys.remarks());
+    remarks.addAll(
+        new LossReport(selection, ids, source.then(), after, /* sameCluster= */ true)
+            .lines(refills.keySet(), keys.obstacles()));
+    RestoredSequences positions = job.runner().sequences(after, cancelled);
+    resumeRestarted(selection, ids, after, positions);
+    remarks.addAll(
+        new LiveSequences(
+                selection,
+                ids,
+                Each.map(refills.values(), Refill::old),
+                source.then(),
+                after,
+                positions)
+            .advance(source.moment(), rights::mayMove));
+    return remarks;
+  }
+
+  /// If a table was truncated with RESTART IDENTITY before it was dropped, the successors of its
+  /// sequences may have gone further than they did.
+  private void resumeRestarted(
+      Selection selection, IdMap ids, CatalogSnapshot after, RestoredSequences positions) {
+    for (Relation relation : selection.chosen().relations()) {
+      if (relation instanceof SequenceDescriptor old
+          && after.relation(ids.id(old.id())).orElse(null) instanceof SequenceDescriptor copy) {
+        for (long successor : past.successorsOf(old)) {
+          var _ = positions.resume(copy, old.withId(successor));
+        }
+      }
+    }
+  }
+
+  private static boolean isInPlace(RestoreRequest request) {
+    return request.table() == null && request.database() == null;
   }
 
   private void sortOut(RestoreRequest asked) {
     CatalogSnapshot catalog = past.catalog();
-    boolean inPlace = asked.table() == null && asked.database() == null;
+    boolean inPlace = isInPlace(asked);
     boolean byStar = Each.any(statement.targets().names(), SqlIdentifier::isStar);
     for (long id : asked.targets().ids()) {
       Relation relation = catalog.relation(id).orElseThrow();
@@ -160,7 +191,7 @@ final class TableRestore {
                   .table(it.partitioning().parentId())
                   .filter(parent -> parent.databaseId() == job.session().databaseId())
                   .isPresent())
-          .ifPresent(orphans::add);
+          .ifPresent(it -> orphans.add(new Orphan(it, catalog)));
     }
   }
 
@@ -212,26 +243,11 @@ final class TableRestore {
         || !source.today().ownedSequences(table.id(), sequence.ownerColumnId()).isEmpty();
   }
 
-  /// Detaches the orphans, whose parents give them their triggers again, and lists the tables in
-  /// the publications that listed them last.
+  /// Detaches the orphans, and lists the tables in the publications that listed them last.
   private CatalogSnapshot sourceCatalog() {
     CatalogSnapshot catalog = past.catalog();
-    for (TableDescriptor orphan : orphans) {
-      TableDescriptor parent = catalog.table(orphan.partitioning().parentId()).orElseThrow();
-      catalog = PartitionUpkeep.unlinked(orphan, catalog);
-      for (TableDescriptor table : PartitionTree.subtree(catalog, orphan)) {
-        catalog =
-            catalog.with(
-                table
-                    .withTriggers(
-                        table
-                            .triggers()
-                            .without(it -> PartitionTree.original(parent, it).isPresent()))
-                    .withPartitioning(
-                        table.id() == orphan.id()
-                            ? table.partitioning().withParent(0)
-                            : table.partitioning()));
-      }
+    for (Orphan orphan : orphans) {
+      catalog = orphan.detachedIn(catalog, source.today());
     }
     for (DatabaseDescriptor database : past.catalog().databases()) {
       catalog =
@@ -246,87 +262,6 @@ final class TableRestore {
       }
     }
     return catalog;
-  }
-
-  private void attach(TableDescriptor orphan, IdMap ids) {
-    JobTransaction transaction = job.transaction();
-    CatalogSnapshot catalog = transaction.context().catalog();
-    TableDescriptor old = past.catalog().table(orphan.partitioning().parentId()).orElseThrow();
-    TableDescriptor parent =
-        catalog
-            .table(old.id())
-            .orElseThrow(() ->
-                new SqlException(
-                    SqlState.UNDEFINED_TABLE,
-                    "table \"" + old.name() + "\" was dropped during the restore"));
-    List<SqlType> types = PartitionScheme.of(parent).types();
-    String bound =
-        switch (old.partitioning().boundOf(orphan.id())) {
-          case PartitionBound.Default _ -> "DEFAULT";
-          case PartitionBound.In in ->
-              "FOR VALUES IN "
-                  + values(in.values(), Collections.nCopies(in.values().size(), types.getFirst()));
-          case PartitionBound.Range range ->
-              "FOR VALUES FROM " + values(range.from(), types) + " TO " + values(range.to(), types);
-          case PartitionBound.Hash hash ->
-              "FOR VALUES WITH (MODULUS "
-                  + hash.modulus()
-                  + ", REMAINDER "
-                  + hash.remainder()
-                  + ")";
-        };
-    try {
-      Refill.requireSameColumns(old, parent);
-      transaction.define(
-          "ALTER TABLE %s ATTACH PARTITION %s %s"
-              .formatted(
-                  Names.qualified(parent, catalog),
-                  Names.qualified(catalog.table(ids.id(orphan.id())).orElseThrow(), catalog),
-                  bound));
-    } catch (SqlException e) {
-      throw JobErrors.isTransient(e)
-          ? e
-          : e.withHint(
-              "Restore partition \""
-                  + orphan.name()
-                  + "\" as a table of its own WITH new_table_name.");
-    }
-  }
-
-  private String values(List<PartitionBound.Value> values, List<SqlType> types) {
-    List<String> texts = new ArrayList<>();
-    for (PartitionBound.Value value : values) {
-      SqlType type = types.get(texts.size());
-      Object datum = value.datum(type);
-      if (datum != null) {
-        texts.add(Quoting.literal(TextFormat.format(datum, type, EvaluationContext.NONE)));
-      } else {
-        texts.add(value.limit() == PartitionBound.Limit.VALUE ? "NULL" : value.limit().name());
-      }
-    }
-    return "(" + String.join(", ", texts) + ")";
-  }
-
-  /// Names the views and routines that DROP ... CASCADE took with the restored tables.
-  private List<String> lostDependents(Selection selection) {
-    CatalogSnapshot catalog = selection.source();
-    SortedSet<String> remarks = new TreeSet<>();
-    for (Relation restored : selection.chosen().relations()) {
-      if (source.today().relation(restored.id()).isEmpty()) {
-        for (Relation user : catalog.dependentRelations(restored.id())) {
-          if (selection.chosen().relation(user.id()).isEmpty()
-              && !catalog.schema(user.schemaId()).orElseThrow().isTemporary()) {
-            remarks.add(
-                (source.today().relation(user.id()).isEmpty()
-                        ? "%s used %s, and is not restored"
-                        : "%s has lost the definitions that used %s")
-                    .formatted(
-                        Selection.describe(user, catalog), Selection.describe(restored, catalog)));
-          }
-        }
-      }
-    }
-    return List.copyOf(remarks);
   }
 
   /// The rows return to their table, so the name in the statement may not show them.

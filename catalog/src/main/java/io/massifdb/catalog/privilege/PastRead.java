@@ -1,12 +1,14 @@
 package io.massifdb.catalog.privilege;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.descriptor.RoutineDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.partition.PartitionTree;
 import io.massifdb.expression.collect.Each;
 import java.util.Objects;
+import java.util.Optional;
 
 /// Applies current privileges to the objects that a historical read sees.
 ///
@@ -24,6 +26,11 @@ public record PastRead(Rights reader, Source source) {
 
     /// A catalog that holds the last version of a relation which was dropped since.
     CatalogSnapshot beforeDropOf(Relation relation);
+
+    /// Returns a policy's condition as the transaction's catalog spells it, if it can.
+    ///
+    /// @param holder the later catalog that has the policy
+    Optional<String> translated(Definition condition, CatalogSnapshot holder);
   }
 
   private boolean hasCatalogChanged() {
@@ -36,8 +43,20 @@ public record PastRead(Rights reader, Source source) {
         : relation;
   }
 
+  Optional<String> translated(Definition condition) {
+    if (!hasCatalogChanged()) {
+      return Optional.of(condition.text());
+    }
+    boolean exists = reader.catalog().relation(condition.owner().id()).isPresent();
+    return source.translated(condition, exists ? reader.catalog() : lastHolder(condition.owner()));
+  }
+
+  private CatalogSnapshot lastHolder(Relation dropped) {
+    return reader.isUnrestricted() ? source.then() : source.beforeDropOf(dropped);
+  }
+
   private Relation dropped(Relation relation) {
-    CatalogSnapshot last = reader.isUnrestricted() ? source.then() : source.beforeDropOf(relation);
+    CatalogSnapshot last = lastHolder(relation);
     Relation found = last.relation(relation.id()).orElse(relation);
     // Another role may have taken the name since.
     return found.ownedBy(found.owner().byId(last));

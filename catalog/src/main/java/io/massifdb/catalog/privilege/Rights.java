@@ -3,6 +3,7 @@ package io.massifdb.catalog.privilege;
 import static io.massifdb.catalog.descriptor.RoleDescriptor.DATABASE_OWNER_ID;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.PredefinedRole;
@@ -134,6 +135,12 @@ public final class Rights {
 
   public SchemaDescriptor governing(SchemaDescriptor schema) {
     return past == null ? schema : catalog.schema(schema.id()).orElse(schema);
+  }
+
+  /// The text that the transaction binds for the condition of a governing policy. Empty if the
+  /// condition could admit other rows under the catalog of the past than it does today.
+  public Optional<String> textOf(Definition condition) {
+    return past == null ? Optional.of(condition.text()) : past.translated(condition);
   }
 
   /// False for a historical object that no privilege gives access to; see [PastRead].

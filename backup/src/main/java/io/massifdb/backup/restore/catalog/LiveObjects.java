@@ -107,6 +107,23 @@ public final class LiveObjects {
         .filter(it -> it.kindName().equals(old.kindName()));
   }
 
+  /// The existing table that stands for one of this cluster's past.
+  public static Optional<TableDescriptor> table(
+      TableDescriptor old, CatalogSnapshot then, IdMap ids, CatalogSnapshot target) {
+    return counterpart(old, then, ids.id(old.databaseId()), target, /* sameCluster= */ true)
+        .map(TableDescriptor.class::cast);
+  }
+
+  /// Maps these ids of columns to those in the existing table, as far as it has the columns.
+  public static Map<Integer, Integer> columnIds(
+      List<Integer> wanted, TableDescriptor old, TableDescriptor present, IdMap ids) {
+    Map<Integer, Integer> found = new TreeMap<>();
+    for (int id : wanted) {
+      column(old.column(id), old, present, ids).ifPresent(it -> found.put(id, it.id()));
+    }
+    return found;
+  }
+
   /// An owned sequence comes with its table, unless OWNED BY has taken it from that table since. A
   /// copy would then give the values of the original once more.
   private static boolean hasOutlivedOwner(

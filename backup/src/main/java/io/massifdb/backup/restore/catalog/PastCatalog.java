@@ -5,6 +5,7 @@ import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ClusterDescriptor;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
 import io.massifdb.catalog.descriptor.Owner;
@@ -38,6 +39,7 @@ public final class PastCatalog {
   private final CatalogSnapshot then;
   private final CatalogSnapshot today;
   private final Map<Long, List<Descriptor>> versions;
+  private final PastPolicies policies;
   private final Map<Long, List<String>> remarks = new TreeMap<>();
   private CatalogSnapshot governed = CatalogSnapshot.empty();
 
@@ -47,7 +49,9 @@ public final class PastCatalog {
       CatalogSnapshot then,
       CatalogSnapshot today,
       List<Descriptor> objects,
-      Map<Long, List<Descriptor>> versions) {
+      Map<Long, List<Descriptor>> versions,
+      PastPolicies policies) {
+    this.policies = policies;
     this.then = then;
     this.today = today;
     this.versions = versions;
@@ -105,7 +109,10 @@ public final class PastCatalog {
   private Descriptor governed(Descriptor old) {
     List<Descriptor> later = versions.getOrDefault(old.id(), List.of());
     if (later.isEmpty()) {
-      return old;
+      return old instanceof TableDescriptor table
+              && !table.properties().security().policies().isEmpty()
+          ? security(table, table).on(table)
+          : old;
     }
     return switch (later.getLast()) {
       case DatabaseDescriptor last -> governed((DatabaseDescriptor) old, last);
@@ -191,17 +198,26 @@ public final class PastCatalog {
   /// Without a restrictive policy the permissive ones would admit more rows, so they go with it.
   private RowSecurity security(TableDescriptor old, TableDescriptor last) {
     RowSecurity security = last.properties().security();
-    List<Policy> unfit = Each.filter(security.policies(), it -> !fits(it, last));
-    List<Policy> kept =
-        Each.all(unfit, Policy::permissive)
-            ? Each.filter(security.policies(), it -> !unfit.contains(it))
-            : List.of();
+    List<Policy> kept = new ArrayList<>();
+    boolean closed = false;
+    for (Policy policy : security.policies()) {
+      Policy usable = fits(policy, last) ? policies.translated(policy, last) : null;
+      if (usable != null) {
+        kept.add(usable);
+      }
+      closed |= usable == null && !policy.permissive();
+    }
+    if (closed) {
+      kept.clear();
+    }
     String table = Selection.describe(old, then);
-    for (Policy policy : Each.filter(security.policies(), it -> !kept.contains(it))) {
-      remark(
-          old,
-          "policy \"%s\" of %s is left out: the policies need objects that did not exist yet"
-              .formatted(policy.name(), table));
+    for (Policy policy : security.policies()) {
+      if (!Each.any(kept, it -> it.id() == policy.id())) {
+        remark(
+            old,
+            "policy \"%s\" of %s is left out: the policies need objects or names that differ from those of that time"
+                .formatted(policy.name(), table));
+      }
     }
     for (Policy policy : old.properties().security().policies()) {
       if (!Each.any(
@@ -287,6 +303,16 @@ public final class PastCatalog {
     return relation instanceof RoutineDescriptor routine
         ? routine.options().securityDefiner()
         : relation instanceof TableDescriptor table && table.viewSql() != null;
+  }
+
+  /// The ids that RESTART IDENTITY has given the sequence of a serial or identity column since.
+  public List<Long> successorsOf(SequenceDescriptor sequence) {
+    return versions.getOrDefault(sequence.ownerTableId(), List.of()).stream()
+        .flatMap(it -> ((TableDescriptor) it).findColumn(sequence.ownerColumnId()).stream())
+        .map(ColumnDescriptor::ownedSequenceId)
+        .filter(id -> id != 0 && then.relation(id).isEmpty())
+        .distinct()
+        .toList();
   }
 
   /// The publications that listed the table last, as far as they fit its columns of the moment.

@@ -46,7 +46,11 @@ final class RenamedLabels {
   }
 
   private static List<String> texts(Relation relation) {
-    List<String> texts = new ArrayList<>(Each.map(Definition.of(relation), Definition::text));
+    // A label can differ only in a restore from the history, whose policies have today's labels.
+    List<String> texts =
+        new ArrayList<>(
+            Each.map(
+                Each.filter(Definition.of(relation), it -> !it.isOfPolicy()), Definition::text));
     if (relation instanceof TableDescriptor table) {
       table.columns().stream()
           .map(ColumnDescriptor::missing)

@@ -6,6 +6,7 @@ import io.massifdb.catalog.DescriptorChange;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.DatabaseDescriptor;
 import io.massifdb.catalog.descriptor.Descriptor;
+import io.massifdb.catalog.descriptor.ForeignKey;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Relation;
@@ -196,5 +197,29 @@ public record Selection(
   public static String describe(Relation relation, CatalogSnapshot source) {
     String schema = source.schema(relation.schemaId()).map(it -> it.name() + ".").orElse("");
     return relation.kindName() + " \"" + schema + relation.name() + "\"";
+  }
+
+  /// Names a foreign key with all that is needed to add it again.
+  public static String describe(TableDescriptor table, ForeignKey key, CatalogSnapshot source) {
+    TableDescriptor target = source.table(key.referencedTableId()).orElseThrow();
+    return "foreign key \"%s\" from %s (%s) to %s (%s)%s%s"
+        .formatted(
+            key.name(),
+            describe(table, source),
+            columns(table, key.columnIds()),
+            describe(target, source),
+            columns(target, key.referencedColumnIds()),
+            action("UPDATE", key.onUpdate()),
+            action("DELETE", key.onDelete()));
+  }
+
+  private static String columns(TableDescriptor table, List<Integer> ids) {
+    return String.join(", ", Each.map(ids, id -> table.column(id).name()));
+  }
+
+  private static String action(String event, ForeignKey.Action action) {
+    return action == ForeignKey.Action.NO_ACTION
+        ? ""
+        : " ON " + event + " " + action.name().replace('_', ' ');
   }
 }

@@ -1,14 +1,17 @@
 package io.massifdb.sqlengine.transaction.user;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.descriptor.Relation;
 import io.massifdb.catalog.privilege.PastRead;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.sqlengine.state.history.History;
 import io.massifdb.sqlengine.transaction.PastSnapshot;
 import io.massifdb.sqlengine.transaction.SessionTransaction;
+import io.massifdb.systemcatalog.dependency.PolicyTranslation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The history of the catalog, from the time that a session's transaction reads up to the present.
@@ -49,5 +52,10 @@ public final class CatalogPast implements PastRead.Source {
                 .lastWrite(CatalogKeys.of(relation), transaction.open().readTimestamp())
                 .map(change -> history.catalogAt(change.at()))
                 .orElseGet(this::then));
+  }
+
+  @Override
+  public Optional<String> translated(Definition condition, CatalogSnapshot holder) {
+    return new PolicyTranslation(holder, then()).of(condition);
   }
 }

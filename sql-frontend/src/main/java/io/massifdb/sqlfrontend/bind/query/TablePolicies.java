@@ -1,6 +1,7 @@
 package io.massifdb.sqlfrontend.bind.query;
 
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.Owner;
 import io.massifdb.catalog.descriptor.Policy;
@@ -256,19 +257,35 @@ public final class TablePolicies {
           : reference.columnId() > 0
               && then instanceof TableDescriptor other
               && other.findColumn(reference.columnId()).isEmpty()) {
-        throw new SqlException(
-                SqlState.INSUFFICIENT_PRIVILEGE,
-                "cannot apply an access rule to a read of the past")
-            .withDetail(
-                "Policy \"%s\" of table \"%s\" uses an object that did not exist then."
-                    .formatted(policy.name(), table.name()));
+        throw inapplicable(policy, "uses an object that did not exist then");
       }
     }
   }
 
-  /// A policy may read each column of its row; its sub-queries take the role's privileges.
-  private RexNode bind(Policy policy, String sql, List<Column> row) {
+  /// Today's policy spells labels and fields as today's catalog does.
+  private String inTransaction(Policy policy, String sql) {
     requireObjectsOf(policy, sql);
+    Definition condition =
+        new Definition(
+            currentDescriptor(table, binding),
+            Definition.Kind.POLICY_USING,
+            policies.indexOf(policy),
+            sql);
+    return role.textOf(condition)
+        .orElseThrow(
+            () -> inapplicable(policy, "depends on a label or a field that has another name now"));
+  }
+
+  private SqlException inapplicable(Policy policy, String reason) {
+    return new SqlException(
+            SqlState.INSUFFICIENT_PRIVILEGE, "cannot apply an access rule to a read of the past")
+        .withDetail(
+            "Policy \"%s\" of table \"%s\" %s.".formatted(policy.name(), table.name(), reason));
+  }
+
+  /// A policy may read each column of its row; its sub-queries take the role's privileges.
+  private RexNode bind(Policy policy, String stored, List<Column> row) {
+    String sql = inTransaction(policy, stored);
     if (!binding.openPolicies().add(policy.id())) {
       throw new SqlException(
           INFINITE_RECURSION,

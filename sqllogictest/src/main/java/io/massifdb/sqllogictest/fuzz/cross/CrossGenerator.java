@@ -82,6 +82,19 @@ final class CrossGenerator {
     return draft.steps();
   }
 
+  /// A schema with rows and a few migrations, in which other objects depend on the tables.
+  List<Tree> stepsBeforeMistakes() {
+    draft.isCopied = true;
+    for (int i = choices.any(1, 2, 2, 3); i > 0; i--) {
+      table();
+    }
+    for (int i = 0; i < ROUNDS / 2; i++) {
+      draft.add(migrations.any(draft.table()));
+    }
+    draft.tables.forEach(new UndoDependents(draft)::add);
+    return draft.steps();
+  }
+
   private String backupTarget() {
     if (choices.percent(50)) {
       return "DATABASE " + CrossServers.DATABASE;

@@ -27,8 +27,11 @@ record CrossServers(Site postgres, Site massif, String pgDump, Path backups) {
     }
 
     Server connect(String database) {
-      return new Server(
-          url.replaceFirst("(//[^/?]*)[^?]*", "$1/" + database), Server.properties(), "public");
+      return new Server(url(database), Server.properties(), "public");
+    }
+
+    String url(String database) {
+      return url.replaceFirst("(//[^/?]*)[^?]*", "$1/" + database);
     }
 
     /// The address and the login as libpq's keywords, for pg_dump and subscriptions.
