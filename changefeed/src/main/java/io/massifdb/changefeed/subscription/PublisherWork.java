@@ -56,8 +56,9 @@ record PublisherWork(
     }
   }
 
-  /// Makes the subscription's tables those that its publications have now.
-  void refresh(
+  /// Makes the subscription's tables those that its publications have now. Returns whether it has added one that
+  /// awaits its copy.
+  boolean refresh(
       Publisher publisher,
       Subscription subscription,
       boolean copies,
@@ -65,6 +66,7 @@ record PublisherWork(
       CatalogSnapshot catalog) {
     Map<Long, SubscribedTable> old = new TreeMap<>();
     store.tables(subscription.id()).forEach(it -> old.put(it.id(), it));
+    boolean awaitsCopy = false;
     for (SourceTable source : publisher.tables(subscription.publications())) {
       long id = localTable(source, subscription.databaseId(), catalog).id();
       SubscribedTable known = old.remove(id);
@@ -75,6 +77,7 @@ record PublisherWork(
       }
       // A renamed table keeps its state, which its worker may have changed since the snapshot.
       known = known == null ? null : store.lockTable(subscription.id(), id);
+      awaitsCopy |= known == null && copies;
       SubscribedTable.State first =
           copies ? SubscribedTable.State.WAITING : SubscribedTable.State.FOLLOWING;
       store.putTable(
@@ -86,7 +89,28 @@ record PublisherWork(
               known == null ? first : known.state(),
               known == null ? 0 : known.lsn()));
     }
-    old.keySet().forEach(id -> store.removeTable(subscription.id(), id));
+    store.removeTables(subscription, old.values(), catalog);
+    return awaitsCopy;
+  }
+
+  /// Puts the slot behind the publisher's position, so that nobody takes the subscription for caught
+  /// up before the new tables are copied. No worker confirms a later position until then: the old
+  /// one is fenced by this statement's lock, and the next one copies first.
+  ///
+  /// A failure is only a warning, because the statement may have created the slot already.
+  void fallBehind(Publisher publisher) {
+    try {
+      if (publisher.advancePosition(services.clock(), session.interruption()::check)) {
+        return;
+      }
+    } catch (SqlException _) {
+      session.interruption().check();
+    }
+    results.notice(
+        "WARNING",
+        "01000",
+        "could not advance the publisher's position, so the slot may look caught up before the"
+            + " tables are copied");
   }
 
   private static TableDescriptor localTable(

@@ -105,7 +105,8 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       return List.of();
     }
     long now = services.nowMicros();
-    return hasChanges ? store().shown(now) : services.read(store -> store.shown(now));
+    CatalogSnapshot catalog = services.catalog().latest();
+    return hasChanges ? store().shown(now, catalog) : services.read(store -> store.shown(now, catalog));
   }
 
   @Override
@@ -176,10 +177,13 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
     try (Publisher publisher = remote.connect(subscription, context.catalog())) {
       remote.check(publisher, subscription.publications());
-      remote.refresh(
+      boolean awaitsCopy = remote.refresh(
           publisher, subscription, given.flag("copy_data", true), store(), context.catalog());
       if (createsSlot) {
         remote.createSlot(publisher, requireNonNull(options.slot()));
+      }
+      if (awaitsCopy && options.slot() != null) {
+        remote.fallBehind(publisher);
       }
     }
   }
@@ -227,7 +231,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
       requireAlone(alone, "DROP SUBSCRIPTION");
       remote.dropSlot(old, slot, context.catalog());
     }
-    store().remove(old);
+    store().remove(old, context.catalog());
   }
 
   /// A job that is paused or about to end is replaced, so the subscription runs in any case.
@@ -313,7 +317,9 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     requireAlone(alone, what);
     try (Publisher publisher = remote.connect(old, context.catalog())) {
       remote.check(publisher, old.publications());
-      remote.refresh(publisher, old, copies, store(), context.catalog());
+      if (remote.refresh(publisher, old, copies, store(), context.catalog())) {
+        remote.fallBehind(publisher);
+      }
     }
     return old.revised(_ -> {});
   }
@@ -365,6 +371,7 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
               count == 1 ? "There is 1 subscription." : "There are " + count + " subscriptions.",
               null);
         }
+        store().removeFormerTables(database.id());
       } else if (change.after() == null && change.before() instanceof RoleDescriptor role) {
         for (Subscription owned : Each.filter(store().all(), it -> it.owner().is(role))) {
           throw new SqlException(

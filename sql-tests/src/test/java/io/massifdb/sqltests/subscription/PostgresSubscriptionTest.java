@@ -146,6 +146,54 @@ class PostgresSubscriptionTest {
     }
   }
 
+  /// An idle PostgreSQL stays at the position that the slot has confirmed.
+  @Test
+  void theSlotStaysBehindUntilNewTablesAreCopied() throws Exception {
+    try (SubscriptionPair pair = pair("awaits")) {
+      pair.both("CREATE TABLE early (n int)", "CREATE TABLE late (n int)");
+      run(
+          pair.source(),
+          "INSERT INTO early VALUES (1)",
+          "INSERT INTO late VALUES (1)",
+          "CREATE PUBLICATION p FOR TABLE early",
+          "CREATE PUBLICATION q FOR TABLE late");
+      run(
+          pair.target(),
+          "CREATE SUBSCRIPTION awaits CONNECTION '%s' PUBLICATION p WITH (enabled = false)"
+              .formatted(pair.conninfo()));
+      String behind =
+          "SELECT confirmed_flush_lsn < pg_current_wal_lsn() FROM pg_replication_slots"
+              + " WHERE slot_name = 'awaits'";
+      assertThat(rows(pair.source(), behind)).containsExactly("t");
+      pair.alter("ENABLE");
+      pair.assertSame("early");
+      pair.alter("ADD PUBLICATION q");
+      pair.assertSame("late");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void eachSideReadsTimesInItsOwnZone(boolean binary) throws Exception {
+    try (SubscriptionPair pair = pair("zones_" + binary)) {
+      run(
+          pair.source(),
+          "ALTER DATABASE " + pair.name() + " SET TimeZone = 'America/New_York'",
+          "CREATE TABLE t (a timestamptz PRIMARY KEY, b timestamp)",
+          "INSERT INTO t VALUES ('2024-01-02 12:00:00.26+00')");
+      run(
+          pair.target(),
+          "ALTER DATABASE " + pair.name() + " SET TimeZone = 'Asia/Tokyo'",
+          "SET TimeZone = 'UTC'",
+          "CREATE TABLE t (a timestamp(1) PRIMARY KEY, b timestamptz)");
+      pair.subscribe("FOR TABLE t", "WITH (binary = " + binary + ")");
+      run(pair.source(), "UPDATE t SET b = '2024-01-02 12:00'");
+      pair.catchUp();
+      assertThat(rows(pair.target(), "TABLE t"))
+          .containsExactly("2024-01-02 07:00:00.3|2024-01-02 03:00:00+00");
+    }
+  }
+
   /// After a crash, the slot has forgotten what was confirmed since its last checkpoint.
   @Test
   void aCrashOfThePublisherRepeatsNothing() throws Exception {

@@ -81,6 +81,32 @@ class SubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
+  void aConsumerOfTheSubscribersTablesSeesEachChangeInOrder() throws Exception {
+    try (SubscriptionPair pair = pair("cascades")) {
+      pair.both("CREATE TABLE t (id int PRIMARY KEY, v int)", "CREATE TABLE u (id int)");
+      pair.subscribe("FOR ALL TABLES", "");
+      run(
+          pair.target(),
+          "CREATE PUBLICATION onward FOR ALL TABLES",
+          "SELECT pg_create_logical_replication_slot('onward', 'pgoutput')");
+      run(
+          pair.source(),
+          "BEGIN; INSERT INTO t VALUES (1, 0), (2, 0); UPDATE t SET v = 1 WHERE id = 1; INSERT INTO"
+              + " u VALUES (1); UPDATE t SET v = 2 WHERE id = 1; DELETE FROM t WHERE id = 2; COMMIT");
+      pair.assertSame("t", "u");
+      assertThat(
+              rows(
+                  pair.target(),
+                  "SELECT chr(get_byte(data, 0)) FROM pg_logical_slot_get_binary_changes('onward',"
+                      + " NULL, NULL, 'proto_version', '1', 'publication_names', 'onward')"))
+          .filteredOn(it -> !it.equals("R"))
+          .containsExactly("B", "I", "I", "U", "I", "U", "D", "C");
+      run(pair.target(), "SELECT pg_drop_replication_slot('onward')");
+    }
+  }
+
+  @Test
   void aTruncationOfLeavesPassesTheForeignKeyOfTheirTable() throws Exception {
     try (SubscriptionPair pair = pair("leaves")) {
       pair.both(

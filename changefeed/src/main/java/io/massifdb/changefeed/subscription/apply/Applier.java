@@ -30,14 +30,15 @@ import org.slf4j.LoggerFactory;
 
 /// Writes the publisher's changes in the open transaction of a worker's session.
 ///
-/// Foreign keys are off, so the order among tables matters only to triggers. The changes of each
-/// table are therefore written in batches. A batch that fails is undone and written change by
-/// change, which finds the row at fault. Confined to the session's thread.
+/// The result is that of writing them one by one in the stream's order. The changes of each table
+/// are written in batches, as far as nothing can observe that. A batch that fails is undone and
+/// written change by change, which finds the row at fault. Confined to the session's thread.
 public final class Applier {
   private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
 
   private final ReplicaWrites writes;
   private final long databaseId;
+  private final Map<String, String> publisherSettings;
   private final Listener listener;
   private final Map<Long, SubscribedTable> byId = new HashMap<>();
   private final Set<List<String>> names = new HashSet<>();
@@ -50,12 +51,17 @@ public final class Applier {
     void tend();
 
     void deleteFoundNoRow();
+
+    /// An UPDATE was left out, since a trigger may have kept its row out of the table.
+    void updateFoundNoRow();
   }
 
   private record Prepared(Message.Relation relation, CatalogSnapshot catalog, Target target) {}
 
+  /// @param publisherSettings those under which the publisher writes values as text
   public Applier(
-      ReplicaWrites writes, long databaseId, List<SubscribedTable> tables, Listener listener) {
+      ReplicaWrites writes, long databaseId, List<SubscribedTable> tables, Map<String, String> publisherSettings, Listener listener) {
+    this.publisherSettings = publisherSettings;
     this.writes = writes;
     this.databaseId = databaseId;
     this.listener = listener;
@@ -115,23 +121,19 @@ public final class Applier {
         LockMode.ROW_EXCLUSIVE);
   }
 
+  /// No two open batches are ordered with each other, so each may be written at any time.
   private void add(Target target, Change change, Map<Target, NetBatch> batches) {
-    if (target.firesTriggers()) {
-      batches.forEach(this::write);
-      batches.clear();
-    }
     boolean fits = NetBatch.admits(target, change);
     NetBatch open = batches.get(target);
-    if (open != null) {
-      if (fits && open.add(change)) {
-        return;
-      }
-      batches.remove(target);
-      write(target, open);
+    if (open != null && fits && blaming(change, () -> open.add(change))) {
+      return;
+    }
+    for (Target earlier : batches.keySet().stream().filter(target::isOrderedWith).toList()) {
+      write(earlier, requireNonNull(batches.remove(earlier)));
     }
     if (fits) {
       NetBatch next = new NetBatch(target);
-      var _ = next.add(change);
+      var _ = blaming(change, () -> next.add(change));
       batches.put(target, next);
     } else {
       write(target, change);
@@ -156,8 +158,8 @@ public final class Applier {
     }
   }
 
-  /// An UPDATE of a missing row is a conflict, since its values would be lost. A DELETE of one has
-  /// nothing left to do.
+  /// An UPDATE of a missing row is a conflict, since its values would be lost, unless the table's
+  /// triggers choose its rows. A DELETE of one has nothing left to do.
   private void write(Target target, Change change) {
     listener.tend();
     boolean found =
@@ -178,7 +180,7 @@ public final class Applier {
       return;
     }
     String table = change.relation().qualified();
-    if (change.after() != null) {
+    if (change.after() != null && !target.filtersRows()) {
       throw conflict(
           change,
           new SqlException(
@@ -187,9 +189,13 @@ public final class Applier {
               target.describeKey(requireNonNull(change.before())),
               null));
     }
-    listener.deleteFoundNoRow();
+    if (change.after() == null) {
+      listener.deleteFoundNoRow();
+    } else {
+      listener.updateFoundNoRow();
+    }
     if (reported.add(target.table().id())) {
-      LOG.warn("a subscription found no row to delete: table={}", table);
+      LOG.warn("a subscription found no row for a change: table={}, change={}", table, change.verb());
     }
   }
 
@@ -217,7 +223,7 @@ public final class Applier {
     if (table == null) {
       return null;
     }
-    Target target = new Target(writes, relation, table);
+    Target target = writes.asOwnerOf(table, () -> new Target(writes, relation, table, publisherSettings));
     prepared.put(relation.id(), new Prepared(relation, writes.catalog(), target));
     return target;
   }

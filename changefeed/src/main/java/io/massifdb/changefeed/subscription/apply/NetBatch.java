@@ -2,18 +2,19 @@ package io.massifdb.changefeed.subscription.apply;
 
 import static java.util.Objects.requireNonNull;
 
+import java.nio.ByteBuffer;
 import io.massifdb.changefeed.subscription.apply.Message.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Consecutive changes of one table, reduced to at most one for each key, so that a DELETE, an
+/// Consecutive changes of one table, reduced to at most one for each local key, so that a DELETE, an
 /// UPDATE and an INSERT can write them all.
 final class NetBatch {
   private final Target target;
   private final List<Change> received = new ArrayList<>();
-  private final Map<List<Value>, Change> byKey = new LinkedHashMap<>();
+  private final Map<ByteBuffer, Change> byKey = new LinkedHashMap<>();
   private final List<Change> withoutKey = new ArrayList<>();
 
   NetBatch(Target target) {
@@ -24,7 +25,7 @@ final class NetBatch {
   static boolean admits(Target target, Change change) {
     List<Value> before = change.before();
     List<Value> after = change.after();
-    return !target.firesTriggers()
+    return target.observer() != Target.Observer.CODE
         && (before == null
             || (target.hasKey() && (after == null || !target.movesKey(before, after))));
   }
@@ -38,15 +39,21 @@ final class NetBatch {
   /// from the batch, since its INSERT may conflict with a local row.
   boolean add(Change change) {
     List<Value> after = change.after();
+    // A consumer of the table must see each change, and the kinds of changes in their order.
+    boolean isSeen = target.observer() == Target.Observer.CONSUMER;
+    if (isSeen && !received.isEmpty() && !received.getLast().verb().equals(change.verb())) {
+      return false;
+    }
     if (!target.hasKey()) {
       withoutKey.add(change);
     } else {
-      List<Value> key =
+      ByteBuffer key =
           target.keyOf(requireNonNull(change.before() == null ? after : change.before()));
       Change earlier = byKey.get(key);
       if (earlier == null) {
         byKey.put(key, change);
-      } else if (earlier.after() == null
+      } else if (isSeen
+          || earlier.after() == null
           || change.before() == null
           || (after == null && earlier.before() == null)) {
         return false;

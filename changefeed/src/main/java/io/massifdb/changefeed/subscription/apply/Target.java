@@ -1,35 +1,34 @@
 package io.massifdb.changefeed.subscription.apply;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import java.util.Arrays;
 import io.massifdb.catalog.CatalogSnapshot;
-import io.massifdb.catalog.dependency.StoredText;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.HashSharding;
 import io.massifdb.catalog.descriptor.IndexDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
+import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.name.KeyComparison;
 import io.massifdb.catalog.partition.PartitionTree;
+import io.massifdb.catalog.publication.PublishedTable;
 import io.massifdb.changefeed.subscription.apply.Message.Value;
 import io.massifdb.ddl.Names;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.SqlState;
-import io.massifdb.expression.call.EvaluationContext;
-import io.massifdb.expression.codec.BinaryFormat;
+import io.massifdb.expression.codec.KeyCodec;
+import io.massifdb.expression.codec.KeyColumn;
 import io.massifdb.expression.collect.Each;
-import io.massifdb.expression.datatype.TextFormat;
-import io.massifdb.expression.datatype.TextParser;
-import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
-import io.massifdb.expression.type.TypeKind;
+import io.massifdb.planner.effects.Effect;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
+import io.massifdb.sqlengine.statement.subscription.ReplicaWrites.Write;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,38 +38,48 @@ import org.jspecify.annotations.Nullable;
 
 /// A local table with the statements that write the publisher's changes to it. It is valid for one
 /// catalog and one description of the publisher's table. Places are those of the publisher's
-/// columns.
+/// columns. All methods but [#keyOf] may run code of the table's owner, as whom they must be called.
 final class Target {
   private static final int PLANS_MAX = 32;
-  private static final int SHOWN_CHARACTERS_MAX = 64;
 
-  /// Two values of these types are equal only if their texts are.
-  private static final Set<TypeKind> EXACT =
-      Set.of(
-          TypeKind.BOOLEAN,
-          TypeKind.INT2,
-          TypeKind.INT4,
-          TypeKind.INT8,
-          TypeKind.UUID,
-          TypeKind.DATE,
-          TypeKind.TIMESTAMP,
-          TypeKind.TIMESTAMPTZ,
-          TypeKind.BYTEA);
+  /// What can tell whether the table's changes are written in the stream's order.
+  enum Observer {
+    /// Nothing but the table's own rows.
+    NONE,
+    /// A default draws from a sequence, which other tables may share.
+    SEQUENCE,
+    /// The table is published again, so a consumer sees each change.
+    CONSUMER,
+    /// A trigger, or a routine in a default or a check. It may read and write any table.
+    CODE
+  }
 
   private final ReplicaWrites writes;
   private final Message.Relation relation;
   private final TableDescriptor table;
   private final String name;
   private final List<ColumnDescriptor> columns;
-  private final List<SqlType> types;
+  private final ReceivedValues values;
+  private final LocalRows localRows;
   private final List<Integer> identity;
   private final List<Integer> key;
-  private final List<ColumnDescriptor> storageKey;
-  private final Set<Integer> indexed = new HashSet<>();
-  private final boolean firesTriggers;
-  private final Map<String, PlannedStatement> plans = new HashMap<>();
+  private final List<KeyColumn> keyColumns;
 
-  Target(ReplicaWrites writes, Message.Relation relation, TableDescriptor table) {
+  /// The columns by which statements find a row: those of [#key], or else the storage key.
+  private final List<ColumnDescriptor> by;
+
+  /// The ids of the table and of those that it is a partition of.
+  private final List<Long> lineage;
+
+  private final List<Trigger> triggers;
+  private final Map<String, PlannedStatement> plans = new HashMap<>();
+  private final Observer observer;
+
+  Target(
+      ReplicaWrites writes,
+      Message.Relation relation,
+      TableDescriptor table,
+      Map<String, String> publisherSettings) {
     CatalogSnapshot catalog = writes.catalog();
     this.writes = writes;
     this.relation = relation;
@@ -79,21 +88,37 @@ final class Target {
     this.columns =
         Targets.columns(
             table, relation.schema(), Each.map(relation.columns(), Message.Column::name));
-    this.types = Each.map(columns, it -> it.type().withoutModifiers());
+    this.values = new ReceivedValues(writes, relation, columns, publisherSettings);
+    this.localRows = new LocalRows(writes, table);
     this.identity =
         Each.filter(places(), at -> relation.full() || relation.columns().get(at).key());
     List<TableDescriptor> tree = PartitionTree.subtree(catalog, table);
     this.key = keyOf(table, Each.filter(tree, it -> !it.isPartitioned()));
-    this.storageKey = Each.map(PartitionTree.rowKey(catalog, table), table::column);
-    for (IndexDescriptor index : table.publicIndexes()) {
-      if (index.method() == null) {
-        indexed.addAll(index.columnIds());
-      }
+    this.keyColumns = Each.map(key, at -> KeyColumn.ascending(columns.get(at).type()));
+    this.by =
+        key.isEmpty()
+            ? Each.map(PartitionTree.rowKey(catalog, table), table::column)
+            : Each.map(key, columns::get);
+    this.lineage = Each.map(PartitionTree.lineage(catalog, table), TableDescriptor::id);
+    this.triggers =
+        tree.stream()
+            .flatMap(it -> it.triggers().list().stream())
+            .filter(it -> it.forEachRow() && it.mode().firesIn(true))
+            .toList();
+    this.observer = observerOf(tree);
+  }
+
+  /// An INSERT evaluates all that an UPDATE does, and the defaults too.
+  private Observer observerOf(List<TableDescriptor> tree) {
+    Effect effect =
+        triggers.isEmpty() ? writes.effectOf(insertion(columns, List.of()).plan()) : Effect.TABLES;
+    if (effect == Effect.TABLES || effect == Effect.SESSION) {
+      return Observer.CODE;
     }
-    this.firesTriggers =
-        Each.any(
-            tree,
-            it -> Each.any(it.triggers().list(), t -> t.forEachRow() && t.mode().firesIn(true)));
+    if (Each.any(tree, it -> !PublishedTable.of(it, writes.catalog()).isEmpty())) {
+      return Observer.CONSUMER;
+    }
+    return effect == Effect.DRAWS ? Observer.SEQUENCE : Observer.NONE;
   }
 
   private List<Integer> places() {
@@ -109,11 +134,16 @@ final class Target {
         : own;
   }
 
-  /// Returns the columns of a unique index by which the publisher's identity finds one row. A
-  /// deferrable key does not count, since rows may share its value within a transaction.
+  /// Returns the columns of a unique index by which the publisher's identity finds one row. As in
+  /// PostgreSQL, the local replica identity comes first, and then the primary key. A deferrable key
+  /// does not count, since rows may share its value within a transaction.
   private List<Integer> keyOf(TableDescriptor of) {
     List<String> names = Each.map(columns, ColumnDescriptor::name);
-    for (IndexDescriptor index : of.allIndexes()) {
+    String preferred = of.properties().replication().indexName();
+    List<IndexDescriptor> indexes = new ArrayList<>(of.allIndexes());
+    indexes.sort(
+        Comparator.comparing(it -> it.name().equals(preferred) ? 0 : it.primaryKey() ? 1 : 2));
+    for (IndexDescriptor index : indexes) {
       if (index.unique()
           && index.state().isPublic()
           && index.predicateSql() == null
@@ -133,16 +163,41 @@ final class Target {
     return table;
   }
 
-  boolean firesTriggers() {
-    return firesTriggers;
+  Observer observer() {
+    return observer;
+  }
+
+  /// Whether the order between the changes of the two can be observed, also by a row that both
+  /// write.
+  boolean isOrderedWith(Target other) {
+    return observer == Observer.CODE
+        || other.observer == Observer.CODE
+        || (observer != Observer.NONE && other.observer != Observer.NONE)
+        || lineage.contains(other.table.id())
+        || other.lineage.contains(table.id());
+  }
+
+  /// Whether a trigger may have kept a row of the publisher out of the table, or changed it.
+  boolean filtersRows() {
+    return firesBefore(Trigger.Event.INSERT) || firesBefore(Trigger.Event.UPDATE);
+  }
+
+  private boolean firesBefore(Trigger.Event event) {
+    return Each.any(triggers, it -> it.time() == Trigger.Time.BEFORE && it.events().contains(event));
   }
 
   boolean hasKey() {
     return !key.isEmpty();
   }
 
-  List<Value> keyOf(List<Value> row) {
-    return Each.map(key, row::get);
+  /// Returns bytes that are the same for all of the publisher's keys that find one local row.
+  ByteBuffer keyOf(List<Value> row) {
+    // Reading a composite value runs the checks of its domains.
+    List<@Nullable Object> datums =
+        Each.any(keyColumns, it -> it.type().hasDomainParts())
+            ? writes.asOwnerOf(table, () -> values.datums(row, key))
+            : values.datums(row, key);
+    return ByteBuffer.wrap(KeyCodec.encode(0, 0, keyColumns, datums));
   }
 
   /// Whether an UPDATE gives its row another key.
@@ -154,45 +209,47 @@ final class Target {
   // ---- many rows, found by their keys
 
   void insert(List<List<Value>> rows) {
-    if (columns.isEmpty()) {
-      String defaults = "INSERT INTO " + name + " DEFAULT VALUES";
-      rows.forEach(_ -> write(defaults, List.of(SqlType.BOOLEAN), List.of()));
-      return;
-    }
-    List<String> names = Each.map(columns, it -> Names.quoted(it.name()));
-    String sql =
-        "INSERT INTO %s (%s) SELECT * FROM %s"
-            .formatted(name, String.join(", ", names), ReplicaWrites.ROWS);
     List<Integer> all = places();
-    var _ = write(sql, types, Each.map(rows, row -> datums(row, all).toArray()));
+    var _ =
+        writes.write(insertion(columns, Each.map(rows, row -> values.datums(row, all).toArray())));
   }
 
   /// Writes rows whose keys stay. Returns whether it has found each of them.
   boolean update(List<Change> changes) {
     Map<List<Integer>, List<@Nullable Object[]>> byColumns = new LinkedHashMap<>();
-    List<Integer> others = Each.filter(places(), at -> !key.contains(at));
+    // The local row may spell its key differently, if the local type calls more values equal.
+    List<Integer> others =
+        Each.filter(
+            places(),
+            at ->
+                !key.contains(at)
+                    || !(values.hasOwnType(at) || KeyCodec.isExact(columns.get(at).type())));
     for (Change change : changes) {
       List<Value> before = requireNonNull(change.before());
       List<Value> after = requireNonNull(change.after());
-      List<Integer> set = Each.filter(others, at -> !after.get(at).isUnchanged());
-      List<@Nullable Object> row = set.isEmpty() ? datums(before, key) : datums(after, set);
-      row.addAll(datums(before, key));
+      List<Integer> set = sent(after, others);
+      List<@Nullable Object> row =
+          set.isEmpty() ? values.datums(before, key) : values.datums(after, set);
+      row.addAll(values.datums(before, key));
       byColumns
           .computeIfAbsent(set.isEmpty() ? key : set, _ -> new ArrayList<>())
           .add(row.toArray());
     }
-    List<ColumnDescriptor> by = Each.map(key, columns::get);
     for (Map.Entry<List<Integer>, List<@Nullable Object[]>> alike : byColumns.entrySet()) {
-      if (update(alike.getKey(), by, alike.getValue()) != alike.getValue().size()) {
+      if (writes.write(updating(alike.getKey(), alike.getValue())) != alike.getValue().size()) {
         return false;
       }
     }
     return true;
   }
 
+  private static List<Integer> sent(List<Value> row, List<Integer> places) {
+    return Each.filter(places, at -> !row.get(at).isUnchanged());
+  }
+
   /// Returns whether it has found each of the rows.
   boolean delete(List<List<Value>> rows) {
-    return delete(Each.map(key, columns::get), Each.map(rows, row -> datums(row, key).toArray()))
+    return writes.write(deletion(Each.map(rows, row -> values.datums(row, key).toArray())))
         == rows.size();
   }
 
@@ -206,20 +263,20 @@ final class Target {
       insert(List.of(requireNonNull(after)));
       return true;
     }
-    List<ColumnDescriptor> by = hasKey() ? Each.map(key, columns::get) : storageKey;
-    @Nullable Object[] found = hasKey() ? datums(before, key).toArray() : search(before);
-    if (found == null) {
+    @Nullable Object[] found = hasKey() ? values.datums(before, key).toArray() : search(before);
+    if (found == null || (hasKey() && Arrays.asList(found).contains(null))) {
       return false;
     }
-    List<Integer> set =
-        after == null ? List.of() : Each.filter(places(), at -> !after.get(at).isUnchanged());
-    if (after != null && set.isEmpty()) {
-      return true;
+    // If a trigger may skip the change, the count of written rows does not tell that one was found.
+    boolean maySkip = filtersRows() || firesBefore(Trigger.Event.DELETE);
+    LocalRows.Row old = maySkip ? localRows.read(by, found) : null;
+    if (maySkip && old == null) {
+      return false;
     }
-    List<@Nullable Object> row = after == null ? new ArrayList<>() : datums(after, set);
-    Collections.addAll(row, found);
-    List<@Nullable Object[]> rows = Collections.singletonList(row.toArray());
-    long count = after == null ? delete(by, rows) : update(set, by, rows);
+    long count =
+        after == null
+            ? writes.write(deletion(Collections.singletonList(found)))
+            : update(before, after, found, old);
     if (count > 1) {
       throw new SqlException(
           SqlState.CARDINALITY_VIOLATION,
@@ -227,11 +284,37 @@ final class Target {
           describeKey(before),
           null);
     }
-    return count == 1;
+    return count == 1 || maySkip;
   }
 
-  /// Returns the storage key of one row that has these values, or null. Values are compared by
-  /// their texts, since some types have no equality, and others call different values equal.
+  /// @param old the stored row, if BEFORE triggers fire
+  private long update(
+      List<Value> before, List<Value> after, @Nullable Object[] found, LocalRows.@Nullable Row old) {
+    // Triggers also fire for an UPDATE that has left all values as they were.
+    boolean keepsAll = sent(after, places()).isEmpty();
+    List<Integer> set = keepsAll ? sent(before, identity) : sent(after, places());
+    if (set.isEmpty()) {
+      return 1;
+    }
+    List<@Nullable Object> row = values.datums(keepsAll ? before : after, set);
+    if (old != null) {
+      List<@Nullable Object> whole = new ArrayList<>(old.values());
+      for (int i = 0; i < set.size(); i++) {
+        whole.set(localRows.writable().indexOf(columns.get(set.get(i))), row.get(i));
+      }
+      if (localRows.isMisplaced(new LocalRows.Row(old.leafId(), whole))) {
+        // PostgreSQL's subscriber moves a row without UPDATE triggers, and inserts the new row even
+        // if a trigger keeps the old one.
+        return writes.writeBoth(
+            deletion(Collections.singletonList(found)),
+            insertion(localRows.writable(), Collections.singletonList(whole.toArray())));
+      }
+    }
+    Collections.addAll(row, found);
+    return writes.write(updating(set, Collections.singletonList(row.toArray())));
+  }
+
+  /// Returns the storage key of one row that has these values, or null.
   private @Nullable Object @Nullable [] search(List<Value> before) {
     if (!relation.full() && (identity.isEmpty() || !hasDeferrableKey())) {
       throw new SqlException(
@@ -240,36 +323,8 @@ final class Target {
                   .formatted(relation.qualified())
               + " of the published relation, which does not have REPLICA IDENTITY FULL");
     }
-    List<String> conditions = new ArrayList<>(List.of("true"));
-    List<SqlType> given = new ArrayList<>();
-    List<@Nullable Object> values = new ArrayList<>();
-    EvaluationContext evaluation = writes.evaluation();
-    for (int at : identity) {
-      ColumnDescriptor column = columns.get(at);
-      String own = reference(column);
-      if (before.get(at).isNull()) {
-        conditions.add(own + "::text IS NULL"); // a composite of NULLs is not NULL as a text
-      } else if (!before.get(at).isUnchanged()) {
-        values.add(datum(before.get(at), at, column.type(), evaluation));
-        given.add(types.get(at));
-        String parameter = "$" + values.size();
-        boolean exact = EXACT.contains(column.type().kind());
-        if (exact || indexed.contains(column.id())) {
-          conditions.add(own + KeyComparison.EQUALS + parameter);
-        }
-        if (!exact) {
-          conditions.add(own + "::text COLLATE \"C\" = " + parameter + "::text");
-        }
-      }
-    }
-    return writes.firstRow(
-        "SELECT %s FROM %s AS target WHERE %s LIMIT 1"
-            .formatted(
-                String.join(", ", Each.map(storageKey, Target::reference)),
-                name,
-                String.join(" AND ", conditions)),
-        given,
-        values);
+    List<Integer> known = sent(before, identity);
+    return localRows.search(Each.map(known, columns::get), values.datums(before, known), by);
   }
 
   private boolean hasDeferrableKey() {
@@ -282,52 +337,50 @@ final class Target {
     return "Key (%s)=(%s)."
         .formatted(
             String.join(", ", Each.map(shown, at -> columns.get(at).name())),
-            String.join(", ", Each.map(shown, at -> shown(row.get(at), at))));
+            String.join(", ", Each.map(shown, at -> values.shown(row.get(at), at))));
   }
 
   boolean hasIdentity() {
     return !identity.isEmpty();
   }
 
-  private String shown(Value value, int at) {
-    if (value.isNull() || value.isUnchanged()) {
-      return value.isNull() ? "null" : "unchanged";
-    }
-    SqlType remote = remoteType(at);
-    String text =
-        value.kind() == 't'
-            ? new String(value.bytes(), UTF_8)
-            : remote == null
-                ? "\\x" + HexFormat.of().formatHex(value.bytes())
-                : TextFormat.format(
-                    BinaryFormat.decode(value.bytes(), remote), remote, writes.evaluation());
-    return text.length() > SHOWN_CHARACTERS_MAX
-        ? text.substring(0, SHOWN_CHARACTERS_MAX) + "..."
-        : text;
-  }
-
   // ---- statements
 
-  /// Each row has the new values, and then those of `by`.
-  private long update(List<Integer> set, List<ColumnDescriptor> by, List<@Nullable Object[]> rows) {
+  private Write insertion(List<ColumnDescriptor> into, List<@Nullable Object[]> rows) {
+    if (into.isEmpty()) {
+      return planned(
+          "INSERT INTO " + name + " SELECT FROM " + ReplicaWrites.ROWS,
+          List.of(SqlType.BOOLEAN),
+          Collections.nCopies(rows.size(), new Object[] {true}));
+    }
+    List<String> names = Each.map(into, it -> Names.quoted(it.name()));
+    return planned(
+        "INSERT INTO %s (%s) SELECT * FROM %s"
+            .formatted(name, String.join(", ", names), ReplicaWrites.ROWS),
+        Each.map(into, it -> it.type().withoutModifiers()),
+        rows);
+  }
+
+  /// Each row has the new values, and then those of [#by].
+  private Write updating(List<Integer> set, List<@Nullable Object[]> rows) {
     List<String> assignments = new ArrayList<>();
     List<SqlType> given = new ArrayList<>();
     for (int at : set) {
       assignments.add(Names.quoted(columns.get(at).name()) + " = received.v" + given.size());
-      given.add(types.get(at));
+      given.add(columns.get(at).type().withoutModifiers());
     }
-    String condition = match(by, given, rows.getFirst());
-    return write(
+    String condition = match(given, rows.getFirst());
+    return planned(
         "UPDATE %s AS target SET %s FROM %s WHERE %s"
             .formatted(name, String.join(", ", assignments), ReplicaWrites.ROWS, condition),
         given,
         rows);
   }
 
-  private long delete(List<ColumnDescriptor> by, List<@Nullable Object[]> rows) {
+  private Write deletion(List<@Nullable Object[]> rows) {
     List<SqlType> given = new ArrayList<>();
-    String condition = match(by, given, rows.getFirst());
-    return write(
+    String condition = match(given, rows.getFirst());
+    return planned(
         "DELETE FROM %s AS target USING %s WHERE %s".formatted(name, ReplicaWrites.ROWS, condition),
         given,
         rows);
@@ -335,68 +388,23 @@ final class Target {
 
   /// Adds the types of the key to `given`. The storage key of a partitioned table is NULL in the
   /// columns that only other partitions use.
-  private String match(List<ColumnDescriptor> by, List<SqlType> given, @Nullable Object[] row) {
+  private String match(List<SqlType> given, @Nullable Object[] row) {
     List<String> conditions = new ArrayList<>();
     for (ColumnDescriptor column : by) {
       if (hasKey() || row[given.size()] != null) {
-        conditions.add(reference(column) + KeyComparison.EQUALS + "received.v" + given.size());
+        conditions.add(
+            LocalRows.reference(column) + KeyComparison.EQUALS + "received.v" + given.size());
       }
       given.add(column.type().withoutModifiers());
     }
     return String.join(" AND ", conditions);
   }
 
-  private static String reference(ColumnDescriptor column) {
-    return "target."
-        + (column.hidden() ? StoredText.column(column.id()) : Names.quoted(column.name()));
-  }
-
-  private long write(String sql, List<SqlType> given, List<@Nullable Object[]> rows) {
+  private Write planned(String sql, List<SqlType> given, List<@Nullable Object[]> rows) {
     if (plans.size() > PLANS_MAX) {
       plans.clear();
     }
-    return writes.write(
+    return new Write(
         plans.computeIfAbsent(sql, _ -> writes.planWrite(table, sql, given)), given, rows);
-  }
-
-  // ---- values
-
-  private List<@Nullable Object> datums(List<Value> row, List<Integer> places) {
-    EvaluationContext evaluation = writes.evaluation();
-    List<@Nullable Object> datums = new ArrayList<>(places.size() + key.size());
-    for (int at : places) {
-      datums.add(datum(row.get(at), at, types.get(at), evaluation));
-    }
-    return datums;
-  }
-
-  private @Nullable Object datum(Value value, int at, SqlType type, EvaluationContext evaluation) {
-    if (value.isNull()) {
-      return null;
-    }
-    if (value.isUnchanged()) {
-      // PostgreSQL sends this when an UPDATE moves a row into a row filter.
-      throw new SqlException(
-          SqlState.DATA_EXCEPTION,
-          "the publisher has not sent the value of column \"" + columns.get(at).name() + "\"",
-          null,
-          "Give the published table REPLICA IDENTITY FULL.");
-    }
-    if (value.kind() == 't') {
-      return TextParser.parse(TextEncoding.UTF8.decode(value.bytes()), type, evaluation);
-    }
-    SqlType remote = remoteType(at);
-    if (remote == null || remote.oid() == type.oid()) {
-      return BinaryFormat.decode(value.bytes(), type);
-    }
-    // The bytes of one type may be valid for another and mean something else.
-    Object sent = BinaryFormat.decode(value.bytes(), remote);
-    return TextParser.parse(TextFormat.format(sent, remote, evaluation), type, evaluation);
-  }
-
-  /// Null unless the publisher's type is built in.
-  private @Nullable SqlType remoteType(int at) {
-    int oid = relation.columns().get(at).typeOid();
-    return Integer.toUnsignedLong(oid) < 10_000 ? SqlType.fromOid(oid, -1) : null;
   }
 }

@@ -43,13 +43,17 @@ public final class Targets {
   /// As in PostgreSQL, a generated column cannot take the publisher's values.
   public static List<ColumnDescriptor> columns(
       TableDescriptor table, String schema, List<String> names) {
-    Map<String, ColumnDescriptor> writable = new HashMap<>();
+    Map<String, ColumnDescriptor> byName = new HashMap<>();
     for (ColumnDescriptor column : table.visibleColumns()) {
-      if (!column.isGenerated()) {
-        writable.put(column.name(), column);
+      byName.put(column.name(), column);
+      if (column.isGenerated() && names.contains(column.name())) {
+        throw new SqlException(
+            SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+            "logical replication target relation \"%s.%s\" has incompatible generated column: \"%s\""
+                .formatted(schema, table.name(), column.name()));
       }
     }
-    List<String> missing = Each.filter(names, name -> !writable.containsKey(name));
+    List<String> missing = Each.filter(names, name -> !byName.containsKey(name));
     if (!missing.isEmpty()) {
       throw new SqlException(
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
@@ -60,6 +64,6 @@ public final class Targets {
                   missing.size() == 1 ? "" : "s",
                   String.join(", ", Each.map(missing, Names::quoted))));
     }
-    return Each.map(names, name -> requireNonNull(writable.get(name)));
+    return Each.map(names, name -> requireNonNull(byName.get(name)));
   }
 }

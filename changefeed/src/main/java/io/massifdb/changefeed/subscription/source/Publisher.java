@@ -24,15 +24,26 @@ import org.jspecify.annotations.Nullable;
 
 /// A session on the publisher, with the questions and commands that a subscriber has for it.
 public final class Publisher implements AutoCloseable {
-  /// These make the text of values exact and independent of the publisher's defaults. Streams
-  /// ignore policies, so a copy that a policy would filter must fail.
+  /// These make the text of values exact and independent of the publisher's defaults.
+  private static final List<Map.Entry<String, String>> TEXT_SETTINGS =
+      List.of(
+          Map.entry("DateStyle", "ISO, MDY"),
+          Map.entry("IntervalStyle", "postgres"),
+          Map.entry("extra_float_digits", "3"),
+          Map.entry("bytea_output", "hex"));
+
+  /// Streams ignore policies, so a copy that a policy would filter must fail.
   private static final String SETTINGS =
       """
-      SET DateStyle = 'ISO, MDY'; SET IntervalStyle = 'postgres'; SET extra_float_digits = 3;
-      SET TimeZone = 'UTC'; SET bytea_output = 'hex'; SET lc_monetary = 'C';
-      SET search_path = pg_catalog; SET row_security = off; SET statement_timeout = 0;
-      SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0
+      SET lc_monetary = 'C'; SET search_path = pg_catalog; SET row_security = off;
+      SET statement_timeout = 0; SET lock_timeout = 0; SET idle_in_transaction_session_timeout = 0
       """;
+
+  private static final Backoff POSITION =
+      Backoff.constant("subscription-position", Duration.ofMillis(10));
+
+  /// PostgreSQL writes a commit out within three times `wal_writer_delay`, which is at most 10 s.
+  private static final int POSITION_ATTEMPTS = 3000;
 
   private static final Backoff SLOT_IN_USE =
       Backoff.constant("subscription-slot", Duration.ofMillis(100));
@@ -46,6 +57,7 @@ public final class Publisher implements AutoCloseable {
           SqlState.UNDEFINED_OBJECT,
           SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE);
 
+  private final ConnectionInfo info;
   private final Publishers.Connection connection;
   private final int version;
 
@@ -54,7 +66,8 @@ public final class Publisher implements AutoCloseable {
   /// @param name for SET TRANSACTION SNAPSHOT; it shows the transactions that commit before `lsn`
   public record Snapshot(String name, long lsn) {}
 
-  private Publisher(Publishers.Connection connection) {
+  private Publisher(ConnectionInfo info, Publishers.Connection connection) {
+    this.info = info;
     this.connection = connection;
     connection.query(SETTINGS);
     this.version = Integer.parseInt(field(connection.query("SHOW server_version_num"), 0)) / 10_000;
@@ -75,7 +88,7 @@ public final class Publisher implements AutoCloseable {
           SqlState.CONNECTION_FAILURE, "could not connect to the publisher: " + e.message());
     }
     try {
-      return new Publisher(connection);
+      return new Publisher(info, connection);
     } catch (RuntimeException e) {
       connection.close();
       throw e;
@@ -84,6 +97,41 @@ public final class Publisher implements AutoCloseable {
 
   public Publishers.Connection connection() {
     return connection;
+  }
+
+  /// Prepares the session to send values, and returns the settings that decide their texts.
+  public Map<String, String> chooseTextSettings() {
+    Map<String, String> settings = new LinkedHashMap<>();
+    TEXT_SETTINGS.forEach(it -> settings.put(it.getKey(), it.getValue()));
+    settings.put("TimeZone", PublisherTimeZone.of(info, connection));
+    List<String> statements = new ArrayList<>();
+    settings.forEach((name, value) -> statements.add("SET " + name + " = " + Quoting.literal(value)));
+    connection.query(String.join("; ", statements));
+    return settings;
+  }
+
+  /// Makes `pg_current_wal_lsn()` pass every position that a slot has confirmed so far. An idle
+  /// PostgreSQL needs a commit for that, which writes no row. Returns false if it is a standby, or
+  /// if its position stays.
+  public boolean advancePosition(Clock clock, Runnable cancelled) {
+    if (connection.query("SELECT 1 WHERE NOT pg_is_in_recovery()").isEmpty()) {
+      return false;
+    }
+    long start = position();
+    for (int attempt = 1; position() == start; attempt++) {
+      if (attempt == 1) {
+        connection.query("SELECT txid_current()");
+      } else if (attempt == POSITION_ATTEMPTS) {
+        return false;
+      }
+      cancelled.run();
+      Pauses.pause(clock, POSITION, attempt);
+    }
+    return true;
+  }
+
+  private long position() {
+    return Lsns.parse(field(connection.query("SELECT pg_current_wal_lsn()"), 0));
   }
 
   /// Identifies the publisher's cluster, within which its positions have a meaning.
@@ -105,7 +153,7 @@ public final class Publisher implements AutoCloseable {
   public List<SourceTable> tables(List<String> publications) {
     String sql =
         """
-        SELECT c.oid, t.schemaname, t.tablename, c.relkind, t.pubname, %s, a.attname
+        SELECT c.oid, t.schemaname, t.tablename, c.relkind, t.pubname, %s, a.attname, %s
         FROM pg_publication_tables t
         JOIN pg_namespace n ON n.nspname = t.schemaname
         JOIN pg_class c ON c.relnamespace = n.oid AND c.relname = t.tablename
@@ -114,6 +162,7 @@ public final class Publisher implements AutoCloseable {
         """
             .formatted(
                 version >= 15 ? "t.rowfilter" : "NULL",
+                version >= 18 ? "nullif(a.attgenerated, '')" : "NULL",
                 // From version 18 on, attnames says which generated columns are published.
                 version >= 12 && version < 18 ? "AND a.attgenerated = ''" : "",
                 version >= 15 ? "AND a.attname = ANY (t.attnames)" : "",
@@ -169,6 +218,7 @@ public final class Publisher implements AutoCloseable {
         field(rows, 2),
         field(rows, 3).equals("p"),
         columns.values().iterator().next(),
+        Each.any(rows, row -> row.get(7) != null),
         allRows ? null : String.join(" OR ", filters));
   }
 
@@ -196,6 +246,7 @@ public final class Publisher implements AutoCloseable {
   /// @throws SqlException 08006 if the exporting session has ended. The snapshot ends with that
   ///   connection, so the subscriber must try again instead of blaming its data.
   public void read(Snapshot snapshot) {
+    var _ = chooseTextSettings();
     connection.query("BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY");
     try {
       connection.query("SET TRANSACTION SNAPSHOT " + Quoting.literal(snapshot.name()));

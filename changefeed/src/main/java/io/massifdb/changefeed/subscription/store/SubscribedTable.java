@@ -21,12 +21,20 @@ public record SubscribedTable(long id, String schema, String name, State state, 
 
   /// A copied table is ready once the stream has reached its copy, so that it agrees with the other
   /// tables.
+  public boolean isReady(long appliedLsn) {
+    return !awaitsCopy() && appliedLsn >= lsn;
+  }
+
+  public boolean awaitsCopy() {
+    return state != State.FOLLOWING;
+  }
+
   public SubscriptionStatus.Table shown(long appliedLsn) {
     char letter =
         switch (state) {
           case WAITING -> 'i';
           case COPYING -> 'd';
-          case FOLLOWING -> appliedLsn < lsn ? 's' : 'r';
+          case FOLLOWING -> isReady(appliedLsn) ? 'r' : 's';
         };
     return new SubscriptionStatus.Table(id, letter, lsn);
   }

@@ -84,6 +84,20 @@ final class SubscriptionCodec {
         in.readLong());
   }
 
+  static byte[] encode(FormerTable table) {
+    ByteWriter out = new ByteWriter(64);
+    out.writeLong(table.id());
+    out.writeString(table.schema());
+    out.writeString(table.name());
+    out.writeString(table.source());
+    return out.toBytes();
+  }
+
+  static FormerTable formerTable(byte[] bytes) {
+    ByteReader in = new ByteReader(bytes);
+    return new FormerTable(in.readLong(), in.readString(), in.readString(), in.readString());
+  }
+
   static byte[] encode(Origin origin) {
     ByteWriter out = new ByteWriter(32);
     out.writeString(origin.systemId());

@@ -3,6 +3,8 @@ package io.massifdb.changefeed.subscription.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import java.util.Collection;
+import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.job.JobTransactions;
 import io.massifdb.ddl.store.CatalogKeys;
 import io.massifdb.expression.collect.Each;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The subscriptions as one transaction sees them. They lie in the catalog's area: `50` + id: the
 /// definition, `51` + database + name: the id, `52` + id + table: a [SubscribedTable], `53` + id:
-/// the [Origin], `54` + id: the [WorkerReport].
+/// the [Origin], `54` + id: the [WorkerReport], `55` + database + table + source: a [FormerTable].
 ///
 /// The lock on a definition guards all keys of its subscription. A statement holds it exclusively,
 /// and a worker shares it for each commit.
@@ -32,6 +34,7 @@ public record SubscriptionStore(Transaction transaction) {
   private static final Key TABLES = Key.of(0x03, 0x52);
   private static final Key ORIGINS = Key.of(0x03, 0x53);
   private static final Key REPORTS = Key.of(0x03, 0x54);
+  private static final Key FORMER_TABLES = Key.of(0x03, 0x55);
 
   public List<Subscription> all() {
     return Each.map(values(DEFINITIONS), SubscriptionCodec::subscription);
@@ -80,9 +83,9 @@ public record SubscriptionStore(Transaction transaction) {
     transaction.delete(name(subscription.databaseId(), subscription.name()), null);
   }
 
-  public void remove(Subscription subscription) {
+  public void remove(Subscription subscription, CatalogSnapshot catalog) {
     long id = subscription.id();
-    tables(id).forEach(table -> removeTable(id, table.id()));
+    removeTables(subscription, tables(id), catalog);
     releaseName(subscription);
     List.of(DEFINITIONS, ORIGINS, REPORTS).forEach(it -> transaction.delete(key(it, id), null));
   }
@@ -104,8 +107,33 @@ public record SubscriptionStore(Transaction transaction) {
     transaction.put(key(key(TABLES, id), table.id()), SubscriptionCodec.encode(table), null);
   }
 
-  public void removeTable(long id, long tableId) {
-    transaction.delete(key(key(TABLES, id), tableId), null);
+  /// Removes the tables, and keeps a [FormerTable] for each that may have received rows.
+  public void removeTables(
+      Subscription subscription, Collection<SubscribedTable> tables, CatalogSnapshot catalog) {
+    long id = subscription.id();
+    // The worker may have connected, or finished a copy, since this statement's snapshot.
+    Origin origin =
+        SubscriptionCodec.origin(
+            transaction.getNewest(key(ORIGINS, id), LockStrength.EXCLUSIVE).value());
+    String source = FormerTable.source(subscription, origin, catalog);
+    for (SubscribedTable seen : tables) {
+      SubscribedTable table = seen.awaitsCopy() ? lockTable(id, seen.id()) : seen;
+      if (table != null && !table.awaitsCopy() && !origin.equals(Origin.NONE)) {
+        FormerTable former = new FormerTable(table.id(), table.schema(), table.name(), source);
+        transaction.put(
+            key(subscription.databaseId(), former), SubscriptionCodec.encode(former), null);
+      }
+      transaction.delete(key(key(TABLES, id), seen.id()), null);
+    }
+  }
+
+  /// They outlast their subscriptions, so that a new one finds them too.
+  public List<FormerTable> formerTables(long databaseId) {
+    return Each.map(values(key(FORMER_TABLES, databaseId)), SubscriptionCodec::formerTable);
+  }
+
+  public void removeFormerTables(long databaseId) {
+    formerTables(databaseId).forEach(it -> transaction.delete(key(databaseId, it), null));
   }
 
   public Origin origin(long id) {
@@ -138,11 +166,14 @@ public record SubscriptionStore(Transaction transaction) {
   }
 
   /// Returns all subscriptions as the system tables show them.
-  public List<SubscriptionStatus> shown(long nowMicros) {
-    return Each.map(all(), it -> shown(it, nowMicros));
+  public List<SubscriptionStatus> shown(long nowMicros, CatalogSnapshot catalog) {
+    return Each.map(all(), it -> shown(it, nowMicros, catalog));
   }
 
-  private SubscriptionStatus shown(Subscription it, long nowMicros) {
+  private SubscriptionStatus shown(Subscription it, long nowMicros, CatalogSnapshot catalog) {
+    List<SubscribedTable> tables = tables(it.id());
+    boolean awaitsCopies =
+        Each.any(tables, table -> table.awaitsCopy() && catalog.table(table.id()).isPresent());
     long applied = origin(it.id()).lsn();
     return new SubscriptionStatus(
         it.id(),
@@ -155,9 +186,9 @@ public record SubscriptionStore(Transaction transaction) {
         it.options(),
         it.skipLsn(),
         it.comment(),
-        Each.map(tables(it.id()), table -> table.shown(applied)),
+        Each.map(tables, table -> table.shown(applied)),
         applied,
-        report(it.id()).shown(nowMicros, it.isEnabled()));
+        report(it.id()).shown(nowMicros, it.isEnabled(), awaitsCopies));
   }
 
   private List<byte[]> values(Key prefix) {
@@ -172,6 +203,11 @@ public record SubscriptionStore(Transaction transaction) {
 
   private static Key key(Key prefix, long id) {
     return Keys.append(prefix, CatalogKeys.longBytes(id));
+  }
+
+  private static Key key(long databaseId, FormerTable table) {
+    return Keys.append(
+        key(key(FORMER_TABLES, databaseId), table.id()), (table.source() + '\0').getBytes(UTF_8));
   }
 
   private static Key name(long databaseId, String name) {

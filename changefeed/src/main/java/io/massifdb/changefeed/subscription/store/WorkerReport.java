@@ -22,10 +22,13 @@ public record WorkerReport(
   private static final long FRESH_MICROS = 10_000_000;
 
   /// While no worker runs, the lag grows with the time.
-  public SubscriptionStatus.Worker shown(long nowMicros, boolean enabled) {
+  ///
+  /// @param awaitsCopies whether a table lacks its first copy. The stream's position and lag then
+  ///   say nothing about the data
+  public SubscriptionStatus.Worker shown(long nowMicros, boolean enabled, boolean awaitsCopies) {
     boolean runs = enabled && processId != 0 && nowMicros - micros < FRESH_MICROS;
     Long lag =
-        appliedMicros == 0 ? null : (Long) Math.max(0, (runs ? micros : nowMicros) - appliedMicros);
-    return new SubscriptionStatus.Worker(runs ? processId : 0, stream, lag, counts, failure);
+        appliedMicros == 0 || awaitsCopies ? null : (Long) Math.max(0, (runs ? micros : nowMicros) - appliedMicros);
+    return new SubscriptionStatus.Worker(runs ? processId : 0, awaitsCopies ? SubscriptionStatus.Stream.NONE : stream, lag, counts, failure);
   }
 }

@@ -22,6 +22,7 @@ final class Monitor {
   private volatile int processId;
   private volatile boolean copying;
   private volatile double fraction;
+  private volatile int awaitedCopies;
   private volatile SubscriptionStatus.Stream stream = SubscriptionStatus.Stream.NONE;
   private volatile long appliedMicros;
   private volatile SubscriptionStatus.@Nullable Failure failure;
@@ -51,6 +52,15 @@ final class Monitor {
 
   void copied(int tables, int ofAll) {
     fraction = ofAll == 0 ? 1 : (double) tables / ofAll;
+    awaitedCopies = ofAll - tables;
+  }
+
+  int awaitedCopies() {
+    return awaitedCopies;
+  }
+
+  void leftOutUpdates(long count) {
+    metrics.leftOutUpdates(count);
   }
 
   void wrote(long rowCount, long byteCount, long deletesOfMissingRows) {

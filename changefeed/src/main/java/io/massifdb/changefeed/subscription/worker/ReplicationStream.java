@@ -89,10 +89,14 @@ final class ReplicationStream {
 
   /// Tells the publisher that it may forget the transactions that commit before the position.
   void confirm(long lsn) {
-    if (lsn > confirmedLsn) {
+    if (!hasConfirmed(lsn)) {
       confirmedLsn = lsn;
       sendStatus(false);
     }
+  }
+
+  boolean hasConfirmed(long lsn) {
+    return lsn <= confirmedLsn;
   }
 
   /// Keeps the publisher from timing out, and asks it where it stands.

@@ -36,6 +36,9 @@ final class StreamFollower implements Applier.Listener {
   private static final int BUFFER_BYTES_MAX = 4 << 20;
   private static final long GROUP_NANOS = 100_000_000;
 
+  /// Confirming idle time takes a local transaction, and a busy publisher may offer it all the time.
+  private static final long IDLE_CONFIRMATION_NANOS = 100_000_000;
+
   private static final Backoff IDLE =
       Backoff.exponential("subscription-poll", Duration.ofMillis(1), Duration.ofMillis(40));
 
@@ -57,6 +60,11 @@ final class StreamFollower implements Applier.Listener {
 
   /// Whether nothing has arrived since the last keepalive.
   private boolean quiet;
+
+  /// The position of the last keepalive between groups.
+  private long idleLsn;
+
+  private long idleConfirmedNanos;
 
   /// The commit position of the transaction that is arriving; 0 between transactions.
   private long arrivingLsn;
@@ -80,6 +88,7 @@ final class StreamFollower implements Applier.Listener {
     long changes;
     long bytes;
     long missingDeletes;
+    long missingUpdates;
     boolean isOpenLocally;
 
     Group(long firstLsn, long beganNanos) {
@@ -103,7 +112,8 @@ final class StreamFollower implements Applier.Listener {
     this.suspects = suspects;
     this.skipLsn = subscription.skipLsn();
     this.readyLsn = tables.stream().mapToLong(SubscribedTable::lsn).max().orElse(0);
-    this.applier = new Applier(session.writes(), subscription.databaseId(), tables, this);
+    this.applier = new Applier(session.writes(), subscription.databaseId(), tables, publisher.chooseTextSettings(), this);
+    this.idleConfirmedNanos = clock.monotonicNanos() - IDLE_CONFIRMATION_NANOS;
     publisher.beginStream(
         requireNonNull(subscription.options().slot()),
         origin.lsn(),
@@ -122,8 +132,10 @@ final class StreamFollower implements Applier.Listener {
     for (Suspects suspects = new Suspects(0, 0); ; ) {
       try (WorkerSession session = attempt.openSession()) {
         attempt.monitor.runsAs(session.processId());
+        TableCopies copies =
+            new TableCopies(attempt, attempt.services.read(store -> store.tables(id)));
         Origin origin = identify(attempt, session);
-        new TableCopies(attempt, attempt.services.read(store -> store.tables(id))).run();
+        copies.run();
         try (Publisher publisher = attempt.connect(true)) {
           suspects = new StreamFollower(attempt, session, publisher, origin, suspects).follow();
         }
@@ -176,6 +188,7 @@ final class StreamFollower implements Applier.Listener {
             if (group != null && arrivingLsn == 0) {
               commit();
             } else {
+              confirmIdleTime();
               Pauses.pause(clock, IDLE, idle);
             }
           }
@@ -286,8 +299,7 @@ final class StreamFollower implements Applier.Listener {
     }
   }
 
-  /// Confirms a position before which the publisher has nothing more to send. It need not be
-  /// stored, since the slot keeps it.
+  /// Notes a position before which the publisher has nothing more to send.
   private void passIdleTime(long lsn, long micros) {
     if (arrivingLsn != 0) {
       return;
@@ -296,7 +308,8 @@ final class StreamFollower implements Applier.Listener {
       group = new Group(0, clock.monotonicNanos());
     }
     if (group == null) {
-      stream.confirm(lsn);
+      idleLsn = lsn;
+      confirmIdleTime();
       // A publisher also sends keepalives in the middle of its backlog, with the present time.
       if (quiet) {
         attempt.monitor.reached(lsn, micros);
@@ -305,6 +318,22 @@ final class StreamFollower implements Applier.Listener {
       group.endLsn = Math.max(group.endLsn, lsn);
     }
     quiet = true;
+  }
+
+  /// The position need not be stored, since the slot keeps it. But it tells others that the
+  /// subscription has caught up, which is false once a refresh has added a table.
+  private void confirmIdleTime() {
+    if (group != null
+        || stream.hasConfirmed(idleLsn)
+        || clock.monotonicNanos() - idleConfirmedNanos < IDLE_CONFIRMATION_NANOS) {
+      return;
+    }
+    session.serve(() -> {
+      session.run("BEGIN");
+      session.commit(attempt::fence);
+    });
+    stream.confirm(idleLsn);
+    idleConfirmedNanos = clock.monotonicNanos();
   }
 
   private void flush() {
@@ -348,6 +377,7 @@ final class StreamFollower implements Applier.Listener {
     skipLsn = passesSkip ? 0 : skipLsn;
     group = null;
     attempt.monitor.wrote(done.changes, done.bytes, done.missingDeletes);
+    attempt.monitor.leftOutUpdates(done.missingUpdates);
     attempt.monitor.reached(done.endLsn, done.endMicros);
     stream.confirm(done.endLsn);
   }
@@ -360,5 +390,10 @@ final class StreamFollower implements Applier.Listener {
   @Override
   public void deleteFoundNoRow() {
     requireNonNull(group).missingDeletes++;
+  }
+
+  @Override
+  public void updateFoundNoRow() {
+    requireNonNull(group).missingUpdates++;
   }
 }

@@ -16,6 +16,7 @@ public final class SubscriptionMetrics implements MetricSource {
   private final Queue<Monitor> running = new ConcurrentLinkedQueue<>();
   private final AtomicLong errors = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
+  private final AtomicLong missingUpdates = new AtomicLong();
 
   public SubscriptionMetrics(Clock clock) {
     this.clock = clock;
@@ -37,11 +38,15 @@ public final class SubscriptionMetrics implements MetricSource {
     rows.addAndGet(count);
   }
 
+  void leftOutUpdates(long count) {
+    missingUpdates.addAndGet(count);
+  }
+
   @Override
   public void report(Scrape scrape) {
     long now = clock.wallMillis() * 1000;
     List<SubscriptionStatus.Worker> workers =
-        running.stream().map(it -> it.report(now).shown(now, true)).toList();
+        running.stream().map(it -> it.report(now).shown(now, true, /* awaitsCopies= */ false)).toList();
     scrape.gauge(
         "massif_subscriptions", "Subscriptions whose job runs on this node", (long) workers.size());
     scrape.gauge(
@@ -56,6 +61,14 @@ public final class SubscriptionMetrics implements MetricSource {
                 .max()
                 .orElse(0)
             / 1e6);
+    scrape.gauge(
+        "massif_subscription_tables_waiting",
+        "Tables of massif_subscriptions that await their first copy",
+        running.stream().mapToLong(Monitor::awaitedCopies).sum());
+    scrape.counter(
+        "massif_subscription_missing_updates_total",
+        "Updates that subscriptions on this node left out, since a table with a BEFORE trigger lacked the row",
+        missingUpdates.get());
     scrape.counter(
         "massif_subscription_errors_total", "Errors of subscriptions on this node", errors.get());
     scrape.counter(

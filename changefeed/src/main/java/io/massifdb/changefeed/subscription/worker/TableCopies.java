@@ -1,5 +1,9 @@
 package io.massifdb.changefeed.subscription.worker;
 
+import io.massifdb.sqlengine.statement.subscription.CopyCompletion;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.util.function.Consumer;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -36,7 +40,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 /// A table's rows commit together with the snapshot's position, from which the stream then applies
 /// its changes. So a copy that is cut short leaves nothing, and the next attempt takes a new
 /// snapshot for the tables that remain.
+///
+/// A table that may hold rows from an earlier copy only gets the rows that it lacks. The copy
+/// removes no row, since it cannot tell an outdated one from a local one.
 final class TableCopies {
+  private static final Logger LOG = LoggerFactory.getLogger(TableCopies.class);
   private static final int THREADS = 4;
   private static final int CHUNK_BYTES = 256 << 10;
 
@@ -49,14 +57,14 @@ final class TableCopies {
     this.attempt = attempt;
     CatalogSnapshot catalog = attempt.services.catalog().latest();
     List<SubscribedTable> present = Each.filter(tables, it -> catalog.table(it.id()).isPresent());
-    waiting.addAll(Each.filter(present, it -> it.state() != SubscribedTable.State.FOLLOWING));
+    waiting.addAll(Each.filter(present, SubscribedTable::awaitsCopy));
     this.tableCount = present.size();
     copied.set(tableCount - waiting.size());
+    attempt.monitor.copied(copied.get(), tableCount);
   }
 
   /// Returns when all tables are copied.
   void run() {
-    attempt.monitor.copied(copied.get(), tableCount);
     if (waiting.isEmpty()) {
       return;
     }
@@ -70,6 +78,7 @@ final class TableCopies {
       attempt.monitor.connected();
       copyAll(snapshot, published(snapshot));
     }
+    attempt.monitor.copied(tableCount, tableCount); // the threads may have reported out of order
     attempt.monitor.copying(false);
   }
 
@@ -86,6 +95,9 @@ final class TableCopies {
 
   /// A thread that fails leaves the others to finish the remaining tables.
   private void copyAll(Publisher.Snapshot snapshot, Map<List<String>, SourceTable> sources) {
+    EarlierCopies earlier =
+        attempt.services.read(store ->
+            EarlierCopies.of(attempt.subscription, store, attempt.services.catalog().latest()));
     Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
     List<CompletableFuture<Boolean>> threads = new ArrayList<>();
     for (int left = Math.min(THREADS, waiting.size()); left > 0; left--) {
@@ -98,7 +110,7 @@ final class TableCopies {
               "subscription-copy",
               () -> {
                 try {
-                  copyWaiting(snapshot, sources);
+                  copyWaiting(snapshot, sources, earlier);
                 } catch (RuntimeException e) {
                   failures.add(e);
                   if (!attempt.isStopped()) {
@@ -121,7 +133,7 @@ final class TableCopies {
     }
   }
 
-  private void copyWaiting(Publisher.Snapshot snapshot, Map<List<String>, SourceTable> sources) {
+  private void copyWaiting(Publisher.Snapshot snapshot, Map<List<String>, SourceTable> sources, EarlierCopies earlier) {
     try (Publisher reader = attempt.connect(false);
         WorkerSession session = attempt.openSession()) {
       reader.read(snapshot);
@@ -137,7 +149,7 @@ final class TableCopies {
               "Run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
         }
         try {
-          session.serve(() -> copy(table, source, snapshot.lsn(), reader.connection(), session));
+          session.serve(() -> copy(table, source, snapshot.lsn(), earlier, reader.connection(), session));
         } catch (SqlException e) {
           throw e.withContext(
               (e.context() == null ? "" : e.context() + "\n") + "while copying \"" + name + "\"");
@@ -151,6 +163,7 @@ final class TableCopies {
       SubscribedTable table,
       SourceTable source,
       long lsn,
+      EarlierCopies earlier,
       Publishers.Connection from,
       WorkerSession session) {
     session.run("BEGIN");
@@ -176,18 +189,27 @@ final class TableCopies {
                   .orElseThrow(() -> Targets.missing(table.schema(), table.name()));
           List<ColumnDescriptor> columns =
               Targets.columns(target, table.schema(), source.columns());
+          boolean hasRows = writes.hasRows(target);
+          boolean completes = hasRows && earlier.mayBeIn(target, writes.catalog());
+          if (hasRows && !completes) {
+            LOG.warn(
+                "a subscription adds its first copy to the rows of a table: table={}.{}",
+                table.schema(),
+                table.name());
+          }
           written[0] =
               writes.asOwnerOf(
                   target,
                   () -> {
-                    try (CopyIn load = writes.beginCopy(target, columns)) {
-                      for (byte[] chunk = first; ; chunk = nextChunk(from)) {
-                        load.data(chunk);
-                        written[1] += chunk.length;
-                        if (chunk.length < CHUNK_BYTES) {
-                          return load.finish();
-                        }
+                    if (completes) {
+                      try (CopyCompletion load = writes.beginCompletion(target, columns)) {
+                        written[1] = transfer(first, from, load::data);
+                        return load.finish().orElseThrow(() -> hasOtherRows(table));
                       }
+                    }
+                    try (CopyIn load = writes.beginCopy(target, columns)) {
+                      written[1] = transfer(first, from, load::data);
+                      return load.finish();
                     }
                   });
         });
@@ -195,11 +217,32 @@ final class TableCopies {
     attempt.monitor.wrote(written[0], written[1], 0);
   }
 
+  /// Returns the number of bytes.
+  private long transfer(byte[] first, Publishers.Connection from, Consumer<byte[]> load) {
+    long bytes = 0;
+    for (byte[] chunk = first; ; chunk = nextChunk(from)) {
+      load.accept(chunk);
+      bytes += chunk.length;
+      if (chunk.length < CHUNK_BYTES) {
+        return bytes;
+      }
+    }
+  }
+
+  private static SqlException hasOtherRows(SubscribedTable table) {
+    return new SqlException(
+        SqlState.OBJECT_NOT_IN_PREREQUISITE_STATE,
+        "cannot copy table \"%s.%s\" again, because it has rows that the publisher does not have"
+            .formatted(table.schema(), table.name()),
+        "They may be outdated rows of an earlier copy, or local ones.",
+        "Save the rows that you need, and empty the table. The copy then continues by itself.");
+  }
+
   /// A former owner of the job may have committed its copy after this attempt read the state.
   private void mark(SubscriptionStore store, SubscribedTable table) {
     attempt.fence(store);
     SubscribedTable stored = store.lockTable(attempt.subscription.id(), table.id());
-    if (stored == null || stored.state() == SubscribedTable.State.FOLLOWING) {
+    if (stored == null || !stored.awaitsCopy()) {
       throw attempt.giveUp();
     }
     store.putTable(attempt.subscription.id(), table);

@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 /// terminated like a client's. Confined to one thread, except the methods of [Backend].
 final class WorkerSession implements Backend, AutoCloseable {
   /// These win over the defaults of the role and of the database, whose owner need not be a
-  /// superuser. A standby's database is read-only by default, but not for its subscription.
+  /// superuser. A standby's database is read-only by default, but not for its subscription. All
+  /// other defaults apply, as in PostgreSQL, since columns, defaults and triggers depend on them.
   private static final Map<String, String> SETTINGS =
       Map.ofEntries(
           Map.entry("session_replication_role", "replica"),
@@ -31,12 +32,7 @@ final class WorkerSession implements Backend, AutoCloseable {
           Map.entry("search_path", "pg_catalog"),
           Map.entry("client_encoding", "UTF8"),
           Map.entry("client_min_messages", "error"),
-          Map.entry("DateStyle", "ISO, MDY"),
-          Map.entry("IntervalStyle", "postgres"),
-          Map.entry("TimeZone", "UTC"),
-          Map.entry("extra_float_digits", "3"),
           Map.entry("xmloption", "content"),
-          Map.entry("standard_conforming_strings", "on"),
           Map.entry("default_transaction_isolation", "read committed"),
           Map.entry("default_transaction_read_only", "off"),
           Map.entry("statement_timeout", "0"),

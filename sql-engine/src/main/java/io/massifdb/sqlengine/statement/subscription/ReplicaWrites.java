@@ -1,5 +1,9 @@
 package io.massifdb.sqlengine.statement.subscription;
 
+import io.massifdb.sqlengine.state.plancache.RoutineEffects;
+import io.massifdb.planner.effects.PlanEffects;
+import io.massifdb.planner.effects.Effect;
+import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -120,40 +124,93 @@ public final class ReplicaWrites {
     return keep;
   }
 
-  /// Plans a statement that reads [#ROWS] with columns of these types.
-  public PlannedStatement planWrite(TableDescriptor table, String sql, List<SqlType> types) {
-    List<String> names = IntStream.range(0, types.size()).mapToObj(i -> "v" + i).toList();
-    return executor
-        .plans()
-        .lookingUp(
-            new StoredRows(ROWS_NAME, names, types), sql, forReplica(table, Trigger::forEachRow));
+  /// Runs work under other settings.
+  public <T extends @Nullable Object> T withSettings(Map<String, String> values, Supplier<T> work) {
+    List<DefaultSetting> clauses = new ArrayList<>();
+    values.forEach((name, value) -> {
+      if (!value.equals(session.settings().get(name))) {
+        clauses.add(new DefaultSetting(0, name, value));
+      }
+    });
+    return session.settings().during(clauses, work);
   }
 
-  /// Runs a plan of [#planWrite], and returns how many rows it has changed.
-  public long write(PlannedStatement plan, List<SqlType> types, List<@Nullable Object[]> rows) {
-    try (RowSpool spool = executor.spool(types)) {
-      for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
-        int count = Math.min(Batch.CAPACITY, rows.size() - from);
-        Vector[] columns = Batch.vectors(types, count);
-        for (@Nullable Object[] row : rows.subList(from, from + count)) {
-          for (int i = 0; i < columns.length; i++) {
-            columns[i].append(row[i]);
-          }
-        }
-        spool.append(new Batch(count, columns));
-      }
-      try (ResultCursor cursor =
-          executor
-              .retries()
-              .drained(
-                  () -> executor.openNested(plan, evaluation(), Map.of(ROWS_NAME, spool), true),
-                  _ -> {},
-                  () -> true,
-                  () -> {})) {
-        executor.runKeyActionsAndTriggers(cursor.references());
-        return cursor.rowCount();
-      }
+  /// Runs work that tells values apart by their texts, which the database's settings may shorten.
+  public <T extends @Nullable Object> T withExactFloats(Supplier<T> work) {
+    boolean exact = Integer.parseInt(session.settings().get("extra_float_digits")) > 0;
+    return exact ? work.get() : withSettings(Map.of("extra_float_digits", "1"), work);
+  }
+
+  /// Plans a statement that reads [#ROWS] with columns of these types.
+  public PlannedStatement planWrite(TableDescriptor table, String sql, List<SqlType> types) {
+    return plan(forReplica(table, Trigger::forEachRow), sql, types);
+  }
+
+  PlannedStatement plan(CatalogSnapshot catalog, String sql, List<SqlType> types) {
+    List<String> names = IntStream.range(0, types.size()).mapToObj(i -> "v" + i).toList();
+    return executor.plans().lookingUp(new StoredRows(ROWS_NAME, names, types), sql, catalog);
+  }
+
+  /// Returns the strongest effect of a plan's defaults and checks. A routine that is not immutable
+  /// counts as one that reads tables.
+  public Effect effectOf(PlannedStatement plan) {
+    RoutineEffects routines =
+        new RoutineEffects(catalog(), session.databaseId(), session.searchPath().all());
+    return PlanEffects.strongest(
+        plan.plan(), id -> routines.apply(id) == Effect.NONE ? Effect.NONE : Effect.TABLES);
+  }
+
+  /// A plan of [#planWrite], with the rows that it finds in [#ROWS].
+  public record Write(PlannedStatement plan, List<SqlType> types, List<@Nullable Object[]> rows) {}
+
+  /// Returns how many rows the write has changed.
+  public long write(Write write) {
+    try (RowSpool rows = executor.spool(write.types())) {
+      return write(write.plan(), filled(rows, write));
     }
+  }
+
+  long write(PlannedStatement plan, RowSpool rows) {
+    try (ResultCursor cursor = drained(plan, rows)) {
+      executor.runKeyActionsAndTriggers(cursor.references());
+      return cursor.rowCount();
+    }
+  }
+
+  /// Runs two writes, and then the AFTER triggers of both. Returns how many rows the first has
+  /// changed.
+  public long writeBoth(Write first, Write second) {
+    try (RowSpool firstRows = executor.spool(first.types());
+        RowSpool secondRows = executor.spool(second.types());
+        ResultCursor one = drained(first.plan(), filled(firstRows, first));
+        ResultCursor other = drained(second.plan(), filled(secondRows, second))) {
+      executor.runKeyActionsAndTriggers(one.references());
+      executor.runKeyActionsAndTriggers(other.references());
+      return one.rowCount();
+    }
+  }
+
+  private static RowSpool filled(RowSpool spool, Write write) {
+    List<@Nullable Object[]> rows = write.rows();
+    for (int from = 0; from < rows.size(); from += Batch.CAPACITY) {
+      int count = Math.min(Batch.CAPACITY, rows.size() - from);
+      Vector[] columns = Batch.vectors(write.types(), count);
+      for (@Nullable Object[] row : rows.subList(from, from + count)) {
+        for (int i = 0; i < columns.length; i++) {
+          columns[i].append(row[i]);
+        }
+      }
+      spool.append(new Batch(count, columns));
+    }
+    return spool;
+  }
+
+  private ResultCursor drained(PlannedStatement plan, RowSpool rows) {
+    return executor.retries().drained(() -> open(plan, rows), _ -> {}, () -> true, () -> {});
+  }
+
+  ResultCursor open(PlannedStatement plan, RowSpool rows) {
+    return executor.openNested(plan, evaluation(), Map.of(ROWS_NAME, rows), true);
   }
 
   /// Returns the first row of a query with parameters, or null if it has none.
@@ -215,10 +272,22 @@ public final class ReplicaWrites {
         false);
   }
 
+  /// Begins a copy like [#beginCopy] that leaves out the rows which the table has already.
+  public CopyCompletion beginCompletion(TableDescriptor table, List<ColumnDescriptor> columns) {
+    return new CopyCompletion(this, executor, table, columns);
+  }
+
+  /// Others may write to the table meanwhile, which does not fail this transaction.
+  public boolean hasRows(TableDescriptor table) {
+    Transaction open = transaction.open();
+    return open.withoutValidation(() ->
+        Each.any(PartitionTree.leaves(catalog(), table), it -> TableProbe.count(it, open, 1) > 0));
+  }
+
   /// Returns the catalog in which the table has only what applies to a replica's writes. Foreign
   /// keys and triggers that do not fire would keep the plan from batching and ingesting its rows.
   /// An identity column takes the publisher's values also in an UPDATE.
-  private CatalogSnapshot forReplica(TableDescriptor root, Predicate<Trigger> mayFire) {
+  CatalogSnapshot forReplica(TableDescriptor root, Predicate<Trigger> mayFire) {
     CatalogSnapshot catalog = catalog();
     for (TableDescriptor table : PartitionTree.subtree(catalog, root)) {
       TableDescriptor plain =

@@ -1,0 +1,89 @@
+package io.massifdb.sqltests.subscription;
+
+import static io.massifdb.sqltests.TestCluster.run;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.massifdb.sqltests.TestCluster;
+import io.massifdb.testkit.ThrowawayPostgres;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/// MassifDB and PostgreSQL 15 end alike as subscribers of one publisher, for generated cases.
+///
+/// | property | meaning |
+/// |---|---|
+/// | `massif.fuzz.seed` | the seed of the first case; each further case takes the next number |
+/// | `massif.fuzz.minutes` | how long it begins new cases; without it, it plays one |
+/// | `massif.fuzz.address` | `host:port` of a MassifDB on this machine, to test instead of this build |
+@Tag("slow")
+class SubscriberComparisonTest {
+  @RegisterExtension static final TestCluster CLUSTER = new TestCluster(1);
+
+  @Test
+  @Timeout(value = 1, unit = TimeUnit.DAYS) // each wait within a case has its own limit
+  void bothSubscribersEndAlike() throws Exception {
+    long first = Long.getLong("massif.fuzz.seed", 1);
+    double minutes = Double.parseDouble(System.getProperty("massif.fuzz.minutes", "0"));
+    String address =
+        System.getProperty("massif.fuzz.address", "127.0.0.1:" + CLUSTER.running().sqlPort(0));
+    List<String> differences = new ArrayList<>();
+    try (ThrowawayPostgres postgres = ThrowawayPostgres.start().orElse(null)) {
+      assumeTrue(postgres != null, "SKIPPED: needs PostgreSQL 15");
+      configure(postgres);
+      long end = System.nanoTime() + (long) (minutes * 60e9);
+      long seed = first;
+      int stopped = 0;
+      do {
+        SubscriberCase played = SubscriberGenerator.generate(seed++);
+        Optional<String> difference;
+        try (var comparison = new SubscriberComparison(played, address, postgres.port())) {
+          difference = comparison.play();
+          stopped += comparison.hasStopped() ? 1 : 0;
+        } catch (SQLException | AssertionError e) {
+          difference = Optional.of("the case fails: " + e);
+        }
+        if (difference.isPresent()) {
+          differences.add(report(played, difference.get()));
+        }
+      } while (System.nanoTime() - end < 0);
+      System.out.printf(
+          "seeds %d to %d: %d differ, and a conflict ends %d on PostgreSQL%n",
+          first, seed - 1, differences.size(), stopped);
+    }
+    assertThat(differences).isEmpty();
+  }
+
+  private static void configure(ThrowawayPostgres postgres) throws SQLException {
+    try (Connection admin = SubscriberComparison.connect("127.0.0.1:" + postgres.port(), "massif")) {
+      run(
+          admin,
+          "ALTER SYSTEM SET wal_level = logical",
+          "ALTER SYSTEM SET wal_retrieve_retry_interval = 10",
+          "ALTER SYSTEM SET max_sync_workers_per_subscription = 3");
+    }
+    postgres.kill();
+    postgres.restart();
+  }
+
+  /// Prints the difference at once, and returns its first line.
+  private static String report(SubscriberCase played, String difference) throws Exception {
+    Path script = Path.of("target", "subscriber-" + played.seed() + ".sql").toAbsolutePath();
+    Files.createDirectories(script.getParent());
+    Files.writeString(script, played.script());
+    System.out.printf(
+        "seed %d: %s%n  Play it again with -Dmassif.fuzz.seed=%d, or with psql from %s%n",
+        played.seed(), difference, played.seed(), script);
+    return "seed " + played.seed() + ": " + difference.lines().findFirst().orElseThrow();
+  }
+}
