@@ -48,8 +48,8 @@ class RepeatedCopyTest {
 
       run(pair.source(), "CREATE PUBLICATION nothing");
       pair.alter("SET PUBLICATION nothing");
-      run(pair.source(), ADD, "INSERT INTO bare DEFAULT VALUES");
       pair.both("ALTER TABLE t RENAME TO u");
+      run(pair.source(), "INSERT INTO u TABLE u", "INSERT INTO bare DEFAULT VALUES");
       pair.alter("ADD PUBLICATION p");
       pair.assertSame("u", "bare");
 
