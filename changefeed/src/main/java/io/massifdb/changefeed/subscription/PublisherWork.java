@@ -56,8 +56,8 @@ record PublisherWork(
     }
   }
 
-  /// Makes the subscription's tables those that its publications have now. Returns whether it has added one that
-  /// awaits its copy.
+  /// Makes the subscription's tables those that its publications have now. Returns whether it has
+  /// added one that awaits its copy.
   boolean refresh(
       Publisher publisher,
       Subscription subscription,
@@ -93,9 +93,9 @@ record PublisherWork(
     return awaitsCopy;
   }
 
-  /// Puts the slot behind the publisher's position, so that nobody takes the subscription for caught
-  /// up before the new tables are copied. No worker confirms a later position until then: the old
-  /// one is fenced by this statement's lock, and the next one copies first.
+  /// Puts the slot behind the publisher's position, so that nobody takes the subscription for
+  /// caught up before the new tables are copied. No worker confirms a later position until then:
+  /// the old one is fenced by this statement's lock, and the next one copies first.
   ///
   /// A failure is only a warning, because the statement may have created the slot already.
   void fallBehind(Publisher publisher) {

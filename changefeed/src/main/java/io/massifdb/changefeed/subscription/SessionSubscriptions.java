@@ -106,7 +106,9 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
     long now = services.nowMicros();
     CatalogSnapshot catalog = services.catalog().latest();
-    return hasChanges ? store().shown(now, catalog) : services.read(store -> store.shown(now, catalog));
+    return hasChanges
+        ? store().shown(now, catalog)
+        : services.read(store -> store.shown(now, catalog));
   }
 
   @Override
@@ -177,8 +179,9 @@ final class SessionSubscriptions implements SubscriptionStatements.OfSession {
     }
     try (Publisher publisher = remote.connect(subscription, context.catalog())) {
       remote.check(publisher, subscription.publications());
-      boolean awaitsCopy = remote.refresh(
-          publisher, subscription, given.flag("copy_data", true), store(), context.catalog());
+      boolean awaitsCopy =
+          remote.refresh(
+              publisher, subscription, given.flag("copy_data", true), store(), context.catalog());
       if (createsSlot) {
         remote.createSlot(publisher, requireNonNull(options.slot()));
       }

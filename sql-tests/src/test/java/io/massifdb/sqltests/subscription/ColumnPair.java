@@ -23,7 +23,8 @@ record ColumnPair(String remote, String local, List<String> values) {
               "numeric|numeric(10, 2)|numeric(10)|float4|float8|text|amount",
               "%d|%d.0|%d.004|%d.1251|%d.12509999999"),
           new Kind("int", "bigint|numeric(9, 2)|char(4)|interval hour|float4", "%d"),
-          new Kind("float8", "float4|float8|numeric(12, 3)|text", "%d.1|%d.1000000001|%d.3333333333"),
+          new Kind(
+              "float8", "float4|float8|numeric(12, 3)|text", "%d.1|%d.1000000001|%d.3333333333"),
           new Kind(
               "timestamp",
               "timestamp(3)|timestamp(0)|timestamptz|timestamptz(2)|date|text",
@@ -37,8 +38,7 @@ record ColumnPair(String remote, String local, List<String> values) {
               "interval",
               "interval|interval(1)|interval day to minute|interval day|text",
               "%d days 1.26 s|%d days 1.31 s|-%d days 2 hours|-%d days -00:00:01"),
-          new Kind(
-              "text", "char(8)|varchar(5)|citext|name|label", "ab%d|AB%d|ab%d    |ab%d      "),
+          new Kind("text", "char(8)|varchar(5)|citext|name|label", "ab%d|AB%d|ab%d    |ab%d      "),
           new Kind("text", "date|timestamptz", "02/03/20%02d|02/03/20%02d 00:00"),
           new Kind("text", "measure", "(%d.01,m)|(%d.04,m)|(%d.5,kg)"),
           new Kind(
@@ -58,6 +58,7 @@ record ColumnPair(String remote, String local, List<String> values) {
 
   /// Returns a literal for the publisher.
   String value(int number, Random random) {
-    return "'%s'::%s".formatted(values.get(random.nextInt(values.size())).formatted(number), remote);
+    return "'%s'::%s"
+        .formatted(values.get(random.nextInt(values.size())).formatted(number), remote);
   }
 }

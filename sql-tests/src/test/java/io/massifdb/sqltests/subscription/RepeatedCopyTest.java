@@ -74,7 +74,8 @@ class RepeatedCopyTest {
 
       pair.alter("SET PUBLICATION nothing");
       pair.alter("SET PUBLICATION p");
-      String progress = "SELECT apply_lag IS NULL, latest_end_lsn IS NULL FROM pg_stat_subscription";
+      String progress =
+          "SELECT apply_lag IS NULL, latest_end_lsn IS NULL FROM pg_stat_subscription";
       assertThat(rows(pair.target(), progress)).containsExactly("t|t");
       assertThat(pair.awaitError("55000", "last_error")).contains("\"public.t\" again");
       assertThat(rows(pair.target(), "SELECT n FROM t ORDER BY 1")).hasSize(3).startsWith("5", "9");
@@ -96,7 +97,9 @@ class RepeatedCopyTest {
       pair.alter("REFRESH PUBLICATION");
       pair.assertSame("t", "five");
       for (boolean viaRoot : new boolean[] {false, true}) {
-        run(pair.source(), "ALTER PUBLICATION p SET (publish_via_partition_root = " + viaRoot + ")");
+        run(
+            pair.source(),
+            "ALTER PUBLICATION p SET (publish_via_partition_root = " + viaRoot + ")");
         pair.alter("REFRESH PUBLICATION");
         pair.assertSame("t", "five");
       }

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// Plays one [SubscriberCase]: MassifDB and PostgreSQL subscribe to one publisher, and must end with
-/// the same rows. If a conflict stops one, it must stop the other at the same transaction.
+/// Plays one [SubscriberCase]: MassifDB and PostgreSQL subscribe to one publisher, and must end
+/// with the same rows. If a conflict stops one, it must stop the other at the same transaction.
 final class SubscriberComparison implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -42,7 +42,9 @@ final class SubscriberComparison implements AutoCloseable {
 
   static Connection connect(String address, String database) throws SQLException {
     return DriverManager.getConnection(
-        "jdbc:postgresql://%s/%s?preferQueryMode=simple".formatted(address, database), "massif", "");
+        "jdbc:postgresql://%s/%s?preferQueryMode=simple".formatted(address, database),
+        "massif",
+        "");
   }
 
   private static Connection create(String address, String database) throws SQLException {
@@ -59,15 +61,16 @@ final class SubscriberComparison implements AutoCloseable {
 
   /// Returns the first difference.
   Optional<String> play() throws Exception {
-    for (Connection side : List.of(publisher, postgres, massif)) {
-      List<String> statements = side == publisher ? played.publisher() : played.subscriber();
-      run(side, statements.toArray(String[]::new));
-      run(side, "CREATE TABLE beat (n int)", SubscriberCase.PLAIN_TEXTS);
-    }
+    prepare(publisher, played.publisher());
+    prepare(postgres, played.subscriber());
+    prepare(massif, played.subscriber());
     run(publisher, "ALTER PUBLICATION compared ADD TABLE beat");
-    subscribe(postgres, "postgres");
-    await(postgres, "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate <> 'r')", postgres);
-    subscribe(massif, "massif");
+    // PostgreSQL cannot create a slot on itself from within CREATE SUBSCRIPTION.
+    run(publisher, "SELECT pg_create_logical_replication_slot('postgres', 'pgoutput')");
+    subscribe(postgres, "slot_name = postgres, create_slot = false");
+    await(
+        postgres, "NOT EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate <> 'r')", postgres);
+    subscribe(massif, "slot_name = massif");
     Optional<String> difference = compare("the first copy");
     if (difference.isEmpty() && !stopped && !played.rejoin().isEmpty()) {
       run(massif, "ALTER SUBSCRIPTION compared DROP PUBLICATION again");
@@ -92,17 +95,17 @@ final class SubscriberComparison implements AutoCloseable {
     return compare("the history");
   }
 
-  /// PostgreSQL cannot create a slot on itself from within CREATE SUBSCRIPTION.
-  private void subscribe(Connection subscriber, String slot) throws SQLException {
-    if (subscriber == postgres) {
-      run(publisher, "SELECT pg_create_logical_replication_slot('" + slot + "', 'pgoutput')");
-    }
+  private static void prepare(Connection side, List<String> statements) throws SQLException {
+    run(side, statements.toArray(String[]::new));
+    run(side, "CREATE TABLE beat (n int)", SubscriberCase.PLAIN_TEXTS);
+  }
+
+  private void subscribe(Connection subscriber, String options) throws SQLException {
     run(
         subscriber,
         ("CREATE SUBSCRIPTION compared CONNECTION 'host=127.0.0.1 port=%d user=massif dbname=%s'"
-                + " PUBLICATION compared, again"
-                + " WITH (slot_name = %s, create_slot = %s, disable_on_error)")
-            .formatted(postgresPort, played.source(), slot, subscriber != postgres));
+                + " PUBLICATION compared, again WITH (%s, disable_on_error)")
+            .formatted(postgresPort, played.source(), options));
   }
 
   /// MassifDB is read as soon as its slot says that it has caught up.
@@ -186,7 +189,10 @@ final class SubscriberComparison implements AutoCloseable {
 
   private String lastError() throws SQLException {
     return String.join(
-        "", rows(massif, "SELECT concat(last_error) FROM pg_stat_subscription WHERE subname = 'compared'"));
+        "",
+        rows(
+            massif,
+            "SELECT concat(last_error) FROM pg_stat_subscription WHERE subname = 'compared'"));
   }
 
   @Override

@@ -65,7 +65,8 @@ class SubscriberComparisonTest {
   }
 
   private static void configure(ThrowawayPostgres postgres) throws SQLException {
-    try (Connection admin = SubscriberComparison.connect("127.0.0.1:" + postgres.port(), "massif")) {
+    try (Connection admin =
+        SubscriberComparison.connect("127.0.0.1:" + postgres.port(), "massif")) {
       run(
           admin,
           "ALTER SYSTEM SET wal_level = logical",

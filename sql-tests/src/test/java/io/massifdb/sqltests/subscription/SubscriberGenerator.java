@@ -170,13 +170,13 @@ final class SubscriberGenerator {
     published.addAll(List.of("trunk", "twig"));
   }
 
-  /// Without a key PostgreSQL compares the local columns too, and then finds no row. So only a table
-  /// with a key gets further columns.
+  /// Without a key PostgreSQL compares the local columns too, and then finds no row. So only a
+  /// table with a key gets further columns.
   private void vary(String table, boolean hasKey) {
     if (hasKey && random.nextInt(3) == 0) {
       subscriber.add(
           "ALTER TABLE %s ADD setting text DEFAULT concat(current_setting('app.tenant', true),"
-              .formatted(table)
+                  .formatted(table)
               + " to_timestamp(0), make_interval(days => 1, hours => 2))");
     }
     if (hasKey && random.nextInt(3) == 0) {

@@ -93,7 +93,8 @@ class SubscriptionTest {
       run(
           pair.source(),
           "BEGIN; INSERT INTO t VALUES (1, 0), (2, 0); UPDATE t SET v = 1 WHERE id = 1; INSERT INTO"
-              + " u VALUES (1); UPDATE t SET v = 2 WHERE id = 1; DELETE FROM t WHERE id = 2; COMMIT");
+              + " u VALUES (1); UPDATE t SET v = 2 WHERE id = 1; DELETE FROM t WHERE id = 2;"
+              + " COMMIT");
       pair.assertSame("t", "u");
       assertThat(
               rows(

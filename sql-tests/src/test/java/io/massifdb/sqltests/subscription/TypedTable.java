@@ -75,7 +75,8 @@ final class TypedTable {
     List<String> statements = new ArrayList<>();
     statements.add(create + " PARTITION BY " + (hashed ? "HASH" : "RANGE") + " (id)");
     for (int i = 0; i < bounds.size(); i++) {
-      statements.add("CREATE TABLE %s_%d PARTITION OF %s %s".formatted(name, i, name, bounds.get(i)));
+      statements.add(
+          "CREATE TABLE %s_%d PARTITION OF %s %s".formatted(name, i, name, bounds.get(i)));
     }
     return statements;
   }
@@ -102,10 +103,12 @@ final class TypedTable {
       case 5 -> update + "b = " + other(b) + " WHERE id % 2 = " + id % 2;
       case 6 -> update + "k = " + k.value(id, random) + row;
       case 7 ->
-          update + "id = %d, k = %s%s AND %s".formatted(next, k.value(next, random), row, free(next));
+          update
+              + "id = %d, k = %s%s AND %s".formatted(next, k.value(next, random), row, free(next));
       case 8 -> "DELETE FROM " + name + row;
       case 9 -> "DELETE FROM " + name + row + "; " + insert(id, "true");
-      case 10 -> random.nextInt(40) == 0 ? insert(id, "true") : "UPDATE " + name + " SET a = a" + row;
+      case 10 ->
+          random.nextInt(40) == 0 ? insert(id, "true") : "UPDATE " + name + " SET a = a" + row;
       default -> random.nextInt(4) == 0 ? "TRUNCATE " + name : replacement();
     };
   }

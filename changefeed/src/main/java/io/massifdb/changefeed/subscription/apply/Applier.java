@@ -60,7 +60,11 @@ public final class Applier {
 
   /// @param publisherSettings those under which the publisher writes values as text
   public Applier(
-      ReplicaWrites writes, long databaseId, List<SubscribedTable> tables, Map<String, String> publisherSettings, Listener listener) {
+      ReplicaWrites writes,
+      long databaseId,
+      List<SubscribedTable> tables,
+      Map<String, String> publisherSettings,
+      Listener listener) {
     this.publisherSettings = publisherSettings;
     this.writes = writes;
     this.databaseId = databaseId;
@@ -195,7 +199,8 @@ public final class Applier {
       listener.updateFoundNoRow();
     }
     if (reported.add(target.table().id())) {
-      LOG.warn("a subscription found no row for a change: table={}, change={}", table, change.verb());
+      LOG.warn(
+          "a subscription found no row for a change: table={}, change={}", table, change.verb());
     }
   }
 
@@ -223,7 +228,8 @@ public final class Applier {
     if (table == null) {
       return null;
     }
-    Target target = writes.asOwnerOf(table, () -> new Target(writes, relation, table, publisherSettings));
+    Target target =
+        writes.asOwnerOf(table, () -> new Target(writes, relation, table, publisherSettings));
     prepared.put(relation.id(), new Prepared(relation, writes.catalog(), target));
     return target;
   }

@@ -130,7 +130,8 @@ final class LocalRows {
   /// Whether the row's values belong into another partition than its own.
   boolean isMisplaced(Row row) {
     TableDescriptor leaf = writes.catalog().table(row.leafId()).orElseThrow();
-    String constraint = table.isPartitioned() ? PartitionConstraint.of(writes.catalog(), leaf) : null;
+    String constraint =
+        table.isPartitioned() ? PartitionConstraint.of(writes.catalog(), leaf) : null;
     if (constraint == null) {
       return false;
     }

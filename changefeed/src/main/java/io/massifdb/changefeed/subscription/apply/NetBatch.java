@@ -2,15 +2,15 @@ package io.massifdb.changefeed.subscription.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import java.nio.ByteBuffer;
 import io.massifdb.changefeed.subscription.apply.Message.Value;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Consecutive changes of one table, reduced to at most one for each local key, so that a DELETE, an
-/// UPDATE and an INSERT can write them all.
+/// Consecutive changes of one table, reduced to at most one for each local key, so that a DELETE,
+/// an UPDATE and an INSERT can write them all.
 final class NetBatch {
   private final Target target;
   private final List<Change> received = new ArrayList<>();

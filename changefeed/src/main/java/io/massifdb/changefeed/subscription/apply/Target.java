@@ -2,7 +2,6 @@ package io.massifdb.changefeed.subscription.apply;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.Arrays;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.HashSharding;
@@ -26,6 +25,7 @@ import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites.Write;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A local table with the statements that write the publisher's changes to it. It is valid for one
 /// catalog and one description of the publisher's table. Places are those of the publisher's
-/// columns. All methods but [#keyOf] may run code of the table's owner, as whom they must be called.
+/// columns. All methods but [#keyOf] may run code of the table's owner, as whom they must be
+/// called.
 final class Target {
   private static final int PLANS_MAX = 32;
 
@@ -142,7 +143,7 @@ final class Target {
     String preferred = of.properties().replication().indexName();
     List<IndexDescriptor> indexes = new ArrayList<>(of.allIndexes());
     indexes.sort(
-        Comparator.comparing(it -> it.name().equals(preferred) ? 0 : it.primaryKey() ? 1 : 2));
+        Comparator.comparingInt(it -> it.name().equals(preferred) ? 0 : it.primaryKey() ? 1 : 2));
     for (IndexDescriptor index : indexes) {
       if (index.unique()
           && index.state().isPublic()
@@ -183,7 +184,8 @@ final class Target {
   }
 
   private boolean firesBefore(Trigger.Event event) {
-    return Each.any(triggers, it -> it.time() == Trigger.Time.BEFORE && it.events().contains(event));
+    return Each.any(
+        triggers, it -> it.time() == Trigger.Time.BEFORE && it.events().contains(event));
   }
 
   boolean hasKey() {
@@ -289,7 +291,10 @@ final class Target {
 
   /// @param old the stored row, if BEFORE triggers fire
   private long update(
-      List<Value> before, List<Value> after, @Nullable Object[] found, LocalRows.@Nullable Row old) {
+      List<Value> before,
+      List<Value> after,
+      @Nullable Object[] found,
+      LocalRows.@Nullable Row old) {
     // Triggers also fire for an UPDATE that has left all values as they were.
     boolean keepsAll = sent(after, places()).isEmpty();
     List<Integer> set = keepsAll ? sent(before, identity) : sent(after, places());

@@ -105,7 +105,8 @@ public final class Publisher implements AutoCloseable {
     TEXT_SETTINGS.forEach(it -> settings.put(it.getKey(), it.getValue()));
     settings.put("TimeZone", PublisherTimeZone.of(info, connection));
     List<String> statements = new ArrayList<>();
-    settings.forEach((name, value) -> statements.add("SET " + name + " = " + Quoting.literal(value)));
+    settings.forEach(
+        (name, value) -> statements.add("SET " + name + " = " + Quoting.literal(value)));
     connection.query(String.join("; ", statements));
     return settings;
   }

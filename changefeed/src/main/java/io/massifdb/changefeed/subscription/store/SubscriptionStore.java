@@ -3,7 +3,6 @@ package io.massifdb.changefeed.subscription.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import java.util.Collection;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.cluster.job.JobTransactions;
 import io.massifdb.ddl.store.CatalogKeys;
@@ -17,6 +16,7 @@ import io.massifdb.systemcatalog.state.SubscriptionStatus;
 import io.massifdb.txnlayer.NewestValue;
 import io.massifdb.txnlayer.ScanSpec;
 import io.massifdb.txnlayer.Transaction;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;

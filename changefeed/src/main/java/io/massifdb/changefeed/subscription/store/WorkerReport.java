@@ -28,7 +28,14 @@ public record WorkerReport(
   public SubscriptionStatus.Worker shown(long nowMicros, boolean enabled, boolean awaitsCopies) {
     boolean runs = enabled && processId != 0 && nowMicros - micros < FRESH_MICROS;
     Long lag =
-        appliedMicros == 0 || awaitsCopies ? null : (Long) Math.max(0, (runs ? micros : nowMicros) - appliedMicros);
-    return new SubscriptionStatus.Worker(runs ? processId : 0, awaitsCopies ? SubscriptionStatus.Stream.NONE : stream, lag, counts, failure);
+        appliedMicros == 0 || awaitsCopies
+            ? null
+            : (Long) Math.max(0, (runs ? micros : nowMicros) - appliedMicros);
+    return new SubscriptionStatus.Worker(
+        runs ? processId : 0,
+        awaitsCopies ? SubscriptionStatus.Stream.NONE : stream,
+        lag,
+        counts,
+        failure);
   }
 }

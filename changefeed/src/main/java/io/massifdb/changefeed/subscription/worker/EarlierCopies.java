@@ -26,7 +26,8 @@ record EarlierCopies(List<FormerTable> former, List<SubscribedTable> followed) {
     Origin origin = store.origin(subscription.id());
     String source = FormerTable.source(subscription, origin, catalog);
     return new EarlierCopies(
-        Each.filter(store.formerTables(subscription.databaseId()), it -> it.source().equals(source)),
+        Each.filter(
+            store.formerTables(subscription.databaseId()), it -> it.source().equals(source)),
         Each.filter(store.tables(subscription.id()), it -> it.isReady(origin.lsn())));
   }
 

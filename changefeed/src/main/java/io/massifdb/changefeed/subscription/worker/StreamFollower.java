@@ -36,7 +36,8 @@ final class StreamFollower implements Applier.Listener {
   private static final int BUFFER_BYTES_MAX = 4 << 20;
   private static final long GROUP_NANOS = 100_000_000;
 
-  /// Confirming idle time takes a local transaction, and a busy publisher may offer it all the time.
+  /// Confirming idle time takes a local transaction, and a busy publisher may offer it all the
+  /// time.
   private static final long IDLE_CONFIRMATION_NANOS = 100_000_000;
 
   private static final Backoff IDLE =
@@ -112,7 +113,13 @@ final class StreamFollower implements Applier.Listener {
     this.suspects = suspects;
     this.skipLsn = subscription.skipLsn();
     this.readyLsn = tables.stream().mapToLong(SubscribedTable::lsn).max().orElse(0);
-    this.applier = new Applier(session.writes(), subscription.databaseId(), tables, publisher.chooseTextSettings(), this);
+    this.applier =
+        new Applier(
+            session.writes(),
+            subscription.databaseId(),
+            tables,
+            publisher.chooseTextSettings(),
+            this);
     this.idleConfirmedNanos = clock.monotonicNanos() - IDLE_CONFIRMATION_NANOS;
     publisher.beginStream(
         requireNonNull(subscription.options().slot()),

@@ -46,7 +46,9 @@ public final class SubscriptionMetrics implements MetricSource {
   public void report(Scrape scrape) {
     long now = clock.wallMillis() * 1000;
     List<SubscriptionStatus.Worker> workers =
-        running.stream().map(it -> it.report(now).shown(now, true, /* awaitsCopies= */ false)).toList();
+        running.stream()
+            .map(it -> it.report(now).shown(now, true, /* awaitsCopies= */ false))
+            .toList();
     scrape.gauge(
         "massif_subscriptions", "Subscriptions whose job runs on this node", (long) workers.size());
     scrape.gauge(
@@ -67,7 +69,8 @@ public final class SubscriptionMetrics implements MetricSource {
         running.stream().mapToLong(Monitor::awaitedCopies).sum());
     scrape.counter(
         "massif_subscription_missing_updates_total",
-        "Updates that subscriptions on this node left out, since a table with a BEFORE trigger lacked the row",
+        "Updates that subscriptions on this node left out, since a table with a BEFORE trigger"
+            + " lacked the row",
         missingUpdates.get());
     scrape.counter(
         "massif_subscription_errors_total", "Errors of subscriptions on this node", errors.get());

@@ -1,9 +1,5 @@
 package io.massifdb.changefeed.subscription.worker;
 
-import io.massifdb.sqlengine.statement.subscription.CopyCompletion;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.function.Consumer;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -23,6 +19,7 @@ import io.massifdb.expression.bytes.ByteWriter;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.admission.Work;
 import io.massifdb.sqlengine.statement.copy.CopyIn;
+import io.massifdb.sqlengine.statement.subscription.CopyCompletion;
 import io.massifdb.sqlengine.statement.subscription.ReplicaWrites;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +30,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Copies the tables that a subscription has not filled yet, several at once, from one snapshot of
 /// the publisher.
@@ -133,7 +133,8 @@ final class TableCopies {
     }
   }
 
-  private void copyWaiting(Publisher.Snapshot snapshot, Map<List<String>, SourceTable> sources, EarlierCopies earlier) {
+  private void copyWaiting(
+      Publisher.Snapshot snapshot, Map<List<String>, SourceTable> sources, EarlierCopies earlier) {
     try (Publisher reader = attempt.connect(false);
         WorkerSession session = attempt.openSession()) {
       reader.read(snapshot);
@@ -149,7 +150,8 @@ final class TableCopies {
               "Run ALTER SUBSCRIPTION ... REFRESH PUBLICATION.");
         }
         try {
-          session.serve(() -> copy(table, source, snapshot.lsn(), earlier, reader.connection(), session));
+          session.serve(
+              () -> copy(table, source, snapshot.lsn(), earlier, reader.connection(), session));
         } catch (SqlException e) {
           throw e.withContext(
               (e.context() == null ? "" : e.context() + "\n") + "while copying \"" + name + "\"");

@@ -1,11 +1,8 @@
 package io.massifdb.sqlengine.statement.subscription;
 
-import io.massifdb.sqlengine.state.plancache.RoutineEffects;
-import io.massifdb.planner.effects.PlanEffects;
-import io.massifdb.planner.effects.Effect;
-import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import io.massifdb.catalog.descriptor.DefaultSetting;
 import io.massifdb.catalog.descriptor.TableDescriptor;
 import io.massifdb.catalog.descriptor.Trigger;
 import io.massifdb.catalog.partition.PartitionTree;
@@ -26,10 +23,13 @@ import io.massifdb.expression.text.TextEncoding;
 import io.massifdb.expression.type.SqlType;
 import io.massifdb.expression.vector.Batch;
 import io.massifdb.expression.vector.Vector;
+import io.massifdb.planner.effects.Effect;
+import io.massifdb.planner.effects.PlanEffects;
 import io.massifdb.sqlengine.execution.OwnerWork;
 import io.massifdb.sqlengine.execution.PlanExecutor;
 import io.massifdb.sqlengine.state.authorization.RunAs;
 import io.massifdb.sqlengine.state.plancache.PlannedStatement;
+import io.massifdb.sqlengine.state.plancache.RoutineEffects;
 import io.massifdb.sqlengine.statement.copy.CopyIn;
 import io.massifdb.sqlengine.statement.copy.CopyOptions;
 import io.massifdb.sqlengine.statement.copy.CopyRunner;

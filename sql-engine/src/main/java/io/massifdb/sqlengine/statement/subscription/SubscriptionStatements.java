@@ -34,8 +34,8 @@ public interface SubscriptionStatements {
           context);
     }
 
-    /// Throws if the DDL has dropped a database or a role that a subscription needs. Otherwise it forgets
-    /// what subscriptions have copied into a dropped database.
+    /// Throws if the DDL has dropped a database or a role that a subscription needs. Otherwise it
+    /// forgets what subscriptions have copied into a dropped database.
     void requireKept(CatalogSnapshot before, CatalogSnapshot after);
 
     /// Implements REASSIGN OWNED for the subscriptions of the session's database.
