@@ -1,5 +1,7 @@
 package io.massifdb.backup.restore;
 
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
+import java.util.HashSet;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.backup.restore.catalog.SequenceColumn;
@@ -33,6 +35,14 @@ final class LiveSequences {
   private record Feed(
       SequenceDescriptor sequence, List<SequenceColumn> columns, boolean original) {}
 
+  /// That a sequence feeds a column of a table, by the id that the table has after the restore.
+  private record Link(long sequenceId, long tableId, int columnId) {
+    static Link of(long sequenceId, long tableId, SequenceColumn use) {
+      ColumnDescriptor column = use.column();
+      return new Link(sequenceId, tableId, column == null ? 0 : column.id());
+    }
+  }
+
   /// @param refilled truncated tables that get their rows back, as they were at the moment
   /// @param then the catalog of the moment, if its ids are this cluster's; else an empty one
   /// @param after the catalog in which the restored tables are in their places
@@ -53,9 +63,14 @@ final class LiveSequences {
       holders.put(id, selection.request().fromHistory() ? old : after.table(id).orElseThrow());
     }
     refilled.forEach(it -> holders.put(it.id(), it));
-    List<TableDescriptor> former = new ArrayList<>(refilled);
-    selection.storedTables().forEach(it -> then.table(it.id()).ifPresent(former::add));
-    Map<Long, List<SequenceColumn>> fedThen = SequenceColumn.bySequence(former, then);
+    Map<Long, TableDescriptor> former = new HashMap<>();
+    refilled.forEach(it -> former.put(it.id(), it));
+    for (TableDescriptor old : selection.storedTables()) {
+      then.table(old.id()).ifPresent(it -> former.put(ids.id(it.id()), it));
+    }
+    Set<Link> fedThen = new HashSet<>();
+    former.forEach((tableId, table) -> SequenceColumn.bySequence(List.of(table), then)
+        .forEach((id, users) -> users.forEach(it -> fedThen.add(Link.of(id, tableId, it)))));
     Set<Long> copies =
         selection.chosen().relations().stream()
             .map(it -> ids.id(it.id()))
@@ -72,7 +87,7 @@ final class LiveSequences {
                   .toList();
           if (!copies.contains(id) && !columns.isEmpty()) {
             boolean original =
-                fedThen.getOrDefault(id, List.of()).size() >= columns.size()
+                Each.all(users, it -> fedThen.contains(Link.of(id, it.table().id(), it)))
                     && then.relation(id).orElse(null) instanceof SequenceDescriptor old
                     && runsAs(old, sequence);
             feeds.add(new Feed(sequence, columns, original));

@@ -31,6 +31,9 @@ public record PastRead(Rights reader, Source source) {
     ///
     /// @param holder the later catalog that has the policy
     Optional<String> translated(Definition condition, CatalogSnapshot holder);
+
+    /// Whether a condition of that catalog may ask for the name of its user.
+    boolean maySeeUser(Definition condition, CatalogSnapshot holder);
   }
 
   private boolean hasCatalogChanged() {
@@ -48,7 +51,10 @@ public record PastRead(Rights reader, Source source) {
       return Optional.of(condition.text());
     }
     boolean exists = reader.catalog().relation(condition.owner().id()).isPresent();
-    return source.translated(condition, exists ? reader.catalog() : lastHolder(condition.owner()));
+    CatalogSnapshot holder = exists ? reader.catalog() : lastHolder(condition.owner());
+    // The old rows that have the reader's name are those of the role that had it then.
+    boolean hasTakenName = source.then().role(reader.user()).filter(it -> it.id() != reader.id()).isPresent();
+    return hasTakenName && source.maySeeUser(condition, holder) ? Optional.empty() : source.translated(condition, holder);
   }
 
   private CatalogSnapshot lastHolder(Relation dropped) {

@@ -145,6 +145,35 @@ class PastLabelsTest {
     }
   }
 
+  @Test
+  void aNameThatWasPassedOnOpensNothing() throws SQLException {
+    try (Connection first = CLUSTER.connect(0)) {
+      run(first, "CREATE DATABASE reused", "CREATE ROLE ann", "CREATE ROLE bob");
+    }
+    try (Connection admin = CLUSTER.connect(0, "massif", "reused")) {
+      run(
+          admin,
+          "CREATE TYPE up AS ENUM ('a', 'b'); CREATE TYPE down AS ENUM ('b', 'a')",
+          "CREATE FUNCTION low(v text) RETURNS bool LANGUAGE sql AS $$SELECT v::up < 'b'$$");
+      List<String> conditions = List.of("who = current_user", "low(v)", "v = 'a'");
+      for (int i = 0; i < conditions.size(); i++) {
+        run(admin, """
+            CREATE TABLE t%d AS SELECT 'ann' who, 'a' v; GRANT SELECT ON t%1$d TO PUBLIC;
+            ALTER TABLE t%1$d ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t%1$d USING (%s)\
+            """.formatted(i, conditions.get(i)));
+      }
+      String then = moment(admin);
+      run(
+          admin,
+          "ALTER ROLE ann RENAME TO anne; UPDATE t0 SET who = 'anne'; ALTER ROLE bob RENAME TO ann",
+          "ALTER TYPE up RENAME TO former; ALTER TYPE down RENAME TO up",
+          "SET ROLE ann");
+      assertThat(List.of("t0", "t1", "t2"))
+          .map(it -> outcome(admin, "TABLE " + it) + outcome(admin, "TABLE " + it + then))
+          .containsExactly("[]42501", "[]42501", "[ann|a][ann|a]");
+    }
+  }
+
   /// The table is called `doc` while its policy is written.
   private static String guarded(String table, String condition) {
     return """

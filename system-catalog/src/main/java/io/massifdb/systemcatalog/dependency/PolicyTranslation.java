@@ -1,5 +1,6 @@
 package io.massifdb.systemcatalog.dependency;
 
+import io.massifdb.expression.call.Function;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
@@ -79,6 +80,12 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
     }
   }
 
+  /// Whether a condition may ask for the name of its user.
+  public static boolean maySeeUser(Definition condition, CatalogSnapshot catalog) {
+    ReachedCode code = ReachedCode.of(condition, catalog);
+    return code.isDynamic() || code.readsSystemTable() || Each.any(code.builtIns(), Function::isGatewayOnly);
+  }
+
   private SqlType translated(SqlType type) {
     return CatalogTypes.current(type, () -> to);
   }
@@ -147,11 +154,16 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
       return false;
     }
     List<TypeDescriptor> types =
-        Each.filter(from.types(condition.owner().databaseId()), it -> differs(it.type()));
+        Each.filter(from.types(condition.owner().databaseId()), it -> differs(it.type()) || hasTakenName(it));
     return Each.any(views, this::hasRenamedPart)
         || Each.any(code.tables(), this::hasRenamedPart)
         || (code.isDynamic() && !types.isEmpty())
         || Each.any(code.routines(), routine -> Each.any(types, it -> mayUse(routine, it)));
+  }
+
+  /// Whether the type's name means another object in the other catalog.
+  private boolean hasTakenName(TypeDescriptor type) {
+    return to.holderOfName(type.schemaId(), type.name()).filter(it -> it.id() != type.id()).isPresent();
   }
 
   private boolean hasRenamedPart(TableDescriptor table) {

@@ -58,4 +58,9 @@ public final class CatalogPast implements PastRead.Source {
   public Optional<String> translated(Definition condition, CatalogSnapshot holder) {
     return new PolicyTranslation(holder, then()).of(condition);
   }
+
+  @Override
+  public boolean maySeeUser(Definition condition, CatalogSnapshot holder) {
+    return PolicyTranslation.maySeeUser(condition, holder);
+  }
 }

@@ -273,7 +273,7 @@ public final class TablePolicies {
             sql);
     return role.textOf(condition)
         .orElseThrow(
-            () -> inapplicable(policy, "depends on a label or a field that has another name now"));
+            () -> inapplicable(policy, "depends on a name that had another meaning then"));
   }
 
   private SqlException inapplicable(Policy policy, String reason) {

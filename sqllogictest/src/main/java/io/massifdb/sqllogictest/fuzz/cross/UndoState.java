@@ -47,10 +47,6 @@ record UndoState(List<String> schema, List<String> rows, Map<String, Long> posit
 
   /// Fails on a difference that no warning names.
   void requireNamed(UndoState after, List<String> warnings) throws CrossDifference {
-    requireEqual(
-        "schema", schema, after.schema, line -> warnings.stream().anyMatch(it -> names(it, line)));
-    requireEqual(
-        "rows", rows, after.rows, row -> warnings.stream().anyMatch(it -> namesRow(it, row)));
     for (Map.Entry<String, Long> before : positions.entrySet()) {
       String name = before.getKey();
       Long position = after.positions.get(name);
@@ -59,8 +55,13 @@ record UndoState(List<String> schema, List<String> rows, Map<String, Long> posit
           && warnings.stream().noneMatch(it -> namesSequence(it, name))) {
         throw new CrossDifference(
             "unnamed: numbers", "%s is behind by %d".formatted(name, before.getValue() - position));
-      }
-    }
+}
+}
+requireEqual(
+        "schema", schema, after.schema, line -> warnings.stream().anyMatch(it -> names(it, line)));
+    requireEqual(
+        "rows", rows, after.rows, row -> warnings.stream().anyMatch(it -> namesRow(it, row)));
+    
   }
 
   private static void requireEqual(
