@@ -1,11 +1,10 @@
 package io.massifdb.backup.restore;
 
-import io.massifdb.catalog.descriptor.ColumnDescriptor;
-import java.util.HashSet;
 import io.massifdb.backup.restore.catalog.IdMap;
 import io.massifdb.backup.restore.catalog.Selection;
 import io.massifdb.backup.restore.catalog.SequenceColumn;
 import io.massifdb.catalog.CatalogSnapshot;
+import io.massifdb.catalog.descriptor.ColumnDescriptor;
 import io.massifdb.catalog.descriptor.SequenceDescriptor;
 import io.massifdb.catalog.descriptor.SequencePosition;
 import io.massifdb.catalog.descriptor.TableDescriptor;
@@ -13,6 +12,7 @@ import io.massifdb.expression.collect.Each;
 import io.massifdb.kvapi.Timestamp;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,8 +69,9 @@ final class LiveSequences {
       then.table(old.id()).ifPresent(it -> former.put(ids.id(it.id()), it));
     }
     Set<Link> fedThen = new HashSet<>();
-    former.forEach((tableId, table) -> SequenceColumn.bySequence(List.of(table), then)
-        .forEach((id, users) -> users.forEach(it -> fedThen.add(Link.of(id, tableId, it)))));
+    former.forEach((tableId, table) ->
+        SequenceColumn.bySequence(List.of(table), then)
+            .forEach((id, users) -> users.forEach(it -> fedThen.add(Link.of(id, tableId, it)))));
     Set<Long> copies =
         selection.chosen().relations().stream()
             .map(it -> ids.id(it.id()))

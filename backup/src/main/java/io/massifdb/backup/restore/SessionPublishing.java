@@ -62,7 +62,6 @@ final class SessionPublishing {
 
   private CatalogSnapshot restored(
       Publishing publishing, CatalogSnapshot before, List<Refill> refills) {
-
     DdlContext context = transaction.context();
     CatalogSnapshot after = publishing.addedTo(before).catalog();
     new RestoreRights(context.rights()).requireFor(after, refills);

@@ -53,8 +53,11 @@ public record PastRead(Rights reader, Source source) {
     boolean exists = reader.catalog().relation(condition.owner().id()).isPresent();
     CatalogSnapshot holder = exists ? reader.catalog() : lastHolder(condition.owner());
     // The old rows that have the reader's name are those of the role that had it then.
-    boolean hasTakenName = source.then().role(reader.user()).filter(it -> it.id() != reader.id()).isPresent();
-    return hasTakenName && source.maySeeUser(condition, holder) ? Optional.empty() : source.translated(condition, holder);
+    boolean hasTakenName =
+        source.then().role(reader.user()).filter(it -> it.id() != reader.id()).isPresent();
+    return hasTakenName && source.maySeeUser(condition, holder)
+        ? Optional.empty()
+        : source.translated(condition, holder);
   }
 
   private CatalogSnapshot lastHolder(Relation dropped) {

@@ -157,10 +157,13 @@ class PastLabelsTest {
           "CREATE FUNCTION low(v text) RETURNS bool LANGUAGE sql AS $$SELECT v::up < 'b'$$");
       List<String> conditions = List.of("who = current_user", "low(v)", "v = 'a'");
       for (int i = 0; i < conditions.size(); i++) {
-        run(admin, """
+        run(
+            admin,
+            """
             CREATE TABLE t%d AS SELECT 'ann' who, 'a' v; GRANT SELECT ON t%1$d TO PUBLIC;
             ALTER TABLE t%1$d ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t%1$d USING (%s)\
-            """.formatted(i, conditions.get(i)));
+            """
+                .formatted(i, conditions.get(i)));
       }
       String then = moment(admin);
       run(

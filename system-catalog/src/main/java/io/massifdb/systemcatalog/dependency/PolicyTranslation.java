@@ -1,6 +1,5 @@
 package io.massifdb.systemcatalog.dependency;
 
-import io.massifdb.expression.call.Function;
 import io.massifdb.catalog.CatalogSnapshot;
 import io.massifdb.catalog.Definition;
 import io.massifdb.catalog.dependency.StoredText;
@@ -10,6 +9,7 @@ import io.massifdb.catalog.descriptor.TypeDescriptor;
 import io.massifdb.catalog.name.CatalogTypes;
 import io.massifdb.expression.SqlException;
 import io.massifdb.expression.call.EvaluationContext;
+import io.massifdb.expression.call.Function;
 import io.massifdb.expression.codec.UserValues;
 import io.massifdb.expression.collect.Each;
 import io.massifdb.expression.type.EnumType;
@@ -83,7 +83,9 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
   /// Whether a condition may ask for the name of its user.
   public static boolean maySeeUser(Definition condition, CatalogSnapshot catalog) {
     ReachedCode code = ReachedCode.of(condition, catalog);
-    return code.isDynamic() || code.readsSystemTable() || Each.any(code.builtIns(), Function::isGatewayOnly);
+    return code.isDynamic()
+        || code.readsSystemTable()
+        || Each.any(code.builtIns(), Function::isGatewayOnly);
   }
 
   private SqlType translated(SqlType type) {
@@ -154,7 +156,9 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
       return false;
     }
     List<TypeDescriptor> types =
-        Each.filter(from.types(condition.owner().databaseId()), it -> differs(it.type()) || hasTakenName(it));
+        Each.filter(
+            from.types(condition.owner().databaseId()),
+            it -> differs(it.type()) || hasTakenName(it));
     return Each.any(views, this::hasRenamedPart)
         || Each.any(code.tables(), this::hasRenamedPart)
         || (code.isDynamic() && !types.isEmpty())
@@ -163,7 +167,9 @@ public record PolicyTranslation(CatalogSnapshot from, CatalogSnapshot to) {
 
   /// Whether the type's name means another object in the other catalog.
   private boolean hasTakenName(TypeDescriptor type) {
-    return to.holderOfName(type.schemaId(), type.name()).filter(it -> it.id() != type.id()).isPresent();
+    return to.holderOfName(type.schemaId(), type.name())
+        .filter(it -> it.id() != type.id())
+        .isPresent();
   }
 
   private boolean hasRenamedPart(TableDescriptor table) {

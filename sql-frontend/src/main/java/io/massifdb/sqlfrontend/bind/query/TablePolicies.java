@@ -272,8 +272,7 @@ public final class TablePolicies {
             policies.indexOf(policy),
             sql);
     return role.textOf(condition)
-        .orElseThrow(
-            () -> inapplicable(policy, "depends on a name that had another meaning then"));
+        .orElseThrow(() -> inapplicable(policy, "depends on a name that had another meaning then"));
   }
 
   private SqlException inapplicable(Policy policy, String reason) {

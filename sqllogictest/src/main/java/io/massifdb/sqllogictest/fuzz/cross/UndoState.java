@@ -55,13 +55,12 @@ record UndoState(List<String> schema, List<String> rows, Map<String, Long> posit
           && warnings.stream().noneMatch(it -> namesSequence(it, name))) {
         throw new CrossDifference(
             "unnamed: numbers", "%s is behind by %d".formatted(name, before.getValue() - position));
-}
-}
-requireEqual(
+      }
+    }
+    requireEqual(
         "schema", schema, after.schema, line -> warnings.stream().anyMatch(it -> names(it, line)));
     requireEqual(
         "rows", rows, after.rows, row -> warnings.stream().anyMatch(it -> namesRow(it, row)));
-    
   }
 
   private static void requireEqual(
